@@ -24,6 +24,8 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
@@ -34,9 +36,13 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
@@ -80,6 +86,7 @@ public final class RandomTraffic {
       List.of(
           SequenceRule.DEFAULT,
           SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC),
+          SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS),
           new SequenceRule(SequenceMode.RANGE, 7, 3, 5_000, 1, 100),
           new SequenceRule(
               SequenceMode.RANGE,
@@ -171,6 +178,7 @@ public final class RandomTraffic {
       case IdempotentOutcome ignored -> {}
       case TransactionOutcome ignored -> {}
       case LeaseOutcome ignored -> {}
+      case RegistryOutcome ignored -> {}
       case EventOutcome.Recorded ignored -> {}
       case CompensationOutcome.CompensationStored(
               CompensationKey key,
@@ -217,7 +225,8 @@ public final class RandomTraffic {
   private Command nextCommand(NodeName node, IncarnationNumber incarnation, TenantId tenant) {
     NamespaceName name = new NamespaceName(oneOf(NAMES));
     long windowEnd = clockMillis + random.nextInt(70_000);
-    return switch (random.nextInt(21)) {
+    return switch (random.nextInt(23)) {
+      case 21, 22 -> nextOfRegistry(name, tenant);
       case 20 -> new EventCommand.RecordBackup();
       case 18, 19 -> nextCompensation();
       case 17 -> nextLease(name);
@@ -257,6 +266,37 @@ public final class RandomTraffic {
         PeriodLabel.NONE,
         random.nextInt(3),
         1 + random.nextInt(50));
+  }
+
+  private Command nextOfRegistry(NamespaceName name, TenantId tenant) {
+    long generation = generations.getOrDefault(new NamespaceKey(tenant, name), 1L);
+    String ref = "INV-" + random.nextInt(20);
+    ForeignValue value =
+        new ForeignValue(
+            PeriodLabel.NONE, TimeWindow.EMPTY, random.nextInt(100), DocumentDetails.NONE);
+    ImportRow row =
+        new ImportRow(
+            value,
+            0,
+            ref,
+            random.nextBoolean() ? "" : nextId(),
+            oneOf(List.of(ImportRow.State.values())));
+    return switch (random.nextInt(6)) {
+      case 0 -> new IdempotentCommand.BindId(ref, name, "id-" + random.nextInt(50));
+      case 1 -> new IdempotentCommand.CancelRef(name, RequestHash.of(List.of(ref)), "");
+      case 2 -> new RegistryCommand.Resume(name, generation, List.of(value));
+      case 3 ->
+          new LineCommand.SkipValues(
+              name,
+              generation,
+              "",
+              value.label(),
+              value.period(),
+              value.value(),
+              GapRecord.Cause.EXTERNAL,
+              "");
+      default -> new RegistryCommand.Import(name, generation, List.of(row));
+    };
   }
 
   private Command nextLease(NamespaceName name) {

@@ -16,6 +16,7 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
@@ -123,6 +124,7 @@ final class StoresAgreeTest {
             IdempotentOutcome.class,
             TransactionOutcome.class,
             LeaseOutcome.class,
+            RegistryOutcome.class,
             CompensationOutcome.class)
         .filter(subject -> subject.isAssignableFrom(outcome))
         .findFirst()

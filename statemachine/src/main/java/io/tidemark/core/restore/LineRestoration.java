@@ -10,6 +10,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -60,20 +61,27 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
         SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
         long skipped = history.skippedBy(history.restores().getLast(), tables, namespace);
         LineRecord raised = line.withMark(rule.skip(line.highWaterMark(), skipped));
-        explain(last, line.highWaterMark(), raised.highWaterMark());
+        explain(namespace, last, line.highWaterMark(), raised.highWaterMark());
         tables.table(LineRecord.TABLE).put(last, raised);
       }
       some = linesAfter(tables, last);
     }
   }
 
-  private void explain(LineKey line, long from, long to) {
+  private void explain(NamespaceRecord namespace, LineKey line, long from, long to) {
     if (from < to && tables.cluster().featureLevel() >= GapRecord.TABLE.featureLevel()) {
       tables
           .table(GapRecord.TABLE)
           .put(
               new RangeKey(line, from),
-              new GapRecord(to, GapRecord.Cause.RESTORED, "", recordedMillis, "", ""));
+              new GapRecord(
+                  to,
+                  GapRecord.Cause.RESTORED,
+                  "",
+                  recordedMillis,
+                  "",
+                  "",
+                  DocumentDetails.NONE.withTemplateVersion(namespace.templateVersion())));
     }
   }
 
@@ -102,7 +110,11 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
 
   private void beginLine(NamespaceRecord namespace) {
     long first = history.firstValue(tables, namespace, PeriodLabel.NONE, TimeWindow.EMPTY);
-    explain(onlyLine(namespace), namespace.sequenceAt(namespace.templateVersion()).start(), first);
+    explain(
+        namespace,
+        onlyLine(namespace),
+        namespace.sequenceAt(namespace.templateVersion()).start(),
+        first);
     tables
         .table(LineRecord.TABLE)
         .put(

@@ -11,8 +11,12 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.DestinationRules;
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -22,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class TenantRules {
 
   private static final long DAY_MILLIS = 86_400_000;
+
+  private static final int SCANNED_TRANSACTIONS_MAX = 10_000;
 
   private TenantRules() {}
 
@@ -147,10 +153,32 @@ public final class TenantRules {
             NamespaceKey.first(tenant),
             key -> key.tenant().equals(tenant),
             (key, namespace) -> {
-              found[0] = namespace.reserved();
+              found[0] =
+                  namespace.reserved()
+                      || transition.view().table(DocumentIndex.SERIALS).get(key) != null;
               return !found[0];
             });
-    return found[0] && !tenant.equals(TenantId.DEFAULT);
+    return (found[0] || mayHaveCommitted(transition, tenant)) && !tenant.equals(TenantId.DEFAULT);
+  }
+
+  /** Committed transactions are kept for ever, and those without items belong to no namespace. */
+  private static boolean mayHaveCommitted(Transition transition, TenantId tenant) {
+    if (transition.featureLevel() < FeatureLevel.REGISTRY) {
+      return false;
+    }
+    int[] rows = new int[1];
+    boolean[] found = new boolean[1];
+    transition
+        .view()
+        .table(TransactionRecord.TABLE)
+        .scanGroup(
+            new TransactionKey(tenant, TransactionKey.ID_LOWEST),
+            key -> key.tenant().equals(tenant),
+            (_, transaction) -> {
+              found[0] = transaction.hasDocuments() || ++rows[0] == SCANNED_TRANSACTIONS_MAX;
+              return !found[0];
+            });
+    return found[0];
   }
 
   private static Rejected inUse(String detail) {

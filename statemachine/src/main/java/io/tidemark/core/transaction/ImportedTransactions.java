@@ -4,6 +4,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecords;
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.Transition;
@@ -73,7 +74,13 @@ public final class ImportedTransactions {
   public static void add(
       Transition transition, Envelope envelope, TransactionKey key, TransactionItem numbered) {
     TransactionRecord known = TransactionEnds.current(transition, key);
-    if (known != null && known.state() == TransactionState.EXPIRED) {
+    if (known != null && isFormerAttempt(known, numbered)) {
+      // The original cluster has run its compensations, so they are dropped as in a commit.
+      TransactionEnds.release(transition, key, known, GapRecord.Cause.EXPIRED, "", "");
+      TransactionEnds.delete(
+          transition, key, commit(transition, envelope, key, known, known.items()));
+      known = null;
+    } else if (known != null && known.state() == TransactionState.EXPIRED) {
       TransactionEnds.delete(transition, key, known);
       known = null;
     }
@@ -100,6 +107,16 @@ public final class ImportedTransactions {
         key,
         known,
         including(known.items(), TransactionItems.index(transition, key, numbered)));
+  }
+
+  /**
+   * Returns whether a transaction that was open in a backup waited for no such number. Then it
+   * expired after the backup and was opened again, so its early numbers belong to no document.
+   */
+  private static boolean isFormerAttempt(TransactionRecord known, TransactionItem numbered) {
+    return known.state() == TransactionState.UNKNOWN
+        && known.items().stream()
+            .noneMatch(item -> !item.isAssigned() && item.namespace().equals(numbered.namespace()));
   }
 
   /**

@@ -25,8 +25,10 @@ import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -189,6 +191,37 @@ final class TenantRulesTest {
     assertRejected(
         RejectionReason.TENANT_IN_USE,
         byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(TenantId.DEFAULT)));
+  }
+
+  @Test
+  void aRecreatedTenantInheritsNoDocumentsOfOtherKinds() {
+    limit(0, 0);
+    NamespaceName name = new NamespaceName("payments");
+    byRoot(
+        ACME,
+        new NamespaceCommand.PutNamespace(name, NamespaceRule.of(Kind.UUID7), Precondition.none()));
+    byRoot(ACME, new IdempotentCommand.BindId("order-17", name, "an-id"));
+    byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
+
+    assertNameStaysTaken();
+  }
+
+  @Test
+  void aRecreatedTenantInheritsNoCommittedTransactions() {
+    limit(0, 0);
+    byRoot(ACME, new TransactionCommand.Reserve("a", List.of(), "", 60_000));
+    byRoot(ACME, new TransactionCommand.Commit("a", List.of()));
+
+    assertNameStaysTaken();
+  }
+
+  private void assertNameStaysTaken() {
+    assertEquals(
+        new AccessOutcome.TenantDeleted(ACME),
+        byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));
+    assertRejected(
+        RejectionReason.TENANT_IN_USE,
+        byRoot(TenantId.DEFAULT, new AccessCommand.PutTenant(ACME, TenantLimits.NONE)));
   }
 
   @Test
