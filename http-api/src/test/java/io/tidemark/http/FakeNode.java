@@ -35,6 +35,7 @@ import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.Imports;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
@@ -306,6 +307,16 @@ final class FakeNode
   @Override
   public Namespaces namespaces() {
     return this;
+  }
+
+  @Override
+  public Imports imports() {
+    return (context, _, rows, _) -> {
+      Problem denial = denial(context);
+      List<Imports.Place> places =
+          rows.stream().map(row -> new Imports.Place(row.id(), "", 1)).toList();
+      return denial == null ? Result.of(new Imports.Imported(1, places)) : Result.failure(denial);
+    };
   }
 
   @Override

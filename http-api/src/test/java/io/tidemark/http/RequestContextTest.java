@@ -58,6 +58,8 @@ final class RequestContextTest {
         "GET    | /v1/namespaces/default/documents   | -",
         "POST   | /v1/namespaces/a/refs/a/cancel     | {}",
         "DELETE | /v1/namespaces/default/refs/a      | -",
+        "POST   | /v1/namespaces/a/documents/import  |"
+            + " {\"documents\":[{\"id\":\"1\",\"ref\":\"a\"}]}",
         "GET    | /v1/leases/a                       | -",
         "GET    | /v1/events                         | -",
         "GET    | /v1/events/checkpoint              | -",

@@ -11,6 +11,7 @@ import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Documents;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
+import io.tidemark.node.service.Imports;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Namespaces;
@@ -25,6 +26,7 @@ record ServiceSet(
     Marks marks,
     Decoding decoding,
     Documents documents,
+    Imports imports,
     Transactions transactions,
     Gaps gaps,
     Leases leases,

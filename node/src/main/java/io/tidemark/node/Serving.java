@@ -27,6 +27,7 @@ import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
+import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.IssuingService;
@@ -258,6 +259,7 @@ public final class Serving implements DrainService.Work {
             new MarkService(commands, peers, state, quorumRead, leaderTracker, wall),
             new DecodingService(state, leaderTracker, log, printing),
             new DocumentService(commands, state, quorumRead, leaderTracker, printing),
+            new ImportService(commands, state, quorumRead, leaderTracker, shares, disk, printing),
             new GuardedTransactions(transactions, access.authorizer()),
             new GapService(state, quorumRead, leaderTracker, printing),
             new LeaseService(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     subcommands = {
       DocumentsListCommand.class,
       DocumentsExportCommand.class,
+      DocumentsImportCommand.class,
       DocumentsCancelCommand.class
     })
 public final class DocumentsCommand {}

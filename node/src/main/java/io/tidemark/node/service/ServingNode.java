@@ -9,6 +9,9 @@ public interface ServingNode {
   /** Returns the service that moves high-water marks. */
   Marks marks();
 
+  /** Returns the service that imports documents. */
+  Imports imports();
+
   /** Returns the service that decodes IDs. */
   Decoding decoding();
 

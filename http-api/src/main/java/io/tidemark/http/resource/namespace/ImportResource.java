@@ -1,0 +1,59 @@
+package io.tidemark.http.resource.namespace;
+
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Post;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.namespace.ImportRequest;
+import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.Requests;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.Imports;
+import io.tidemark.node.service.request.Problem.Code;
+import java.util.List;
+
+/** Imports the documents of another system. */
+@Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "IDs")
+final class ImportResource {
+
+  private final Services services;
+
+  ImportResource(Services services) {
+    this.services = services;
+  }
+
+  /** Import documents that another system numbered. Atomic, and safe to repeat. */
+  @Post("/{name}/documents/import")
+  @RequiresPermission(Permission.MANAGE)
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.WRONG_KIND,
+    Code.ID_INVALID,
+    Code.IMPORT_CONFLICT,
+    Code.UNKNOWN_FEATURE,
+    Code.LIMIT_REACHED,
+    Code.STATE_FULL,
+    Code.DISK_FULL
+  })
+  ImportResult importDocuments(
+      Exchange exchange, @PathVariable String name, @Body ImportRequest body)
+      throws ApiErrorException {
+    boolean dryRun = Boolean.TRUE.equals(body.dryRun());
+    List<Imports.Row> rows = body.documents().stream().map(ImportRequest.ImportRow::toRow).toList();
+    Imports imports = services.open().imports();
+    return ImportResult.of(
+        valueOrThrow(
+            imports.importDocuments(exchange.context(), Requests.namespace(name), rows, dryRun)),
+        dryRun);
+  }
+}
