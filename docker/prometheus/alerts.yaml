@@ -79,7 +79,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "a sequence will be exhausted in {{ $value | humanizeDuration }} at the current rate"
-          action: "tidemark namespace list shows which; create a new namespace before it is exhausted."
+          action: "tidemark namespace list shows which; raise its max or widen its template before it is exhausted."
 
       - alert: TidemarkLayoutEndsSoon
         expr: tidemark_layout_exhaustion_seconds{job="tidemark"} < 365 * 86400
@@ -87,7 +87,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "an ID layout in use will be exhausted in {{ $value | humanizeDuration }}"
-          action: "Make a namespace with another layout: docs/reference/id-layouts.md."
+          action: "Move to another kind of ID; another snowflake layout can repeat old IDs: docs/reference/id-layouts.md."
 
       - alert: TidemarkClockRefused
         # A start is refused once or twice, before a majority has reported its clocks.

@@ -57,4 +57,12 @@ final class LeasesTest {
         422,
         "request_invalid");
   }
+
+  @Test
+  void aGeneratorCanRestrictItsWorkerNumber() throws Exception {
+    String path = "/v1/worker-pools/orders/leases/pod-7";
+    assertEquals(512, server.put(path, "{\"workers\":\"512-1023\"}").json().path("worker").asInt());
+    assertProblem(server.put(path, "{\"workers\":\"512-1024\"}"), 422, "request_invalid");
+    assertProblem(server.put(path, "{\"workers\":\"9-3\"}"), 422, "request_invalid");
+  }
 }

@@ -87,12 +87,12 @@ final class LeaseEncoding {
       case LeaseCommand.Release c ->
           out.array(3).text("lease_release").text(c.lease().value()).number(c.token());
       case LeaseCommand.ClaimNumber c ->
-          out.array(5)
+          out.array(5 + WorkerRangeEncoding.items(c.workers()))
               .text("pool_claim")
               .text(c.pool().value())
               .text(c.holder())
               .number(c.bits())
-              .number(c.ttlMillis());
+              .number(c.ttlMillis()).item(c, (to, claim) -> WorkerRangeEncoding.append(to, claim.workers()));
     }
   }
 
@@ -104,7 +104,7 @@ final class LeaseEncoding {
       case "lease_release" -> new LeaseCommand.Release(new NamespaceName(in.text()), in.number());
       case "pool_claim" ->
           new LeaseCommand.ClaimNumber(
-              new NamespaceName(in.text()), in.text(), in.smallNumber(), in.number());
+              new NamespaceName(in.text()), in.text(), in.smallNumber(), in.number(), WorkerRangeEncoding.read(in));
       default -> new Command.Unrecognized(type);
     };
   }

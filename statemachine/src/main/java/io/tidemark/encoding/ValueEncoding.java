@@ -210,14 +210,14 @@ final class ValueEncoding {
           out.array(2).text("rendering").item(rendering, EnumEncoding.RENDERING::write).end();
       case Form.Prefixed(String prefix) -> out.array(2).text("prefix").text(prefix).end();
       case Form.LaidOut(SnowflakeRule layout) ->
-          out.array(7)
-              .text("layout")
+          out.array(7 + WorkerRangeEncoding.items(layout.workers()))
+              .text(layout.workers() == null ? "layout" : "layout_workers")
               .number(layout.epochMillis())
               .number(layout.timeUnitMillis())
               .number(layout.timeBits())
               .number(layout.workerBits())
               .number(layout.sequenceBits())
-              .item(layout.order(), EnumEncoding.ORDER::write)
+              .item(layout.order(), EnumEncoding.ORDER::write).item(layout, (to, rule) -> WorkerRangeEncoding.append(to, rule.workers()))
               .end();
     }
   }
@@ -230,7 +230,7 @@ final class ValueEncoding {
           case "fixed" -> new Form.Fixed();
           case "rendering" -> new Form.Rendered(EnumEncoding.RENDERING.read(in));
           case "prefix" -> new Form.Prefixed(in.text());
-          case "layout" ->
+          case "layout", "layout_workers" ->
               new Form.LaidOut(
                   new SnowflakeRule(
                       in.number(),
@@ -238,7 +238,7 @@ final class ValueEncoding {
                       in.smallNumber(),
                       in.smallNumber(),
                       in.smallNumber(),
-                      EnumEncoding.ORDER.read(in)));
+                      EnumEncoding.ORDER.read(in), type.equals("layout") ? null : WorkerRangeEncoding.read(in)));
           default -> throw UnsupportedVersionException.ofWord("form", type);
         };
     in.closeExactly();

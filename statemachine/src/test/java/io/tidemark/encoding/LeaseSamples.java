@@ -1,5 +1,20 @@
 package io.tidemark.encoding;
 
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WorkerRecord;
+import io.tidemark.core.window.WorkerClass;
+import io.tidemark.core.window.WorkerKey;
+import io.tidemark.layout.SnowflakeLayout;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.lease.LeaseCommand;
@@ -24,6 +39,9 @@ final class LeaseSamples {
   static final PoolNumberRecord NUMBER =
       new PoolNumberRecord("pod-7", Samples.DAY, 1_800_000_000_000_002L);
 
+  static final WorkerRange WORKERS = new WorkerRange(512, 1_023);
+  static final WorkerRecord WORKER_OF_RANGE = new WorkerRecord(new IncarnationNumber(77), new NodeName("n3"), Samples.DAY, 5, WORKERS);
+
   private LeaseSamples() {}
 
   static List<Command> commands() {
@@ -31,6 +49,18 @@ final class LeaseSamples {
         new LeaseCommand.Acquire(Samples.ORDERS, "Kasse 7 / für", 30_000),
         new LeaseCommand.Release(Samples.ORDERS, 1_800_000_000_000_001L),
         new LeaseCommand.ClaimNumber(Samples.ORDERS, "pod-7", 10, 60_000));
+  }
+
+  /** The commands that carry a range of worker numbers. */
+  static List<Command> commandsWithWorkers() {
+    WorkerKey worker = new WorkerKey(WorkerClass.DEFAULT, 600);
+    SnowflakeRule layout = SnowflakeRule.of(SnowflakeLayout.DEFAULT).withWorkers(WORKERS);
+    return List.of(
+        new LeaseCommand.ClaimNumber(Samples.ORDERS, "pod-7", 10, 60_000, WORKERS),
+        new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, 1_800_000_033_000L, WORKERS),
+        new WindowCommand.ExtendWindow(new WindowOwner.Worker(worker), 1_800_000_033_000L, 1_800_000_044_000L, WORKERS),
+        new WindowCommand.ReleaseWorker(worker, 1_800_000_040_000L, WORKERS),
+        new NamespaceCommand.PutNamespace(Samples.ORDERS, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(layout)), new Precondition.Absent()));
   }
 
   static List<Outcome> outcomes() {

@@ -262,7 +262,7 @@ final class Ledger {
       }
       case WindowOutcome.WorkerReleased ignored -> {
         if (envelope.command()
-            instanceof WindowCommand.ReleaseWorker(WorkerKey worker, long until)) {
+            instanceof WindowCommand.ReleaseWorker(WorkerKey worker, long until, _)) {
           coverage.saw(Happening.WORKER_RELEASED);
           times.released(worker, envelope.incarnation(), until);
         }

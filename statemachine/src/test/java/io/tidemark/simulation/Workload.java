@@ -217,7 +217,7 @@ final class Workload {
   /** Excludes extensions of the process's own time line, which could be granted by accident. */
   private boolean isHarmless(IssuingProcess process, Command command) {
     return !(command
-            instanceof WindowCommand.ExtendWindow(WindowOwner.TimeLine line, long a, long b)
+            instanceof WindowCommand.ExtendWindow(WindowOwner.TimeLine line, long a, long b, _)
         && line.incarnation().equals(process.incarnation()));
   }
 

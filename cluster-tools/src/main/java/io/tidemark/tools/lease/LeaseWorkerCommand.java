@@ -46,12 +46,18 @@ final class LeaseWorkerCommand implements Callable<Integer> {
       description = "The width of the generator's worker field in bits, 1 to 12 (default: 10).")
   private @Nullable Integer bits;
 
+  @Option(
+      names = "--workers",
+      paramLabel = "FIRST-LAST",
+      description = "The numbers to choose from, such as 512-1023 (default: all).")
+  private @Nullable String workers;
+
   @Override
   public Integer call() {
     String path =
         "/v1/worker-pools/%s/leases/%s"
             .formatted(LeaseCommand.encoded(name), LeaseCommand.encoded(holder));
-    ApiCall call = ApiCall.idempotent("PUT", path, new WorkerRequest(bits, ttl));
+    ApiCall call = ApiCall.idempotent("PUT", path, new WorkerRequest(bits, ttl, workers));
     return Fields.print(spec, client, client.call(call));
   }
 }

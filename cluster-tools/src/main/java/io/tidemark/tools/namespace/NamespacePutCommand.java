@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
       "  prefix          Required for typeid: up to 63 characters of a-z and _",
       "  layout          For snowflake and snowflake53: a JSON object with a preset",
       "                  or with the epoch and bit widths",
+      "  workers         For snowflakes: the worker numbers to use, such as 512-1023",
       "",
       "Fields for kind=sequence:",
       "  mode            range (default), monotonic or gapless",

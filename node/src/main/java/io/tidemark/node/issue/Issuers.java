@@ -1,5 +1,6 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -50,7 +51,7 @@ public final class Issuers {
   private final DatedNumbers dated;
   private final IdempotentIssuer idempotent;
   private final TimeLine timeLine;
-  private final ConcurrentHashMap<WorkerClass, WorkerLine> workerLines = new ConcurrentHashMap<>();
+  private final ConcurrentHashMap<WorkerSource, WorkerLine> workerLines = new ConcurrentHashMap<>();
   private final Map<Kind, Issuer> builtIn;
   private final List<WorkerLine> builtInWorkers;
   private final ConcurrentHashMap<NamespaceKey, InUse> ofNamespace = new ConcurrentHashMap<>();
@@ -60,6 +61,9 @@ public final class Issuers {
   private final AtomicLong replacements = new AtomicLong();
 
   private volatile boolean warm;
+
+  /** Where a worker number comes from: a class, or a range of it. */
+  private record WorkerSource(WorkerClass workerClass, @Nullable WorkerRange workers) {}
 
   /** An issuer, and whether it was used since the last sweep. */
   private static final class InUse {
@@ -301,17 +305,17 @@ public final class Issuers {
       throw new IllegalStateException("%s has no layout but %s".formatted(kind, form));
     }
     SnowflakeLayout layout = rule.layout();
-    return new SnowflakeIssuer(kind, layout, workerLine(WorkerClass.of(layout)), context);
+    return new SnowflakeIssuer(kind, layout, workerLine(WorkerClass.of(layout), rule.workers()), context);
   }
 
   /**
-   * Returns the line of a worker class. It lives as long as the process, because its counters
+   * Returns the line of a worker class and range. It lives as long as the process, because its counters
    * record what was stamped in a window that may be granted again. There are 66 classes, one for
-   * each combination of tick length and worker number width.
+   * each combination of tick length and worker number width, and a range is added only when a namespace issues from it.
    */
-  private WorkerLine workerLine(WorkerClass workerClass) {
+  private WorkerLine workerLine(WorkerClass workerClass, @Nullable WorkerRange workers) {
     WorkerLine line =
-        workerLines.computeIfAbsent(workerClass, absent -> new WorkerLine(context, absent));
+        workerLines.computeIfAbsent(new WorkerSource(workerClass, workers), _ -> new WorkerLine(context, workerClass, workers));
     if (dropped) {
       line.drop(); // A concurrent drop() may have missed this entry.
     }

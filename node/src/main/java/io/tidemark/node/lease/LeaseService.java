@@ -1,5 +1,6 @@
 package io.tidemark.node.lease;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
@@ -206,22 +207,30 @@ public final class LeaseService implements Leases {
 
   @Override
   public Result<WorkerNumber> claimNumber(
-      RequestContext context, NamespaceName pool, String holder, int bits, Duration life) {
+      RequestContext context, NamespaceName pool, String holder, int bits, Duration life, @Nullable WorkerRange workers) {
+    if (workers != null && state.read(view -> view.cluster().featureLevel()) < FeatureLevel.REGISTRY) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.UNKNOWN_FEATURE,
+              "workers needs feature level %d; upgrade every member and finish the upgrade first"
+                  .formatted(FeatureLevel.REGISTRY)));
+    }
+    WorkerRange range = WorkerRange.orAll(workers, bits);
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);
-    if (exceedsShare(key, holder)) {
+    if (exceedsShare(key, holder, range)) {
       return Result.failure(
           Problem.refused(
               Problem.Code.LIMIT_REACHED,
               "tenant %s has used up its share of the cluster's capacity for worker pools or their numbers; share a pool among more generators"
                   .formatted(context.tenant())));
     }
-    if (state.read(view -> needsEndedWindow(view, key, holder, bits))) {
+    if (state.read(view -> needsEndedWindow(view, key, holder, bits, range))) {
       clocks.refresh().join();
     }
     Result<WorkerNumber> result =
         commands.untilDecided(
             context,
-            new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis()),
+            new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis(), workers),
             (outcome, position) ->
                 outcome
                         instanceof
@@ -234,7 +243,7 @@ public final class LeaseService implements Leases {
                     : null);
     if (result instanceof Result.Failure<WorkerNumber>(Problem problem)
         && problem.code() == Problem.Code.WORKERS_EXHAUSTED) {
-      int seconds = state.read(view -> secondsUntilFree(view, key));
+      int seconds = state.read(view -> secondsUntilFree(view, key, range));
       return Result.failure(
           new Problem(
               problem.code(), problem.detail(), problem.effect(), true, seconds, problem.faults()));
@@ -243,38 +252,46 @@ public final class LeaseService implements Leases {
   }
 
   /** Returns the time until the first window of a full pool ends, unless its holder renews it. */
-  private int secondsUntilFree(View view, NamespaceKey pool) {
-    LongSummaryStatistics ends = new LongSummaryStatistics();
-    view.table(PoolNumberRecord.TABLE)
-        .scanGroup(
-            new PoolNumberKey(pool, 0),
-            number -> number.pool().equals(pool),
-            (_, record) -> {
-              ends.accept(record.window().endMillis());
-              return true;
-            });
+  private int secondsUntilFree(View view, NamespaceKey pool, WorkerRange range) {
+    LongSummaryStatistics ends = windowEnds(view, pool, range);
     long now = Math.max(view.cluster().replicatedTimeMillis(), clocks.majorityMillis());
     long millis = ends.getCount() == 0 ? 0 : ends.getMin() - now;
     return Math.clamp(Math.ceilDiv(millis, 1_000), 1, Integer.MAX_VALUE);
   }
 
+  /** Summarizes the window ends of the numbers in a range that were ever assigned. */
+  private static LongSummaryStatistics windowEnds(View view, NamespaceKey pool, WorkerRange range) {
+    LongSummaryStatistics ends = new LongSummaryStatistics();
+    view.table(PoolNumberRecord.TABLE)
+        .scanGroup(
+            new PoolNumberKey(pool, 0),
+            number -> number.pool().equals(pool),
+            (number, record) -> {
+              if (range.contains(number.number())) {
+                ends.accept(record.window().endMillis());
+              }
+              return true;
+            });
+    return ends;
+  }
+
   /** Returns whether the claim can succeed only if another holder's window has ended. */
-  private static boolean needsEndedWindow(View view, NamespaceKey pool, String holder, int bits) {
+  private static boolean needsEndedWindow(View view, NamespaceKey pool, String holder, int bits, WorkerRange range) {
     PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
     return known != null
-        && (known.bits() != bits || (isFull(view, pool) && !hasNumber(view, pool, holder)));
+        && (known.bits() != bits || (isFull(view, pool, range) && !hasNumber(view, pool, holder)));
   }
 
-  private boolean exceedsShare(NamespaceKey pool, String holder) {
+  private boolean exceedsShare(NamespaceKey pool, String holder, WorkerRange range) {
     return !shares.hasRoom(TenantShares.POOLS, pool)
         || (shares.isUsedUp(TenantShares.POOL_NUMBERS, pool.tenant())
-            && state.read(view -> !isFull(view, pool) && !hasNumber(view, pool, holder)));
+            && state.read(view -> !isFull(view, pool, range) && !hasNumber(view, pool, holder)));
   }
 
-  /** Returns whether all numbers of the pool have been assigned, so that claims must reuse them. */
-  private static boolean isFull(View view, NamespaceKey pool) {
+  /** Returns whether all numbers of the range have been assigned, so that claims must reuse them. */
+  private static boolean isFull(View view, NamespaceKey pool, WorkerRange range) {
     PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
-    return known != null && known.used() == 1 << known.bits();
+    return known != null && known.used() >= range.size() && windowEnds(view, pool, range).getCount() == range.size();
   }
 
   private static boolean hasNumber(View view, NamespaceKey pool, String holder) {

@@ -1,5 +1,6 @@
 package io.tidemark.node.namespace;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -47,7 +48,7 @@ final class ExampleIds {
     ExampleIds examples = new ExampleIds(millis, random);
     int first = random.nextInt(COUNTER_BOUND);
     return rule.form() instanceof Form.LaidOut(SnowflakeRule layout)
-        ? examples.snowflakes(layout.layout(), count)
+        ? examples.snowflakes(layout, count)
         : IntStream.range(first, first + count)
             .mapToObj(counter -> examples.id(rule.kind(), rule.form(), counter))
             .toList();
@@ -92,9 +93,11 @@ final class ExampleIds {
   }
 
   /** Returns one ID per tick, because a layout may have too few sequence bits for more. */
-  private List<String> snowflakes(SnowflakeLayout layout, int count) {
+  private List<String> snowflakes(SnowflakeRule rule, int count) {
+    SnowflakeLayout layout = rule.layout();
+    WorkerRange workers = WorkerRange.orAll(rule.workers(), rule.workerBits());
     long tick = Math.clamp(layout.tickAt(millis), 0, layout.tickEnd() - count);
-    int worker = random.nextInt(1 << layout.workerBits());
+    int worker = workers.first() + random.nextInt(workers.size());
     return IntStream.range(0, count)
         .mapToObj(i -> DecimalText.format(layout.encode(tick + i, worker, 0)))
         .toList();

@@ -1,5 +1,7 @@
 package io.tidemark.node.service;
 
+import io.tidemark.core.value.WorkerRange;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -39,9 +41,16 @@ public interface Leases {
    *
    * @param holder identifies one run of a generator
    * @param bits the width of a worker number
+   * @param workers the numbers that the generator accepts; null for all
    */
   Result<WorkerNumber> claimNumber(
-      RequestContext context, NamespaceName pool, String holder, int bits, Duration life);
+      RequestContext context, NamespaceName pool, String holder, int bits, Duration life, @Nullable WorkerRange workers);
+
+  /** Acquires or renews any worker number of a pool. */
+  default Result<WorkerNumber> claimNumber(
+      RequestContext context, NamespaceName pool, String holder, int bits, Duration life) {
+    return claimNumber(context, pool, holder, bits, life, null);
+  }
 
   /**
    * A lease that is held.

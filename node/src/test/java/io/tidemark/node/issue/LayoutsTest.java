@@ -1,5 +1,6 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.core.value.WorkerRange;
 import static io.tidemark.node.issue.TestingNode.id;
 import static io.tidemark.node.issue.TestingNode.ids;
 import static io.tidemark.node.issue.TestingNode.key;
@@ -52,6 +53,30 @@ final class LayoutsTest {
   private Issuer put(String name, SnowflakeLayout layout) {
     node.put(name, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(SnowflakeRule.of(layout))));
     return of(issuers, name);
+  }
+
+  private Issuer put(String name, int firstWorker, int lastWorker) {
+    SnowflakeRule rule = SnowflakeRule.of(SnowflakeLayout.DEFAULT).withWorkers(new WorkerRange(firstWorker, lastWorker));
+    node.put(name, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(rule)));
+    issuers.dropHeld(key(name));
+    return of(issuers, name);
+  }
+
+  private int worker(Issuer issuer) {
+    return SnowflakeLayout.DEFAULT.worker(issue(issuer, 1).getFirst());
+  }
+
+  @Test
+  void eachRangeOfWorkersHasItsOwnNumberEvenIfRangesOverlap() {
+    assertEquals(0, worker(put("all", SnowflakeLayout.DEFAULT)));
+    assertEquals(512, worker(put("a", 512, 1023)));
+    assertEquals(512, worker(put("b", 512, 1023)));
+    assertEquals(513, worker(put("c", 512, 600)));
+    assertEquals(1, worker(put("d", 0, 1)));
+    assertEquals(700, worker(put("a", 700, 701)), "the range of a namespace can change");
+    Problem full = problem(node.issue(put("e", 512, 513), 1));
+    assertEquals(Problem.Code.WORKERS_EXHAUSTED, full.code());
+    assertTrue(full.detail().contains("512-513"), full::detail);
   }
 
   private List<Long> issue(Issuer issuer, int count) {

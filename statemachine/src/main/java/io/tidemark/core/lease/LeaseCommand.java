@@ -1,5 +1,7 @@
 package io.tidemark.core.lease;
 
+import io.tidemark.core.value.WorkerRange;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -41,7 +43,18 @@ public sealed interface LeaseCommand extends Command {
    * @param holder identifies one run of a generator, because another run doesn't know which
    *     timestamps this one used
    * @param bits the width of a worker number, 1 to {@link PoolRecord#BITS_MAX}
+   * @param workers the numbers that the generator accepts; null for all
    */
-  record ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis)
-      implements LeaseCommand {}
+  record ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis, @Nullable WorkerRange workers)
+      implements LeaseCommand {
+
+    public ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis) {
+      this(pool, holder, bits, ttlMillis, null);
+    }
+
+    @Override
+    public int featureLevel() {
+      return WorkerRange.featureLevel(workers, FeatureLevel.ACCESS);
+    }
+  }
 }

@@ -8,7 +8,7 @@ import io.tidemark.core.value.NamespaceKey;
  * A pool of worker numbers for generators outside the cluster.
  *
  * @param bits the width of a number
- * @param used how many numbers were ever leased, counting up from 0
+ * @param used how many numbers were ever leased
  */
 public record PoolRecord(int bits, int used) {
 
@@ -18,8 +18,4 @@ public record PoolRecord(int bits, int used) {
 
   /** The maximum width of a number. It is small because a claim scans the whole pool. */
   public static final int BITS_MAX = 12;
-
-  int size() {
-    return 1 << bits;
-  }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.core.lease;
 
+import java.util.Optional;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -43,6 +45,11 @@ final class PoolRules {
     if (command.bits() < 1 || command.bits() > PoolRecord.BITS_MAX) {
       return invalid("%d is not within 1..%d".formatted(command.bits(), PoolRecord.BITS_MAX));
     }
+    WorkerRange range = WorkerRange.orAll(command.workers(), command.bits());
+    Optional<FieldFault> fault = range.fault(command.bits());
+    if (fault.isPresent()) {
+      return invalid(fault.get());
+    }
     NamespaceKey key = new NamespaceKey(envelope.tenant(), command.pool());
     PoolRecord pool = transition.view().table(PoolRecord.TABLE).get(key);
     if (pool != null && pool.bits() != command.bits()) {
@@ -58,7 +65,14 @@ final class PoolRules {
           RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of pools");
     }
     PoolRecord known = pool == null ? new PoolRecord(command.bits(), 0) : pool;
-    Found found = find(transition, key, known, command.holder());
+    Found found = find(transition, key, range, command.holder());
+    if (found != null && !range.contains(found.key().number())) {
+      return invalid(
+          new FieldFault(
+              "workers",
+              "%s does not contain number %d, which this holder already has; restart the generator with a new holder"
+                  .formatted(range, found.key().number())));
+    }
     if (found != null && found.last() == null && transition.isNearlyFull(PoolNumberRecord.TABLE)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED, "the cluster has reached its limit of worker numbers");
@@ -66,8 +80,8 @@ final class PoolRules {
     if (found == null) {
       return Rejected.of(
           RejectionReason.NO_WORKER_FREE,
-          "all %d numbers of pool %s are in use; each is free a minute after its generator has stopped"
-              .formatted(known.size(), command.pool()));
+          "all %d numbers of pool %s%s are in use; each is free a minute after its generator has stopped"
+              .formatted(range.size(), command.pool(), command.workers() == null ? "" : " in " + range));
     }
     return grant(transition, envelope, command, known, found);
   }
@@ -106,7 +120,7 @@ final class PoolRules {
     if (own == null) {
       recordLease(transition, envelope, found.key(), next);
     }
-    int used = Math.max(pool.used(), found.key().number() + 1);
+    int used = last == null ? pool.used() + 1 : pool.used();
     transition.put(PoolRecord.TABLE, found.key().pool(), new PoolRecord(pool.bits(), used));
     return new LeaseOutcome.NumberClaimed(found.key().number(), next.window(), next.token());
   }
@@ -136,13 +150,14 @@ final class PoolRules {
     return !used[0];
   }
 
-  /** Returns the holder's own number, or else an unused one, or else the one that expired first. */
+  /** Returns the holder's own number, or else the lowest unused one in the range, or else the one in the range that expired first. */
   private static @Nullable Found find(
-      Transition transition, NamespaceKey key, PoolRecord pool, String holder) {
+      Transition transition, NamespaceKey key, WorkerRange range, String holder) {
     long now = transition.replicatedTimeMillis();
     Found[] own = new Found[1];
     Found[] free = new Found[1];
     long[] freeSince = {Long.MAX_VALUE};
+    int[] unused = {range.first()};
     transition
         .view()
         .table(PoolNumberRecord.TABLE)
@@ -154,6 +169,12 @@ final class PoolRules {
                 own[0] = new Found(number, record);
                 return false;
               }
+              if (number.number() == unused[0]) {
+                unused[0]++;
+              }
+              if (!range.contains(number.number())) {
+                return true;
+              }
               long end = record.window().endMillis();
               if (end <= now && end < freeSince[0]) {
                 freeSince[0] = end;
@@ -164,14 +185,17 @@ final class PoolRules {
     if (own[0] != null) {
       return own[0];
     }
-    return pool.used() < pool.size()
-        ? new Found(new PoolNumberKey(key, pool.used()), null)
+    return range.contains(unused[0])
+        ? new Found(new PoolNumberKey(key, unused[0]), null)
         : free[0];
   }
 
   private static Rejected invalid(String detail) {
-    return new Rejected(
-        RejectionReason.RULE_INVALID, "bits: " + detail, List.of(new FieldFault("bits", detail)));
+    return invalid(new FieldFault("bits", detail));
+  }
+
+  private static Rejected invalid(FieldFault fault) {
+    return new Rejected(RejectionReason.RULE_INVALID, fault.field() + ": " + fault.detail(), List.of(fault));
   }
 
   /** Records the event for a worker number that was leased to a new holder. */

@@ -6,7 +6,7 @@ import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UuidRendering;
 import java.util.List;
 
-/** The format options of a namespace's kind. They can't change after the namespace is created. */
+/** The format options of a namespace's kind. Their {@link #frozenPart} can never change. */
 public sealed interface Form {
 
   /** The kind has no options, or they are part of the sequence rule. */
@@ -44,6 +44,14 @@ public sealed interface Form {
       case Prefixed _ -> "prefix";
       case LaidOut _ -> "layout";
     };
+  }
+
+  /**
+   * Returns the form without the range of worker numbers. The range may change, because the windows
+   * of a number never overlap, whichever range it was claimed from.
+   */
+  default Form frozenPart() {
+    return this instanceof LaidOut(SnowflakeRule layout) ? new LaidOut(layout.withWorkers(null)) : this;
   }
 
   /** Validates this form for a kind. Returns an empty list if it is valid. */

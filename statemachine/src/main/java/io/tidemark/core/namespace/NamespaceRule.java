@@ -206,7 +206,7 @@ public record NamespaceRule(
       return List.of("kind");
     }
     List<String> changed = new ArrayList<>();
-    if (!form.equals(other.form)) {
+    if (!form.frozenPart().equals(other.form.frozenPart())) {
       changed.add(form.field());
     }
     SequenceRule mine = sequence;

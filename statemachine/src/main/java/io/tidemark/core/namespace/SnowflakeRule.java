@@ -1,5 +1,7 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.value.WorkerRange;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
@@ -8,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The bit layout of a namespace's snowflakes. All fields are frozen. The constructor does not
+ * The bit layout of a namespace's snowflakes. All fields but {@code workers} are frozen. The constructor does not
  * validate them; see {@link #faults}.
  *
  * @param epochMillis the Unix time of tick 0
@@ -17,6 +19,7 @@ import java.util.Set;
  * @param workerBits the width of the worker number
  * @param sequenceBits the width of the counter within a tick
  * @param order the order of worker number and counter
+ * @param workers the worker numbers that the nodes may use; null for all
  */
 public record SnowflakeRule(
     long epochMillis,
@@ -24,7 +27,8 @@ public record SnowflakeRule(
     int timeBits,
     int workerBits,
     int sequenceBits,
-    FieldOrder order) {
+    FieldOrder order,
+    @Nullable WorkerRange workers) {
 
   /** The allowed tick lengths. Each has its own class of worker numbers. */
   public static final Set<Integer> TIME_UNITS_MILLIS = Set.of(1, 10, 1_000);
@@ -34,6 +38,11 @@ public record SnowflakeRule(
 
   /** The latest epoch: 2^48 - 1, in the year 10889. */
   public static final long EPOCH_MILLIS_MAX = (1L << 48) - 1;
+
+  /** Creates a rule that allows all worker numbers. */
+  public SnowflakeRule(long epochMillis, int timeUnitMillis, int timeBits, int workerBits, int sequenceBits, FieldOrder order) {
+    this(epochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, null);
+  }
 
   /** Returns the rule for a layout. */
   public static SnowflakeRule of(SnowflakeLayout layout) {
@@ -49,7 +58,12 @@ public record SnowflakeRule(
   /** Returns a copy with another epoch. */
   public SnowflakeRule since(long otherEpochMillis) {
     return new SnowflakeRule(
-        otherEpochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order);
+        otherEpochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, workers);
+  }
+
+  /** Returns a copy with another range of worker numbers. */
+  public SnowflakeRule withWorkers(@Nullable WorkerRange range) {
+    return new SnowflakeRule(epochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, range);
   }
 
   /**
@@ -89,14 +103,15 @@ public record SnowflakeRule(
               "time_bits %d, worker_bits %d and sequence_bits %d are %d bits together, more than the %d that an ID of this kind has"
                   .formatted(timeBits, workerBits, sequenceBits, bits, bitsMax)));
     }
+    if (faults.size() == before && workers != null) {
+      workers.fault(workerBits).ifPresent(faults::add);
+    }
     return List.copyOf(faults);
   }
 
   /** Returns the lowest feature level that supports this layout. */
   int featureLevel() {
-    return timeBits < FORMER_TIME_BITS_MIN
-        ? NamespaceRule.STATUTORY_LEVEL
-        : NamespaceRule.FORMS_LEVEL;
+    return WorkerRange.featureLevel(workers, timeBits < FORMER_TIME_BITS_MIN ? NamespaceRule.STATUTORY_LEVEL : NamespaceRule.FORMS_LEVEL);
   }
 
   /**

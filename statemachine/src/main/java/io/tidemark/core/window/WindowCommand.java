@@ -1,8 +1,16 @@
 package io.tidemark.core.window;
 
+import io.tidemark.core.value.WorkerRange;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.core.command.Command;
 
-/** Commands on time windows and snowflake worker numbers, decided by {@link WindowRules}. */
+/**
+ * Commands on time windows and snowflake worker numbers, decided by {@link WindowRules}.
+ *
+ * <p>The holder of a worker number is an incarnation together with the {@code workers} that it
+ * claimed from; null stands for the whole class. A process that serves several ranges is therefore
+ * several holders, which exclude each other as different processes do.
+ */
 public sealed interface WindowCommand extends Command {
 
   /** How far a window may run ahead of replicated time. */
@@ -15,8 +23,18 @@ public sealed interface WindowCommand extends Command {
    * @param expectedEndMillis the current end as the owner knows it; 0 if there is no window yet
    * @param newEndMillis exclusive; at most {@link #WINDOW_AHEAD_MILLIS_MAX} after replicated time
    */
-  record ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis)
-      implements WindowCommand {}
+  record ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis, @Nullable WorkerRange workers)
+      implements WindowCommand {
+
+    public ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis) {
+      this(owner, expectedEndMillis, newEndMillis, null);
+    }
+
+    @Override
+    public int featureLevel() {
+      return WorkerRange.featureLevel(workers, 1);
+    }
+  }
 
   /**
    * Claims a worker number and a window for the proposing incarnation. A retry returns the same
@@ -24,12 +42,32 @@ public sealed interface WindowCommand extends Command {
    *
    * @param windowEndMillis exclusive, bounded as in {@link ExtendWindow}
    */
-  record ClaimWorker(WorkerClass workerClass, long windowEndMillis) implements WindowCommand {}
+  record ClaimWorker(WorkerClass workerClass, long windowEndMillis, @Nullable WorkerRange workers) implements WindowCommand {
+
+    public ClaimWorker(WorkerClass workerClass, long windowEndMillis) {
+      this(workerClass, windowEndMillis, null);
+    }
+
+    @Override
+    public int featureLevel() {
+      return WorkerRange.featureLevel(workers, 1);
+    }
+  }
 
   /**
    * Releases a worker number. The proposer must stop using it first.
    *
    * @param usedUntilMillis exclusive: the owner used no timestamp at or after this time
    */
-  record ReleaseWorker(WorkerKey worker, long usedUntilMillis) implements WindowCommand {}
+  record ReleaseWorker(WorkerKey worker, long usedUntilMillis, @Nullable WorkerRange workers) implements WindowCommand {
+
+    public ReleaseWorker(WorkerKey worker, long usedUntilMillis) {
+      this(worker, usedUntilMillis, null);
+    }
+
+    @Override
+    public int featureLevel() {
+      return WorkerRange.featureLevel(workers, 1);
+    }
+  }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.window;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -14,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Grants time windows to incarnations and to snowflake worker numbers. */
 public final class WindowRules {
+
+  /**
+   * For how many ranges one incarnation may hold numbers of a class at a time. All tenants share a
+   * class, so namespaces with many different ranges must not be able to occupy all of it.
+   */
+  static final int RANGES_HELD_MAX = 8;
 
   private WindowRules() {}
 
@@ -51,7 +58,7 @@ public final class WindowRules {
       Transition transition, Envelope envelope, WindowCommand.ExtendWindow command, WorkerKey key) {
     ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().table(WorkerRecord.TABLE);
     WorkerRecord worker = workers.get(key);
-    if (worker == null || !worker.owner().equals(envelope.incarnation())) {
+    if (worker == null || !worker.isHeldBy(envelope.incarnation(), command.workers())) {
       return notOwner("worker " + key.number(), envelope);
     }
     if (isOlder(envelope, worker)) {
@@ -62,7 +69,7 @@ public final class WindowRules {
       transition.put(
           WorkerRecord.TABLE,
           key,
-          new WorkerRecord(worker.owner(), worker.node(), window, envelope.nonce()));
+          new WorkerRecord(worker.owner(), worker.node(), window, envelope.nonce(), worker.workers()));
     }
     return outcome;
   }
@@ -97,7 +104,11 @@ public final class WindowRules {
     ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().table(WorkerRecord.TABLE);
     WorkerClass workerClass = command.workerClass();
     long now = transition.replicatedTimeMillis();
-    WorkerChoice choice = new WorkerChoice(envelope, now);
+    WorkerRange range = command.workers();
+    if (range != null && range.last() >= workerClass.size()) {
+      return Rejected.of(RejectionReason.BAD_COMMAND, "the class has no worker " + range.last());
+    }
+    WorkerChoice choice = new WorkerChoice(envelope, command, now);
     workers.scanGroup(
         new WorkerKey(workerClass, 0),
         key -> key.workerClass().equals(workerClass),
@@ -110,7 +121,19 @@ public final class WindowRules {
         return new WindowOutcome.WorkerClaimed(owned, worker.window());
       }
     }
+    if (range != null && choice.rangesHeld() >= RANGES_HELD_MAX) {
+      return Rejected.of(
+          RejectionReason.NO_WORKER_FREE,
+          "node %s already holds worker numbers of this class for %d other ranges, which is the limit; give more namespaces the same workers"
+              .formatted(envelope.proposer(), RANGES_HELD_MAX));
+    }
     WorkerKey key = choice.best(workerClass);
+    if (key == null && range != null) {
+      return Rejected.of(
+          RejectionReason.NO_WORKER_FREE,
+          "all worker numbers in %s are in use; every node needs one for each range that its namespaces use, so widen workers, or retry when a window has ended"
+              .formatted(range));
+    }
     if (key == null) {
       return Rejected.of(
           RejectionReason.NO_WORKER_FREE,
@@ -135,7 +158,7 @@ public final class WindowRules {
     transition.put(
         WorkerRecord.TABLE,
         key,
-        new WorkerRecord(envelope.incarnation(), envelope.proposer(), window, envelope.nonce()));
+        new WorkerRecord(envelope.incarnation(), envelope.proposer(), window, envelope.nonce(), command.workers()));
     return new WindowOutcome.WorkerClaimed(key, window);
   }
 
@@ -143,7 +166,7 @@ public final class WindowRules {
       Transition transition, Envelope envelope, WindowCommand.ReleaseWorker command) {
     ReadableTable<WorkerKey, WorkerRecord> workers = transition.view().table(WorkerRecord.TABLE);
     WorkerRecord worker = workers.get(command.worker());
-    if (worker == null || !worker.owner().equals(envelope.incarnation())) {
+    if (worker == null || !worker.isHeldBy(envelope.incarnation(), command.workers())) {
       return notOwner("worker " + command.worker().number(), envelope);
     }
     if (isOlder(envelope, worker)) {

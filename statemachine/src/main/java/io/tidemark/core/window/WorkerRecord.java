@@ -1,5 +1,8 @@
 package io.tidemark.core.window;
 
+import java.util.Objects;
+import io.tidemark.core.value.WorkerRange;
+import org.jspecify.annotations.Nullable;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
@@ -13,14 +16,24 @@ import io.tidemark.core.value.TimeWindow;
  * @param window the last granted window; its end decreases only when the owner releases it
  * @param windowNonce the nonce of the command that granted the window, or of a later repeated
  *     claim. The owner's commands with a lower nonce are stale
+ * @param workers the range that the owner claimed from; null for the whole class
  */
 public record WorkerRecord(
-    IncarnationNumber owner, NodeName node, TimeWindow window, long windowNonce) {
+    IncarnationNumber owner, NodeName node, TimeWindow window, long windowNonce, @Nullable WorkerRange workers) {
 
   /** Where these records are stored. */
   public static final TableId<WorkerKey, WorkerRecord> TABLE = new TableId<>("workers", 5);
 
+  /** Creates the record of a number that was claimed from the whole class. */
+  public WorkerRecord(IncarnationNumber owner, NodeName node, TimeWindow window, long windowNonce) {
+    this(owner, node, window, windowNonce, null);
+  }
+
+  boolean isHeldBy(IncarnationNumber incarnation, @Nullable WorkerRange range) {
+    return owner.equals(incarnation) && Objects.equals(workers, range);
+  }
+
   WorkerRecord claimedAgain(long nonce) {
-    return new WorkerRecord(owner, node, window, Math.max(windowNonce, nonce));
+    return new WorkerRecord(owner, node, window, Math.max(windowNonce, nonce), workers);
   }
 }

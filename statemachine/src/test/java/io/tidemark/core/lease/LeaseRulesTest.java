@@ -1,5 +1,6 @@
 package io.tidemark.core.lease;
 
+import io.tidemark.core.value.WorkerRange;
 import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -96,6 +97,30 @@ final class LeaseRulesTest {
     assertEquals(1L, cluster.find(view -> view.table(LeaseRecord.TABLE).rows()).orElseThrow());
     long later = leased(n1, "a", SECOND).lease().token();
     assertTrue(later > token);
+  }
+
+  private static Command claim(String holder, int first, int last) {
+    return new LeaseCommand.ClaimNumber(TILL, holder, 2, 60 * SECOND, new WorkerRange(first, last));
+  }
+
+  private int number(Command claim) {
+    return n1.granted(LeaseOutcome.NumberClaimed.class, claim).number();
+  }
+
+  @Test
+  void aGeneratorGetsOnlyNumbersOfItsRange() {
+    assertEquals(2, number(claim("a", 2, 3)));
+    assertEquals(3, number(claim("b", 2, 3)));
+    assertEquals(2, number(claim("a", 2, 3)));
+    assertRejected(RejectionReason.NO_WORKER_FREE, n1.propose(claim("c", 2, 3)));
+    assertRejected(RejectionReason.RULE_INVALID, n1.propose(claim("a", 0, 1)));
+    assertRejected(RejectionReason.RULE_INVALID, n1.propose(claim("c", 2, 4)));
+    assertEquals(0, number(new LeaseCommand.ClaimNumber(TILL, "d", 2, SECOND)));
+    assertEquals(1, number(claim("e", 1, 3)));
+    cluster.passMillis(30 * SECOND);
+    assertRejected(RejectionReason.NO_WORKER_FREE, n1.propose(claim("c", 2, 3)));
+    cluster.passMillis(32 * SECOND);
+    assertEquals(2, number(claim("c", 2, 3)));
   }
 
   @Test

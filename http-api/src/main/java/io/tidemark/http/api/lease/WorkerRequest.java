@@ -1,5 +1,6 @@
 package io.tidemark.http.api.lease;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.DurationText;
@@ -15,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param bits width of the worker number
  * @param ttl the lease duration, such as 60s
+ * @param workers the numbers to choose from, such as 512-1023; by default all
  */
 public record WorkerRequest(
-    @Min(1) @Max(PoolRecord.BITS_MAX) @Nullable Integer bits, @DurationString @Nullable String ttl)
+    @Min(1) @Max(PoolRecord.BITS_MAX) @Nullable Integer bits, @DurationString @Nullable String ttl, @Nullable String workers)
     implements Validated {
 
   private static final int BITS_DEFAULT = 10;
@@ -26,6 +28,17 @@ public record WorkerRequest(
   @Override
   public void validate(FieldErrors errors) {
     LeaseChecks.checkTtl(errors, timeToLive());
+    WorkerRange range = range();
+    if (workers != null && range == null) {
+      errors.addError("workers", WorkerRange.FAULT);
+    } else if (range != null && width() >= 1 && width() <= PoolRecord.BITS_MAX) {
+      range.fault(width()).ifPresent(fault -> errors.addError(fault.field(), fault.detail()));
+    }
+  }
+
+  /** Returns the numbers to choose from, or null for all. */
+  public @Nullable WorkerRange range() {
+    return workers == null ? null : WorkerRange.parse(workers).orElse(null);
   }
 
   /** Returns the width of the worker number, or its default. */

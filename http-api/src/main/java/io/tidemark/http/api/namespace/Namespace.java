@@ -1,5 +1,6 @@
 package io.tidemark.http.api.namespace;
 
+import java.util.Objects;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param rendering the text format of {@code uuid7} and {@code uuid4}
  * @param prefix the prefix of a {@code typeid}
  * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
+ * @param workers the worker numbers that snowflakes may use, if they are restricted
  * @param exhaustedAt when the namespace runs out of IDs
  * @param description free-form text
  * @param labels free-form key-value labels
@@ -55,6 +57,7 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
     @JsonInclude(NON_NULL) @Nullable String prefix,
     @JsonInclude(NON_NULL) @Nullable Layout layout,
+    @JsonInclude(NON_NULL) @Nullable String workers,
     @JsonInclude(NON_NULL) @Nullable Instant exhaustedAt,
     String description,
     Map<String, String> labels,
@@ -180,6 +183,7 @@ public record Namespace(
         rule.form() instanceof Form.Rendered(var rendering) ? ApiNames.of(rendering) : null,
         rule.form() instanceof Form.Prefixed(var prefix) ? prefix : null,
         rule.form() instanceof Form.LaidOut(var layout) ? Layout.of(layout) : null,
+        rule.form() instanceof Form.LaidOut(var layout) ? Objects.toString(layout.workers(), null) : null,
         exhaustion.isPresent() ? Instant.ofEpochMilli(exhaustion.getAsLong()) : null,
         rule.description(),
         rule.labels(),

@@ -1,5 +1,6 @@
 package io.tidemark.http.api.namespace;
 
+import io.tidemark.core.value.WorkerRange;
 import static java.util.Objects.requireNonNullElse;
 
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param rendering the text format of {@code uuid7} and {@code uuid4}
  * @param prefix the prefix; required for {@code typeid}
  * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
+ * @param workers the worker numbers that snowflakes may use, such as 512-1023
  * @param description free-form text
  * @param labels free-form key-value labels
  */
@@ -64,6 +66,7 @@ public record RuleRequest(
     @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
     @Nullable String prefix,
     @Nullable Layout layout,
+    @Nullable String workers,
     @Schema(maxLength = NamespaceRule.TEXT_LENGTH_MAX) @Nullable String description,
     @Nullable Map<String, String> labels) {
 
@@ -90,8 +93,16 @@ public record RuleRequest(
         yield new Form.Prefixed(requireNonNullElse(prefix, ""));
       }
       case Form.LaidOut(SnowflakeRule standard) ->
-          layout == null ? defaults : new Form.LaidOut(layout.toRule(standard, errors));
+          new Form.LaidOut((layout == null ? standard : layout.toRule(standard, errors)).withWorkers(workerRange(errors)));
     };
+  }
+
+  private @Nullable WorkerRange workerRange(FieldErrors errors) {
+    Optional<WorkerRange> parsed = Optional.ofNullable(workers).flatMap(WorkerRange::parse);
+    if (workers != null && parsed.isEmpty()) {
+      errors.addError("workers", WorkerRange.FAULT);
+    }
+    return parsed.orElse(null);
   }
 
   private SequenceRule sequence(FieldErrors errors) {

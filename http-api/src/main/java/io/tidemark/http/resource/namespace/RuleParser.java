@@ -32,7 +32,7 @@ final class RuleParser {
           "late",
           "zone");
 
-  private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout");
+  private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout", "workers");
 
   /** Response fields that a request can't set. */
   static final List<String> READ_ONLY_FIELDS =
@@ -97,6 +97,7 @@ final class RuleParser {
     }
     if (!(form instanceof Form.LaidOut)) {
       fields.forbid("layout", onlyFor("kinds snowflake and snowflake53", kind));
+      fields.forbid("workers", onlyFor("kinds snowflake and snowflake53", kind));
     }
   }
 

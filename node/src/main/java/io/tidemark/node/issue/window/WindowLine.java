@@ -1,5 +1,6 @@
 package io.tidemark.node.issue.window;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -145,6 +146,11 @@ public abstract class WindowLine {
     return enough ? null : next();
   }
 
+  /** Returns the range of worker numbers that this line is restricted to, or null. */
+  @Nullable WorkerRange workers() {
+    return null;
+  }
+
   /** Extends the current owner's window, or claims a new owner. */
   abstract CompletableFuture<ReservationResult> next();
 
@@ -180,7 +186,7 @@ public abstract class WindowLine {
     long expiryNanos = context.expiryNanos();
     Command command =
         new WindowCommand.ExtendWindow(
-            extension.owner(), extension.expectedEnd(), extension.newEnd());
+            extension.owner(), extension.expectedEnd(), extension.newEnd(), workers());
     return context
         .proposer()
         .propose(command, extension.nonce(), RequestContext.ofNode())

@@ -1,5 +1,6 @@
 package io.tidemark.node.issue.window;
 
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
@@ -16,13 +17,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process's snowflake worker number for one worker class. It is claimed on first use or by
+ * This process's snowflake worker number for one worker class and range. It is claimed on first use or by
  * {@link #warmUp}, and expires when it is not used.
  *
  * <ol>
  *   <li>There is one counter per sequence width, independent of the worker number. It serves all
  *       layouts of that width, which share their ticks and differ only in the epoch. A (tick,
- *       sequence) pair therefore never repeats within the process, in any namespace.
+ *       sequence) pair therefore never repeats within the line, in any namespace. Other lines of the process never hold the same number for the same time.
  *   <li>A counter never delays a number that is claimed later. A number is lost only after
  *       replicated time has passed the end of its window, and so all of its stamps. The next
  *       number's window starts after that.
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class WorkerLine extends WindowLine {
 
   private final WorkerClass workerClass;
+  private final @Nullable WorkerRange workers;
   private final Object lock = new Object();
   private volatile StampCounter @Nullable [] counters; // Indexed by sequence width.
   private volatile @Nullable WorkerKey worker;
@@ -40,7 +42,13 @@ public final class WorkerLine extends WindowLine {
 
   /** Creates the line for one worker class. */
   public WorkerLine(IssuingContext context, WorkerClass workerClass) {
+    this(context, workerClass, null);
+  }
+
+  /** Creates the line for a range of a worker class; null is the whole class. */
+  public WorkerLine(IssuingContext context, WorkerClass workerClass, @Nullable WorkerRange workers) {
     super(Kind.SNOWFLAKE, context);
+    this.workers = workers;
     this.workerClass = workerClass;
   }
 
@@ -110,7 +118,7 @@ public final class WorkerLine extends WindowLine {
             context()
                 .proposer()
                 .propose(
-                    new WindowCommand.ReleaseWorker(owned, poisonedEndMillis()),
+                    new WindowCommand.ReleaseWorker(owned, poisonedEndMillis(), workers),
                     RequestContext.ofNode());
       }
     }
@@ -140,7 +148,7 @@ public final class WorkerLine extends WindowLine {
     return context()
         .proposer()
         .propose(
-            new WindowCommand.ClaimWorker(workerClass, wantedEndMillis()),
+            new WindowCommand.ClaimWorker(workerClass, wantedEndMillis(), workers),
             claimNonce,
             RequestContext.ofNode())
         .thenApply(proposal -> claimed(proposal, expiryNanos));
@@ -182,6 +190,11 @@ public final class WorkerLine extends WindowLine {
   CompletableFuture<ReservationResult> lost(String detail) {
     worker = null;
     return next();
+  }
+
+  @Override
+  @Nullable WorkerRange workers() {
+    return workers;
   }
 
   @Override
