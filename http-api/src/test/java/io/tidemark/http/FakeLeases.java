@@ -1,7 +1,7 @@
 package io.tidemark.http;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -54,8 +54,15 @@ final class FakeLeases implements Leases {
 
   @Override
   public Result<WorkerNumber> claimNumber(
-      RequestContext context, NamespaceName pool, String holder, int bits, Duration life, @Nullable WorkerRange workers) {
+      RequestContext context,
+      NamespaceName pool,
+      String holder,
+      int bits,
+      Duration life,
+      @Nullable WorkerRange workers) {
     Instant begin = Instant.parse("2026-12-21T10:00:00Z");
-    return respond(context, new WorkerNumber(workers == null ? 7 : workers.first(), begin, begin.plus(life), 43));
+    return respond(
+        context,
+        new WorkerNumber(workers == null ? 7 : workers.first(), begin, begin.plus(life), 43));
   }
 }

@@ -421,6 +421,46 @@ final class NamespacesTest {
   }
 
   @Test
+  void theFieldsOfTheRegistrySurviveAPatch() throws Exception {
+    server.put(
+        ORDERS,
+        """
+        {"kind":"sequence","mode":"gapless","template":"{series}/{date:yyyy}/{seq}","reset":"yearly",
+         "early":"10d","chronological":true,"series_counter":"shared","retention":"3650d"}
+        """);
+    Reply patched = patch("{\"description\":\"x\"}");
+    assertEquals("10d", patched.json().path("early").asText(), patched.body());
+    assertTrue(patched.json().path("chronological").asBoolean());
+    assertEquals("shared", patched.json().path("series_counter").asText());
+    assertEquals("3650d", patched.json().path("retention").asText());
+    assertProblem(
+        server.put(ORDERS, "{\"kind\":\"sequence\",\"series_counter\":\"own\"}"),
+        422,
+        "rule_invalid");
+    assertProblem(server.put(ORDERS, "{\"kind\":\"ulid\",\"early\":\"1d\"}"), 422, "rule_invalid");
+  }
+
+  @Test
+  void onlySnowflakesTakeWorkersAndOnlyThoseThatFit() throws Exception {
+    server.put(ORDERS, "{\"kind\":\"snowflake\",\"workers\":\"512-1023\"}");
+    Reply patched = patch("{\"description\":\"x\"}");
+    assertEquals("512-1023", patched.json().path("workers").asText(), patched.body());
+    for (String kind : new String[] {"snowflake53", "ulid"}) {
+      assertProblem(
+          server.put(ORDERS, "{\"kind\":\"%s\",\"workers\":\"512-1023\"}".formatted(kind)),
+          422,
+          "rule_invalid");
+    }
+  }
+
+  @Test
+  void previewTakesASeriesAndADateWithoutARule() throws Exception {
+    Reply reply = server.post(ORDERS + "/preview?series=a&date=2026-11-30", "");
+    assertEquals("its own", reply.json().path("examples").path(0).asText(), reply.body());
+    assertProblem(server.post(ORDERS + "/preview?date=today", ""), 422, "request_invalid");
+  }
+
+  @Test
   void previewUsesTheStoredRuleOrTheOneInTheBody() throws Exception {
     Reply own = server.post(ORDERS + "/preview", "");
     assertEquals(

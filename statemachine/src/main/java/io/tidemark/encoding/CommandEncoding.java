@@ -45,18 +45,24 @@ final class CommandEncoding {
               .number(c.countWanted())
               .item(c, CommandEncoding::writePeriod);
       case WindowCommand.ExtendWindow c ->
-          out.array(4 + WorkerRangeEncoding.items(c.workers())).text("extend")
+          out.array(4 + WorkerRangeEncoding.items(c.workers()))
+              .text("extend")
               .item(c.owner(), ValueEncoding::writeOwner)
               .number(c.expectedEndMillis())
-              .number(c.newEndMillis()).item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
+              .number(c.newEndMillis())
+              .item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
       case WindowCommand.ClaimWorker c ->
-          out.array(3 + WorkerRangeEncoding.items(c.workers())).text("claim")
+          out.array(3 + WorkerRangeEncoding.items(c.workers()))
+              .text("claim")
               .item(c.workerClass(), ValueEncoding::writeWorkerClass)
-              .number(c.windowEndMillis()).item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
+              .number(c.windowEndMillis())
+              .item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
       case WindowCommand.ReleaseWorker c ->
-          out.array(3 + WorkerRangeEncoding.items(c.workers())).text("release")
+          out.array(3 + WorkerRangeEncoding.items(c.workers()))
+              .text("release")
               .item(c.worker(), ValueEncoding::writeWorker)
-              .number(c.usedUntilMillis()).item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
+              .number(c.usedUntilMillis())
+              .item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
       case NamespaceCommand.PutNamespace c -> {
         out.array(c.neverIssued() ? 5 : 4)
             .text("put")
@@ -154,11 +160,17 @@ final class CommandEncoding {
                   in.hasMore() && in.flag(),
                   ValueEncoding.readDetails(in));
           case "extend" ->
-              new WindowCommand.ExtendWindow(ValueEncoding.readOwner(in), in.number(), in.number(), WorkerRangeEncoding.read(in));
+              new WindowCommand.ExtendWindow(
+                  ValueEncoding.readOwner(in),
+                  in.number(),
+                  in.number(),
+                  WorkerRangeEncoding.read(in));
           case "claim" ->
-              new WindowCommand.ClaimWorker(ValueEncoding.readWorkerClass(in), in.number(), WorkerRangeEncoding.read(in));
+              new WindowCommand.ClaimWorker(
+                  ValueEncoding.readWorkerClass(in), in.number(), WorkerRangeEncoding.read(in));
           case "release" ->
-              new WindowCommand.ReleaseWorker(ValueEncoding.readWorker(in), in.number(), WorkerRangeEncoding.read(in));
+              new WindowCommand.ReleaseWorker(
+                  ValueEncoding.readWorker(in), in.number(), WorkerRangeEncoding.read(in));
           case "put" ->
               new NamespaceCommand.PutNamespace(
                   readNamespace(in),

@@ -92,7 +92,8 @@ final class LeaseEncoding {
               .text(c.pool().value())
               .text(c.holder())
               .number(c.bits())
-              .number(c.ttlMillis()).item(c, (to, claim) -> WorkerRangeEncoding.append(to, claim.workers()));
+              .number(c.ttlMillis())
+              .item(c, (to, claim) -> WorkerRangeEncoding.append(to, claim.workers()));
     }
   }
 
@@ -104,7 +105,11 @@ final class LeaseEncoding {
       case "lease_release" -> new LeaseCommand.Release(new NamespaceName(in.text()), in.number());
       case "pool_claim" ->
           new LeaseCommand.ClaimNumber(
-              new NamespaceName(in.text()), in.text(), in.smallNumber(), in.number(), WorkerRangeEncoding.read(in));
+              new NamespaceName(in.text()),
+              in.text(),
+              in.smallNumber(),
+              in.number(),
+              WorkerRangeEncoding.read(in));
       default -> new Command.Unrecognized(type);
     };
   }

@@ -302,13 +302,14 @@ public final class RecordEncoding {
   }
 
   static void writeWorker(CborWriter out, WorkerRecord worker) {
-    out.array(5 + WorkerRangeEncoding.items(worker.workers())).number(WORKER_VERSION)
+    out.array(5 + WorkerRangeEncoding.items(worker.workers()))
+        .number(WORKER_VERSION)
         .number(worker.owner().value())
         .text(worker.node().value())
         .item(worker.window(), ValueEncoding::writeWindow)
         .number(worker.windowNonce());
- WorkerRangeEncoding.append(out, worker.workers());
- out.end();
+    WorkerRangeEncoding.append(out, worker.workers());
+    out.end();
   }
 
   static WorkerRecord readWorker(CborReader in) {
@@ -318,8 +319,9 @@ public final class RecordEncoding {
             ValueEncoding.readIncarnation(in),
             new NodeName(in.text()),
             ValueEncoding.readWindow(in),
-            in.number(), WorkerRangeEncoding.read(in));
- in.close();
- return worker;
+            in.number(),
+            WorkerRangeEncoding.read(in));
+    in.close();
+    return worker;
   }
 }

@@ -217,7 +217,8 @@ final class ValueEncoding {
               .number(layout.timeBits())
               .number(layout.workerBits())
               .number(layout.sequenceBits())
-              .item(layout.order(), EnumEncoding.ORDER::write).item(layout, (to, rule) -> WorkerRangeEncoding.append(to, rule.workers()))
+              .item(layout.order(), EnumEncoding.ORDER::write)
+              .item(layout, (to, rule) -> WorkerRangeEncoding.append(to, rule.workers()))
               .end();
     }
   }
@@ -238,7 +239,8 @@ final class ValueEncoding {
                       in.smallNumber(),
                       in.smallNumber(),
                       in.smallNumber(),
-                      EnumEncoding.ORDER.read(in), type.equals("layout") ? null : WorkerRangeEncoding.read(in)));
+                      EnumEncoding.ORDER.read(in),
+                      type.equals("layout") ? null : WorkerRangeEncoding.read(in)));
           default -> throw UnsupportedVersionException.ofWord("form", type);
         };
     in.closeExactly();

@@ -443,7 +443,12 @@ final class GoldenFilesTest {
     for (Command command : LeaseSamples.commandsWithWorkers()) {
       goldens.add(entry("entry-workers-" + nameOf(command), command.featureLevel(), command));
     }
-    goldens.add(cbor("record-workers-of-a-range", LeaseSamples.WORKER_OF_RANGE, TableEncoding.WORKERS.encode(LeaseSamples.WORKER_OF_RANGE), TableEncoding.WORKERS::decode));
+    goldens.add(
+        cbor(
+            "record-workers-of-a-range",
+            LeaseSamples.WORKER_OF_RANGE,
+            TableEncoding.WORKERS.encode(LeaseSamples.WORKER_OF_RANGE),
+            TableEncoding.WORKERS::decode));
     Entry timed =
         new Entry(
             List.of(Samples.envelope(1, new IncarnationCommand.ReportClock())),

@@ -1,20 +1,5 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.namespace.Form;
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.NamespaceCommand;
-import io.tidemark.core.namespace.SnowflakeRule;
-import io.tidemark.core.value.NodeName;
-import io.tidemark.core.value.IncarnationNumber;
-import io.tidemark.core.window.WindowOwner;
-import io.tidemark.core.window.WindowCommand;
-import io.tidemark.core.window.WorkerRecord;
-import io.tidemark.core.window.WorkerClass;
-import io.tidemark.core.window.WorkerKey;
-import io.tidemark.layout.SnowflakeLayout;
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.lease.LeaseCommand;
@@ -24,7 +9,22 @@ import io.tidemark.core.lease.LeaseRecord;
 import io.tidemark.core.lease.PoolNumberKey;
 import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.core.namespace.Form;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.WorkerRange;
+import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.core.window.WorkerClass;
+import io.tidemark.core.window.WorkerKey;
+import io.tidemark.core.window.WorkerRecord;
+import io.tidemark.layout.SnowflakeLayout;
 import java.util.List;
 
 /** One sample of each lease type. No two fields have the same value. */
@@ -40,7 +40,8 @@ final class LeaseSamples {
       new PoolNumberRecord("pod-7", Samples.DAY, 1_800_000_000_000_002L);
 
   static final WorkerRange WORKERS = new WorkerRange(512, 1_023);
-  static final WorkerRecord WORKER_OF_RANGE = new WorkerRecord(new IncarnationNumber(77), new NodeName("n3"), Samples.DAY, 5, WORKERS);
+  static final WorkerRecord WORKER_OF_RANGE =
+      new WorkerRecord(new IncarnationNumber(77), new NodeName("n3"), Samples.DAY, 5, WORKERS);
 
   private LeaseSamples() {}
 
@@ -58,9 +59,13 @@ final class LeaseSamples {
     return List.of(
         new LeaseCommand.ClaimNumber(Samples.ORDERS, "pod-7", 10, 60_000, WORKERS),
         new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, 1_800_000_033_000L, WORKERS),
-        new WindowCommand.ExtendWindow(new WindowOwner.Worker(worker), 1_800_000_033_000L, 1_800_000_044_000L, WORKERS),
+        new WindowCommand.ExtendWindow(
+            new WindowOwner.Worker(worker), 1_800_000_033_000L, 1_800_000_044_000L, WORKERS),
         new WindowCommand.ReleaseWorker(worker, 1_800_000_040_000L, WORKERS),
-        new NamespaceCommand.PutNamespace(Samples.ORDERS, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(layout)), new Precondition.Absent()));
+        new NamespaceCommand.PutNamespace(
+            Samples.ORDERS,
+            NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(layout)),
+            new Precondition.Absent()));
   }
 
   static List<Outcome> outcomes() {

@@ -3,11 +3,14 @@ package io.tidemark.tools.namespace;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -42,6 +45,18 @@ final class NamespacePreviewCommand implements Callable<Integer> {
           "A field of the rule to preview. Use FIELD:=JSON for values other than strings.")
   private List<String> fields = List.of();
 
+  @Option(
+      names = "--series",
+      paramLabel = "TEXT",
+      description = "The series to preview, if the template has one (default: an example).")
+  private @Nullable String series;
+
+  @Option(
+      names = "--date",
+      paramLabel = "DATE",
+      description = "The document date, such as 2026-11-30 (default: today).")
+  private @Nullable String date;
+
   @Override
   public Integer call() {
     try {
@@ -52,11 +67,22 @@ final class NamespacePreviewCommand implements Callable<Integer> {
               new ApiCall(
                   "POST",
                   NamespacePath.of(name) + "/preview",
-                  RuleFields.json(fields),
+                  RuleFields.json(arguments()),
                   "application/json",
                   true)));
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private List<String> arguments() {
+    List<String> all = new ArrayList<>(fields);
+    if (series != null) {
+      all.add("series=" + series);
+    }
+    if (date != null) {
+      all.add("date=" + date);
+    }
+    return all;
   }
 }

@@ -1,8 +1,8 @@
 package io.tidemark.tools.namespace;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
       "                  objectid, snowflake, snowflake53 or sequence",
       "  description     Free text, up to 256 characters",
       "  labels          A JSON object with up to 32 string values",
+      "  retention       How long documents are kept, such as 3650d (for ever)",
       "  rendering       For uuid7 and uuid4: canonical (default), no_dashes,",
       "                  upper_case, base58 or urn",
       "  prefix          Required for typeid: up to 63 characters of a-z and _",
@@ -47,10 +48,15 @@ import picocli.CommandLine.Spec;
       "  zone            The IANA time zone of the periods (UTC)",
       "  year_starts     The month and day on which years begin (01-01)",
       "  late            How long a period stays open after its end, such as 5d",
+      "  early           How long before its start a period opens, such as 10d",
+      "  chronological   With :=true, refuses a date before the last document's",
+      "  series_counter  For a template with {series}: separate (default) gives each",
+      "                  series its own counter, shared gives them one together",
       "",
       "Omitted fields take their defaults; use 'tidemark namespace set' to change"
           + " single fields.",
-      "Once IDs may have been issued, the fields that determine their text are immutable.",
+      "Once IDs may have been issued, the fields that determine their text are immutable,",
+      "except that a template may change if it can't repeat an old ID, as by widening.",
       "",
       "Examples:",
       "  tidemark namespace put orders kind=sequence start=1000",
@@ -98,7 +104,7 @@ final class NamespacePutCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws JsonProcessingException {
     String rule;
     try {
       rule = RuleFields.json(neverIssued ? withNeverIssued(fields) : fields);
@@ -112,7 +118,7 @@ final class NamespacePutCommand implements Callable<Integer> {
     } else if (given != null && given.createOnly) {
       call = call.withHeader("If-None-Match", "*");
     }
-    return Fields.print(spec, client, client.call(call));
+    return RuleOutput.print(spec, client, client.call(call));
   }
 
   private static List<String> withNeverIssued(List<String> fields) {

@@ -1,9 +1,9 @@
 package io.tidemark.tools.namespace;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.PatchClient;
-import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  tidemark namespace set orders description='invoices of 2027'",
+      "  tidemark namespace set invoices 'template=INV-{seq:4+}' chronological:=true",
       "  tidemark namespace set orders max=99999 labels:='{\"team\":\"billing\",\"old\":null}'",
       "  tidemark namespace set orders max:=null --generation 3"
     })
@@ -50,7 +51,7 @@ final class NamespaceSetCommand implements Callable<Integer> {
   private @Nullable Long generation;
 
   @Override
-  public Integer call() {
+  public Integer call() throws JsonProcessingException {
     String patch;
     try {
       patch = RuleFields.json(fields);
@@ -61,7 +62,7 @@ final class NamespaceSetCommand implements Callable<Integer> {
     if (generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }
-    return Fields.print(
+    return RuleOutput.print(
         spec, client, new PatchClient(client.endpoints()).send(client.addressed(call)));
   }
 }

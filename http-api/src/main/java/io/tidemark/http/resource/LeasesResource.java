@@ -149,7 +149,12 @@ final class LeasesResource {
         valueOrThrow(
             leases()
                 .claimNumber(
-                    exchange.context(), pool, exactHolder, request.width(), request.timeToLive(), request.range())));
+                    exchange.context(),
+                    pool,
+                    exactHolder,
+                    request.width(),
+                    request.timeToLive(),
+                    request.range())));
   }
 
   private static long watchedToken(@Nullable String token) throws ApiErrorException {

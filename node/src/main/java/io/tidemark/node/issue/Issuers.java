@@ -1,6 +1,5 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -8,6 +7,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.node.issue.period.PeriodCalendar;
@@ -305,17 +305,21 @@ public final class Issuers {
       throw new IllegalStateException("%s has no layout but %s".formatted(kind, form));
     }
     SnowflakeLayout layout = rule.layout();
-    return new SnowflakeIssuer(kind, layout, workerLine(WorkerClass.of(layout), rule.workers()), context);
+    return new SnowflakeIssuer(
+        kind, layout, workerLine(WorkerClass.of(layout), rule.workers()), context);
   }
 
   /**
-   * Returns the line of a worker class and range. It lives as long as the process, because its counters
-   * record what was stamped in a window that may be granted again. There are 66 classes, one for
-   * each combination of tick length and worker number width, and a range is added only when a namespace issues from it.
+   * Returns the line of a worker class and range. It lives as long as the process, because its
+   * counters record what was stamped in a window that may be granted again. There are 66 classes,
+   * one for each combination of tick length and worker number width, and a range is added only when
+   * a namespace issues from it.
    */
   private WorkerLine workerLine(WorkerClass workerClass, @Nullable WorkerRange workers) {
     WorkerLine line =
-        workerLines.computeIfAbsent(new WorkerSource(workerClass, workers), _ -> new WorkerLine(context, workerClass, workers));
+        workerLines.computeIfAbsent(
+            new WorkerSource(workerClass, workers),
+            _ -> new WorkerLine(context, workerClass, workers));
     if (dropped) {
       line.drop(); // A concurrent drop() may have missed this entry.
     }

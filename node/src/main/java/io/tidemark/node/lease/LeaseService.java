@@ -1,6 +1,5 @@
 package io.tidemark.node.lease;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
@@ -15,6 +14,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
@@ -207,8 +207,14 @@ public final class LeaseService implements Leases {
 
   @Override
   public Result<WorkerNumber> claimNumber(
-      RequestContext context, NamespaceName pool, String holder, int bits, Duration life, @Nullable WorkerRange workers) {
-    if (workers != null && state.read(view -> view.cluster().featureLevel()) < FeatureLevel.REGISTRY) {
+      RequestContext context,
+      NamespaceName pool,
+      String holder,
+      int bits,
+      Duration life,
+      @Nullable WorkerRange workers) {
+    if (workers != null
+        && state.read(view -> view.cluster().featureLevel()) < FeatureLevel.REGISTRY) {
       return Result.failure(
           Problem.refused(
               Problem.Code.UNKNOWN_FEATURE,
@@ -276,7 +282,8 @@ public final class LeaseService implements Leases {
   }
 
   /** Returns whether the claim can succeed only if another holder's window has ended. */
-  private static boolean needsEndedWindow(View view, NamespaceKey pool, String holder, int bits, WorkerRange range) {
+  private static boolean needsEndedWindow(
+      View view, NamespaceKey pool, String holder, int bits, WorkerRange range) {
     PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
     return known != null
         && (known.bits() != bits || (isFull(view, pool, range) && !hasNumber(view, pool, holder)));
@@ -288,10 +295,14 @@ public final class LeaseService implements Leases {
             && state.read(view -> !isFull(view, pool, range) && !hasNumber(view, pool, holder)));
   }
 
-  /** Returns whether all numbers of the range have been assigned, so that claims must reuse them. */
+  /**
+   * Returns whether all numbers of the range have been assigned, so that claims must reuse them.
+   */
   private static boolean isFull(View view, NamespaceKey pool, WorkerRange range) {
     PoolRecord known = view.table(PoolRecord.TABLE).get(pool);
-    return known != null && known.used() >= range.size() && windowEnds(view, pool, range).getCount() == range.size();
+    return known != null
+        && known.used() >= range.size()
+        && windowEnds(view, pool, range).getCount() == range.size();
   }
 
   private static boolean hasNumber(View view, NamespaceKey pool, String holder) {

@@ -1,10 +1,10 @@
 package io.tidemark.node.namespace;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.layout.DecimalText;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.KsuidText;

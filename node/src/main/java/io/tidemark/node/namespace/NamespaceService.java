@@ -23,6 +23,7 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.Peers;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.request.Caller;
@@ -101,8 +102,17 @@ public final class NamespaceService implements Namespaces {
                 new NamespaceCommand.PutNamespace(name, rule, guard, asserted),
                 (outcome, position) ->
                     outcome instanceof NamespaceOutcome.NamespacePut(var namespace, boolean created)
-                        ? inForce(namespace, created, position)
+                        ? inForce(
+                            namespace,
+                            created,
+                            position,
+                            state.read(view -> warnings(view, context, name, rule)))
                         : null));
+  }
+
+  private List<String> warnings(
+      View view, RequestContext context, NamespaceName name, NamespaceRule rule) {
+    return RuleWarnings.of(view, context.caller(), name, rule, wall.millis());
   }
 
   /** Rejects a rule above the cluster's feature level. An older member could not even decode it. */
@@ -122,7 +132,7 @@ public final class NamespaceService implements Namespaces {
    */
   private static Problem tooOld(NamespaceName name) {
     String detail =
-        "can't be honored, because an earlier version of Tidemark restored this cluster; leave it out, and give %s a template that prints larger numbers"
+        "can't be honored, because an earlier version of Tidemark restored this cluster; leave it out, and widen the template of %s so that it prints larger numbers"
             .formatted(name);
     return Problem.refused(
         Problem.Code.RULE_INVALID,
@@ -154,7 +164,7 @@ public final class NamespaceService implements Namespaces {
                 new NamespaceCommand.DeleteNamespace(name, guard),
                 (outcome, position) ->
                     outcome instanceof NamespaceOutcome.NamespaceDeleted(var tombstone)
-                        ? inForce(tombstone, false, position)
+                        ? inForce(tombstone, false, position, List.of())
                         : null));
   }
 
@@ -164,6 +174,17 @@ public final class NamespaceService implements Namespaces {
       NamespaceName name,
       Optional<NamespaceRule> rule,
       boolean neverIssued) {
+    return preview(context, name, rule, neverIssued, null, null);
+  }
+
+  @Override
+  public Result<Preview> preview(
+      RequestContext context,
+      NamespaceName name,
+      Optional<NamespaceRule> rule,
+      boolean neverIssued,
+      @Nullable String series,
+      @Nullable DocumentDate date) {
     TenantId tenant = context.tenant();
     Problem stale = ensureConsistency(Consistency.LINEARIZABLE);
     if (stale != null) {
@@ -177,7 +198,12 @@ public final class NamespaceService implements Namespaces {
           }
           NamespaceRule by =
               rule.isPresent() || stored == null ? rule.orElseThrow() : stored.rule();
-          return outlook.preview(view, tenant, name, by, stored, neverIssued);
+          return outlook.preview(
+              view,
+              new SequenceForecast.PreviewRequest(
+                  new NamespaceKey(tenant, name), by, neverIssued, series, date),
+              stored,
+              warnings(view, context, name, by));
         });
   }
 
@@ -264,7 +290,8 @@ public final class NamespaceService implements Namespaces {
     return unready != null ? unready : ensureConsistency(Consistency.LINEARIZABLE);
   }
 
-  private Change inForce(NamespaceRecord namespace, boolean created, LogPosition position) {
+  private Change inForce(
+      NamespaceRecord namespace, boolean created, LogPosition position, List<String> warnings) {
     List<NodeName> applied = peers.applied(position, IN_FORCE_MILLIS_MAX).join();
     List<NodeName> holding =
         peers.members().stream().filter(member -> !applied.contains(member)).toList();
@@ -273,6 +300,7 @@ public final class NamespaceService implements Namespaces {
         created,
         applied.stream().sorted().toList(),
         holding,
-        wall.millis() + (holding.isEmpty() ? 0 : limits.holdMillisMax()));
+        wall.millis() + (holding.isEmpty() ? 0 : limits.holdMillisMax()),
+        warnings);
   }
 }

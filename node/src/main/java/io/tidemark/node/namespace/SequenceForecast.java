@@ -1,24 +1,29 @@
 package io.tidemark.node.namespace;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
-import io.tidemark.core.namespace.LineStarts;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.Namespaces.LineStatus;
 import io.tidemark.node.service.Namespaces.Listed;
@@ -27,13 +32,19 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
+import io.tidemark.template.Template;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the status of sequences, forecasts when they run out, and previews their next IDs. */
@@ -41,6 +52,8 @@ public final class SequenceForecast {
 
   /** Forecasts beyond a thousand years are meaningless. */
   private static final double FORECAST_MILLIS_MAX = 1_000 * 365.25 * 24 * 3_600_000;
+
+  private static final String EXAMPLE_SERIES = "EXAMPLE";
 
   private final SequencePrinting printing;
   private final InstantSource wall;
@@ -71,7 +84,7 @@ public final class SequenceForecast {
   /** Returns a namespace with the status of its current period's line. */
   public Listed listed(View view, NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
-    if (rule == null) {
+    if (rule == null || rule.hasSeriesLines()) {
       return new Listed(namespace, OptionalLong.empty());
     }
     Optional<PeriodSpan> span = present(view, rule);
@@ -82,8 +95,7 @@ public final class SequenceForecast {
     LineRecord line = view.table(LineRecord.TABLE).get(key);
     long mark =
         line == null
-            ? namespace.firstValueOf(
-                view.cluster().floor(), rule, key.label(), span.get().proposed())
+            ? Lines.firstValue(view, namespace, key.label(), span.get().proposed())
             : line.highWaterMark();
     SequenceRule bounded = rule.bounded();
     long left = bounded.remainingFrom(mark);
@@ -98,18 +110,75 @@ public final class SequenceForecast {
   }
 
   /**
+   * What to preview.
+   *
+   * @param neverIssued whether the caller asserts that the name is new
+   * @param series null for an example
+   * @param date null for the current date
+   */
+  record PreviewRequest(
+      NamespaceKey key,
+      NamespaceRule rule,
+      boolean neverIssued,
+      @Nullable String series,
+      @Nullable DocumentDate date) {
+
+    /** Returns the namespace as it would be with this rule. */
+    NamespaceRecord appliedTo(@Nullable NamespaceRecord stored) {
+      boolean reserved = stored != null && stored.reserved();
+      return new NamespaceRecord(
+          key.tenant(),
+          key.name(),
+          stored == null ? Long.MAX_VALUE : stored.number(),
+          1,
+          rule,
+          reserved,
+          false,
+          0,
+          IncarnationNumber.NONE,
+          0,
+          0,
+          (stored != null && stored.neverIssued()) || (neverIssued && !reserved),
+          List.of());
+    }
+
+    /** Returns why the series or the date doesn't suit the rule, or null. */
+    @Nullable Problem refusal() {
+      SequenceRule sequence = rule.sequence();
+      if (series != null && (sequence == null || !sequence.hasSeries())) {
+        return Problem.refused(
+            Problem.Code.SERIES_INVALID,
+            "%s has no {series} in its template; leave series out".formatted(key.name()));
+      }
+      if (series != null && !Template.isSeries(series)) {
+        return Problem.refused(
+            Problem.Code.SERIES_INVALID,
+            "series must have 1 to 64 characters of A-Z, a-z, 0-9, '_', '.' and '-'");
+      }
+      return date != null && sequence == null
+          ? Problem.refused(
+              Problem.Code.WRONG_KIND, "%s is not a sequence; leave date out".formatted(key.name()))
+          : null;
+    }
+  }
+
+  /**
    * Returns example IDs.
    *
    * @param stored the namespace, if it exists
-   * @param neverIssued whether the caller asserts that the name is new
+   * @param ruleWarnings appended to the warnings about the IDs
    */
   Result<Preview> preview(
       View view,
-      TenantId tenant,
-      NamespaceName name,
-      NamespaceRule rule,
+      PreviewRequest request,
       @Nullable NamespaceRecord stored,
-      boolean neverIssued) {
+      List<String> ruleWarnings) {
+    Problem refused = request.refusal();
+    if (refused != null) {
+      return Result.failure(refused);
+    }
+    NamespaceName name = request.key().name();
+    NamespaceRule rule = request.rule();
     SequenceRule sequence = rule.sequence();
     if (sequence == null) {
       List<String> examples =
@@ -117,55 +186,76 @@ public final class SequenceForecast {
       return Result.of(
           new Preview(Optional.empty(), examples, StorageAdvice.of(rule, examples.getFirst())));
     }
-    Optional<PeriodSpan> span = present(view, sequence);
-    if (span.isEmpty() || !printing.knowsKeyOf(sequence)) {
+    Optional<PeriodCalendar> calendar = PeriodCalendar.of(sequence);
+    if (calendar.isEmpty() || !printing.knowsKeyOf(sequence)) {
       Problem unknown = refusal(name, rule);
       return Result.failure(unknown != null ? unknown : withoutSecret(name));
     }
-    LineRecord line =
-        stored == null ? null : view.table(LineRecord.TABLE).get(key(stored, span.get().label()));
-    SequencePrinter printer = printing.of(tenant, name, sequence);
-    SequenceRule bounded = sequence.bounded();
-    boolean asserted =
-        isNeverIssued(stored) || (neverIssued && (stored == null || !stored.reserved()));
+    DocumentDate date = request.date();
+    long now = nowMillis(view);
+    LocalDateTime local =
+        date == null
+            ? LocalDateTime.ofInstant(Instant.ofEpochMilli(now), ZoneId.of(sequence.zone()))
+            : date.day().atTime(date.hour().orElse(0), 0);
+    PeriodSpan span =
+        date == null || sequence.reset() == Reset.NONE
+            ? calendar.get().at(now)
+            : calendar
+                .get()
+                .spanOf(sequence.recurrence().periodOf(local.toLocalDate(), local.getHour()));
+    DocumentDetails details =
+        new DocumentDetails(
+            sequence.hasSeries() ? requireNonNullElse(request.series(), EXAMPLE_SERIES) : "",
+            new DocumentDate(local.toLocalDate(), OptionalInt.of(local.getHour())).toString());
+    NamespaceRecord namespace = request.appliedTo(stored);
+    LineKey key = Lines.key(view, namespace, details.series(), span.label());
+    LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
     long value =
         line != null
             ? line.highWaterMark()
-            : asserted
-                ? sequence.start()
-                : LineStarts.firstValueOf(
-                    view.cluster().floor(), sequence, span.get().label(), span.get().proposed());
+            : Lines.firstValue(view, namespace, span.label(), span.proposed());
+    long count = Math.min(Namespaces.PREVIEW_IDS, sequence.bounded().remainingFrom(value));
+    LongFunction<String> print =
+        each ->
+            printing
+                .ids(
+                    namespace,
+                    span.label(),
+                    new IdRange(each, each + 1, 1),
+                    view.cluster().epoch(),
+                    details)
+                .getFirst();
     List<String> warnings = new ArrayList<>();
-    if (line == null || bounded.remainingFrom(value) == 0) {
+    if (line == null || count == 0) {
       explainSkipped(view, sequence, stored, line, value).ifPresent(warnings::add);
     }
-    warnings.addAll(StorageAdvice.of(rule, printer.print(span.get().period(), sequence.start())));
-    List<String> examples = new ArrayList<>();
-    while (examples.size() < Namespaces.PREVIEW_IDS && bounded.remainingFrom(value) > 0) {
-      examples.add(printer.print(span.get().period(), value));
-      value += bounded.step();
+    try {
+      warnings.addAll(StorageAdvice.of(rule, print.apply(sequence.start())));
+    } catch (IllegalArgumentException e) {
+      return Result.failure(
+          Problem.refused(
+              Problem.Code.RULE_INVALID,
+              "the template of %s can't print this series or date: %s"
+                  .formatted(name, e.getMessage())));
     }
+    warnings.addAll(ruleWarnings);
+    List<String> examples =
+        LongStream.range(0, count).mapToObj(i -> print.apply(value + i * sequence.step())).toList();
     return Result.of(
-        new Preview(
-            Optional.ofNullable(span.get().period()).map(Period::label), examples, warnings));
-  }
-
-  private static boolean isNeverIssued(@Nullable NamespaceRecord stored) {
-    return stored != null && stored.neverIssued();
+        new Preview(Optional.ofNullable(span.period()).map(Period::label), examples, warnings));
   }
 
   /** Adds the reason to an exhaustion problem if the sequence ran out early. */
   Problem explained(View view, @Nullable NamespaceRecord namespace, Problem ended) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     Optional<PeriodSpan> span = rule == null ? Optional.empty() : present(view, rule);
-    if (namespace == null || rule == null || span.isEmpty()) {
+    if (namespace == null || rule == null || span.isEmpty() || rule.hasSeriesLines()) {
       return ended;
     }
     LineRecord line = view.table(LineRecord.TABLE).get(key(namespace, span.get().label()));
     long mark =
         line == null
-            ? namespace.firstValueOf(
-                view.cluster().floor(), rule, span.get().label(), span.get().proposed())
+            ? Lines.firstValue(view, namespace, span.get().label(), span.get().proposed())
             : line.highWaterMark();
     return explainSkipped(view, rule, namespace, line, mark)
         .map(
@@ -204,12 +294,12 @@ public final class SequenceForecast {
     }
     String remedy =
         !floor.exact()
-            ? "a template that prints larger numbers has some left"
+            ? "widen the template so that it prints larger numbers"
             : stored == null || !stored.reserved()
                 ? "if that cluster never had a namespace of this name, put the rule with"
                     + " \"never_issued\": true"
-                : "to begin at the start, put a namespace whose name that cluster never had, with"
-                    + " \"never_issued\": true";
+                : "widen the template or raise max; to begin at the start, put a namespace whose"
+                    + " name and ID text that cluster never had, with \"never_issued\": true";
     return Optional.of(
         "%d values were passed over, because the cluster that this one was restored from may have issued them; %s%s"
             .formatted(
@@ -219,10 +309,13 @@ public final class SequenceForecast {
   }
 
   private Optional<PeriodSpan> present(View view, SequenceRule rule) {
+    return PeriodCalendar.of(rule).map(calendar -> calendar.at(nowMillis(view)));
+  }
+
+  private long nowMillis(View view) {
     long replicated = view.cluster().replicatedTimeMillis();
     long latest = replicated + LineCommand.PERIOD_AHEAD_MILLIS_MAX;
-    long now = replicated == 0 ? wall.millis() : Math.clamp(wall.millis(), replicated, latest);
-    return PeriodCalendar.of(rule).map(calendar -> calendar.at(now));
+    return replicated == 0 ? wall.millis() : Math.clamp(wall.millis(), replicated, latest);
   }
 
   /**

@@ -1,13 +1,13 @@
 package io.tidemark.node.service;
 
-import io.tidemark.core.value.WorkerRange;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Manages time-limited leases and worker numbers. Every method can block until the request
@@ -44,7 +44,12 @@ public interface Leases {
    * @param workers the numbers that the generator accepts; null for all
    */
   Result<WorkerNumber> claimNumber(
-      RequestContext context, NamespaceName pool, String holder, int bits, Duration life, @Nullable WorkerRange workers);
+      RequestContext context,
+      NamespaceName pool,
+      String holder,
+      int bits,
+      Duration life,
+      @Nullable WorkerRange workers);
 
   /** Acquires or renews any worker number of a pool. */
   default Result<WorkerNumber> claimNumber(

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and changes namespaces and their ID rules. Every method can block until the request
@@ -58,6 +59,22 @@ public interface Namespaces {
       NamespaceName name,
       Optional<NamespaceRule> rule,
       boolean neverIssued);
+
+  /**
+   * Returns example IDs for a series and a document date. By default, both are ignored.
+   *
+   * @param series null for an example
+   * @param date null for the current date
+   */
+  default Result<Preview> preview(
+      RequestContext context,
+      NamespaceName name,
+      Optional<NamespaceRule> rule,
+      boolean neverIssued,
+      @Nullable String series,
+      @Nullable DocumentDate date) {
+    return preview(context, name, rule, neverIssued);
+  }
 
   /** Returns example IDs, with {@code neverIssued} false. */
   default Result<Preview> preview(
@@ -141,11 +158,24 @@ public interface Namespaces {
    *     heldUntilMillis}
    * @param heldUntilMillis the Unix time by which the change is in effect everywhere, even if those
    *     nodes never respond
+   * @param warnings risks of the stored rule, each with a remedy
    */
   record Change(
       NamespaceRecord namespace,
       boolean created,
       List<NodeName> inForceOn,
       List<NodeName> stillHolding,
-      long heldUntilMillis) {}
+      long heldUntilMillis,
+      List<String> warnings) {
+
+    /** Creates a change without warnings. */
+    public Change(
+        NamespaceRecord namespace,
+        boolean created,
+        List<NodeName> inForceOn,
+        List<NodeName> stillHolding,
+        long heldUntilMillis) {
+      this(namespace, created, inForceOn, stillHolding, heldUntilMillis, List.of());
+    }
+  }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.core.value.WorkerRange;
 import static io.tidemark.node.issue.TestingNode.id;
 import static io.tidemark.node.issue.TestingNode.ids;
 import static io.tidemark.node.issue.TestingNode.key;
@@ -15,6 +14,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
@@ -56,7 +56,9 @@ final class LayoutsTest {
   }
 
   private Issuer put(String name, int firstWorker, int lastWorker) {
-    SnowflakeRule rule = SnowflakeRule.of(SnowflakeLayout.DEFAULT).withWorkers(new WorkerRange(firstWorker, lastWorker));
+    SnowflakeRule rule =
+        SnowflakeRule.of(SnowflakeLayout.DEFAULT)
+            .withWorkers(new WorkerRange(firstWorker, lastWorker));
     node.put(name, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(rule)));
     issuers.dropHeld(key(name));
     return of(issuers, name);

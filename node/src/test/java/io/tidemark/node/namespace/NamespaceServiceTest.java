@@ -44,6 +44,7 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.mark.TestingMarks;
 import io.tidemark.node.peer.FakePeers;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.Marks.Raised;
 import io.tidemark.node.service.Namespaces.Change;
@@ -511,6 +512,72 @@ final class NamespaceServiceTest {
     assertEquals(1, preview.warnings().size(), preview.toString());
     String warning = preview.warnings().getFirst();
     assertTrue(warning.contains("case") && warning.contains(instead), warning);
+  }
+
+  private static SequenceRule yearly(String template) {
+    return SequenceRule.DEFAULT.withTemplate(template, Reset.YEARLY, SequenceRule.ZONE_DEFAULT);
+  }
+
+  private List<String> warningsOfPut(String name, NamespaceRule rule) {
+    return granted(
+            run(() -> service.put(CONTEXT, new NamespaceName(name), rule, Precondition.none())))
+        .warnings();
+  }
+
+  @Test
+  void aStartInEveryPeriodAndLatePeriodsBeforeTheNamespaceAreWarnedOf() {
+    SequenceRule rule = yearly("{date:yyyy}-{seq:4}");
+    assertEquals(List.of(), preview(NamespaceRule.of(rule), false).warnings());
+    SequenceRule from348 =
+        new SequenceRule(rule.mode(), 348, 1, rule.max(), 1, 1)
+            .withTemplate(rule.template(), Reset.YEARLY, rule.zone());
+    String start = preview(NamespaceRule.of(from348), false).warnings().toString();
+    assertTrue(
+        start.contains("every period starts at 348") && start.contains("namespace continue orders"),
+        start);
+
+    NamespaceRule late = NamespaceRule.of(rule.withLate(366 * 86_400_000L));
+    String warning = warningsOfPut("orders", late).getFirst();
+    assertTrue(warning.startsWith("late opens periods"), warning);
+    String oldest = warning.replaceAll(".*back to ([0-9]{4}).*", "$1");
+    granted(run(() -> marks.raise(CONTEXT, ORDERS, Optional.of(oldest), 348)));
+    assertEquals(List.of(), warningsOfPut("orders", late));
+  }
+
+  @Test
+  void aNamespaceThatCanPrintTheSameTextIsNamedEvenIfItWasDeleted() {
+    assertEquals(List.of(), warningsOfPut("orders", templated("INV-{seq:4}")));
+    assertEquals(List.of(), warningsOfPut("orders", templated("INV-{seq:4}")));
+    assertEquals(List.of(), warningsOfPut("credits", templated("CN-{seq:4}")));
+    assertEquals(List.of(), warningsOfPut("users", RULE));
+    assertEquals(List.of(), warningsOfPut("posts", RULE));
+    granted(raise(10));
+    granted(delete(Precondition.none()));
+    String warning = warningsOfPut("wide", templated("INV-{seq:4+}")).getFirst();
+    assertTrue(warning.startsWith("deleted namespace orders can print the same"), warning);
+    assertTrue(warning.contains("tidemark namespace continue wide --after"), warning);
+  }
+
+  @Test
+  void aPreviewPrintsTheSeriesAndTheDate() {
+    NamespaceRule rule =
+        NamespaceRule.of(
+            new SequenceRule(SequenceMode.GAPLESS, 1, 1, SequenceRule.VALUE_MAX, 1, 1)
+                .withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC"));
+    granted(put(rule, Precondition.none()));
+    DocumentDate date = DocumentDate.parse("2031-04-05").orElseThrow();
+    Preview preview =
+        granted(run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "acme", date)));
+    assertEquals("acme/2031-04/001", preview.examples().getFirst());
+    assertEquals(Optional.of("2031"), preview.period());
+    assertTrue(preview(rule, false).examples().getFirst().startsWith("EXAMPLE/"));
+    assertEquals(
+        Problem.Code.SERIES_INVALID,
+        problem(run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "a b", null)))
+            .code());
+    assertEquals(
+        OptionalLong.empty(),
+        granted(run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL))).highWaterMark());
   }
 
   @Test

@@ -1,10 +1,10 @@
 package io.tidemark.core.lease;
 
-import io.tidemark.core.value.WorkerRange;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.WorkerRange;
+import org.jspecify.annotations.Nullable;
 
 /** Commands on leases and pooled worker numbers, decided by {@link LeaseRules}. */
 public sealed interface LeaseCommand extends Command {
@@ -45,7 +45,8 @@ public sealed interface LeaseCommand extends Command {
    * @param bits the width of a worker number, 1 to {@link PoolRecord#BITS_MAX}
    * @param workers the numbers that the generator accepts; null for all
    */
-  record ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis, @Nullable WorkerRange workers)
+  record ClaimNumber(
+      NamespaceName pool, String holder, int bits, long ttlMillis, @Nullable WorkerRange workers)
       implements LeaseCommand {
 
     public ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis) {

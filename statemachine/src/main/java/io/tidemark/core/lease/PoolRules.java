@@ -1,7 +1,5 @@
 package io.tidemark.core.lease;
 
-import java.util.Optional;
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -14,9 +12,11 @@ import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WindowCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,8 @@ final class PoolRules {
       return Rejected.of(
           RejectionReason.NO_WORKER_FREE,
           "all %d numbers of pool %s%s are in use; each is free a minute after its generator has stopped"
-              .formatted(range.size(), command.pool(), command.workers() == null ? "" : " in " + range));
+              .formatted(
+                  range.size(), command.pool(), command.workers() == null ? "" : " in " + range));
     }
     return grant(transition, envelope, command, known, found);
   }
@@ -150,7 +151,10 @@ final class PoolRules {
     return !used[0];
   }
 
-  /** Returns the holder's own number, or else the lowest unused one in the range, or else the one in the range that expired first. */
+  /**
+   * Returns the holder's own number, or else the lowest unused one in the range, or else the one in
+   * the range that expired first.
+   */
   private static @Nullable Found find(
       Transition transition, NamespaceKey key, WorkerRange range, String holder) {
     long now = transition.replicatedTimeMillis();
@@ -185,9 +189,7 @@ final class PoolRules {
     if (own[0] != null) {
       return own[0];
     }
-    return range.contains(unused[0])
-        ? new Found(new PoolNumberKey(key, unused[0]), null)
-        : free[0];
+    return range.contains(unused[0]) ? new Found(new PoolNumberKey(key, unused[0]), null) : free[0];
   }
 
   private static Rejected invalid(String detail) {
@@ -195,7 +197,8 @@ final class PoolRules {
   }
 
   private static Rejected invalid(FieldFault fault) {
-    return new Rejected(RejectionReason.RULE_INVALID, fault.field() + ": " + fault.detail(), List.of(fault));
+    return new Rejected(
+        RejectionReason.RULE_INVALID, fault.field() + ": " + fault.detail(), List.of(fault));
   }
 
   /** Records the event for a worker number that was leased to a new holder. */

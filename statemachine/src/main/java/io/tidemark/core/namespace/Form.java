@@ -51,7 +51,9 @@ public sealed interface Form {
    * of a number never overlap, whichever range it was claimed from.
    */
   default Form frozenPart() {
-    return this instanceof LaidOut(SnowflakeRule layout) ? new LaidOut(layout.withWorkers(null)) : this;
+    return this instanceof LaidOut(SnowflakeRule layout)
+        ? new LaidOut(layout.withWorkers(null))
+        : this;
   }
 
   /** Validates this form for a kind. Returns an empty list if it is valid. */

@@ -1,17 +1,17 @@
 package io.tidemark.core.namespace;
 
-import io.tidemark.core.value.WorkerRange;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The bit layout of a namespace's snowflakes. All fields but {@code workers} are frozen. The constructor does not
- * validate them; see {@link #faults}.
+ * The bit layout of a namespace's snowflakes. All fields but {@code workers} are frozen. The
+ * constructor does not validate them; see {@link #faults}.
  *
  * @param epochMillis the Unix time of tick 0
  * @param timeUnitMillis the length of a tick
@@ -40,7 +40,13 @@ public record SnowflakeRule(
   public static final long EPOCH_MILLIS_MAX = (1L << 48) - 1;
 
   /** Creates a rule that allows all worker numbers. */
-  public SnowflakeRule(long epochMillis, int timeUnitMillis, int timeBits, int workerBits, int sequenceBits, FieldOrder order) {
+  public SnowflakeRule(
+      long epochMillis,
+      int timeUnitMillis,
+      int timeBits,
+      int workerBits,
+      int sequenceBits,
+      FieldOrder order) {
     this(epochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, null);
   }
 
@@ -63,7 +69,8 @@ public record SnowflakeRule(
 
   /** Returns a copy with another range of worker numbers. */
   public SnowflakeRule withWorkers(@Nullable WorkerRange range) {
-    return new SnowflakeRule(epochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, range);
+    return new SnowflakeRule(
+        epochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, range);
   }
 
   /**
@@ -111,7 +118,11 @@ public record SnowflakeRule(
 
   /** Returns the lowest feature level that supports this layout. */
   int featureLevel() {
-    return WorkerRange.featureLevel(workers, timeBits < FORMER_TIME_BITS_MIN ? NamespaceRule.STATUTORY_LEVEL : NamespaceRule.FORMS_LEVEL);
+    return WorkerRange.featureLevel(
+        workers,
+        timeBits < FORMER_TIME_BITS_MIN
+            ? NamespaceRule.STATUTORY_LEVEL
+            : NamespaceRule.FORMS_LEVEL);
   }
 
   /**

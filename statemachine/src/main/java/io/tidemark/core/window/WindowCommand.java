@@ -1,8 +1,8 @@
 package io.tidemark.core.window;
 
+import io.tidemark.core.command.Command;
 import io.tidemark.core.value.WorkerRange;
 import org.jspecify.annotations.Nullable;
-import io.tidemark.core.command.Command;
 
 /**
  * Commands on time windows and snowflake worker numbers, decided by {@link WindowRules}.
@@ -23,7 +23,8 @@ public sealed interface WindowCommand extends Command {
    * @param expectedEndMillis the current end as the owner knows it; 0 if there is no window yet
    * @param newEndMillis exclusive; at most {@link #WINDOW_AHEAD_MILLIS_MAX} after replicated time
    */
-  record ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis, @Nullable WorkerRange workers)
+  record ExtendWindow(
+      WindowOwner owner, long expectedEndMillis, long newEndMillis, @Nullable WorkerRange workers)
       implements WindowCommand {
 
     public ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis) {
@@ -42,7 +43,8 @@ public sealed interface WindowCommand extends Command {
    *
    * @param windowEndMillis exclusive, bounded as in {@link ExtendWindow}
    */
-  record ClaimWorker(WorkerClass workerClass, long windowEndMillis, @Nullable WorkerRange workers) implements WindowCommand {
+  record ClaimWorker(WorkerClass workerClass, long windowEndMillis, @Nullable WorkerRange workers)
+      implements WindowCommand {
 
     public ClaimWorker(WorkerClass workerClass, long windowEndMillis) {
       this(workerClass, windowEndMillis, null);
@@ -59,7 +61,8 @@ public sealed interface WindowCommand extends Command {
    *
    * @param usedUntilMillis exclusive: the owner used no timestamp at or after this time
    */
-  record ReleaseWorker(WorkerKey worker, long usedUntilMillis, @Nullable WorkerRange workers) implements WindowCommand {
+  record ReleaseWorker(WorkerKey worker, long usedUntilMillis, @Nullable WorkerRange workers)
+      implements WindowCommand {
 
     public ReleaseWorker(WorkerKey worker, long usedUntilMillis) {
       this(worker, usedUntilMillis, null);

@@ -1,6 +1,5 @@
 package io.tidemark.core.window;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -10,6 +9,7 @@ import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.value.WorkerRange;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +69,8 @@ public final class WindowRules {
       transition.put(
           WorkerRecord.TABLE,
           key,
-          new WorkerRecord(worker.owner(), worker.node(), window, envelope.nonce(), worker.workers()));
+          new WorkerRecord(
+              worker.owner(), worker.node(), window, envelope.nonce(), worker.workers()));
     }
     return outcome;
   }
@@ -158,7 +159,12 @@ public final class WindowRules {
     transition.put(
         WorkerRecord.TABLE,
         key,
-        new WorkerRecord(envelope.incarnation(), envelope.proposer(), window, envelope.nonce(), command.workers()));
+        new WorkerRecord(
+            envelope.incarnation(),
+            envelope.proposer(),
+            window,
+            envelope.nonce(),
+            command.workers()));
     return new WindowOutcome.WorkerClaimed(key, window);
   }
 

@@ -1,13 +1,13 @@
 package io.tidemark.core.window;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Envelope;
+import io.tidemark.core.value.WorkerRange;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Picks a worker number during an ordered scan of a class. In order of preference: the claimant's
- * own, one that its node had before, the lowest unused one, the one whose window ended first.
- * Only numbers in the requested range are considered.
+ * own, one that its node had before, the lowest unused one, the one whose window ended first. Only
+ * numbers in the requested range are considered.
  */
 final class WorkerChoice {
 

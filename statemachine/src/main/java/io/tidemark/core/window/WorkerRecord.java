@@ -1,12 +1,12 @@
 package io.tidemark.core.window;
 
-import java.util.Objects;
-import io.tidemark.core.value.WorkerRange;
-import org.jspecify.annotations.Nullable;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.value.WorkerRange;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored state of a worker number that has been claimed.
@@ -19,7 +19,11 @@ import io.tidemark.core.value.TimeWindow;
  * @param workers the range that the owner claimed from; null for the whole class
  */
 public record WorkerRecord(
-    IncarnationNumber owner, NodeName node, TimeWindow window, long windowNonce, @Nullable WorkerRange workers) {
+    IncarnationNumber owner,
+    NodeName node,
+    TimeWindow window,
+    long windowNonce,
+    @Nullable WorkerRange workers) {
 
   /** Where these records are stored. */
   public static final TableId<WorkerKey, WorkerRecord> TABLE = new TableId<>("workers", 5);

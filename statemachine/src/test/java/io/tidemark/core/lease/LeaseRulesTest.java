@@ -1,6 +1,5 @@
 package io.tidemark.core.lease;
 
-import io.tidemark.core.value.WorkerRange;
 import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -11,6 +10,7 @@ import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.WorkerRange;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -45,10 +45,18 @@ final class WorkerRangesTest {
 
     WindowOwner owner = new WindowOwner.Worker(first.worker());
     long end = second.window().endMillis();
-    assertRefused(RejectionReason.NOT_OWNER, n1.propose(new WindowCommand.ExtendWindow(owner, end, end + 1, TWO)));
-    assertRefused(RejectionReason.NOT_OWNER, n1.propose(new WindowCommand.ReleaseWorker(first.worker(), 0, TWO)));
-    n1.granted(WindowOutcome.WindowExtended.class, new WindowCommand.ExtendWindow(owner, end, end + 1, ONE));
-    n1.granted(WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(first.worker(), end, ONE));
+    assertRefused(
+        RejectionReason.NOT_OWNER,
+        n1.propose(new WindowCommand.ExtendWindow(owner, end, end + 1, TWO)));
+    assertRefused(
+        RejectionReason.NOT_OWNER,
+        n1.propose(new WindowCommand.ReleaseWorker(first.worker(), 0, TWO)));
+    n1.granted(
+        WindowOutcome.WindowExtended.class,
+        new WindowCommand.ExtendWindow(owner, end, end + 1, ONE));
+    n1.granted(
+        WindowOutcome.WorkerReleased.class,
+        new WindowCommand.ReleaseWorker(first.worker(), end, ONE));
   }
 
   @Test
@@ -57,7 +65,9 @@ final class WorkerRangesTest {
       n1.granted(WorkerClaimed.class, claim(new WorkerRange(i, 1_023)));
     }
     assertRefused(RejectionReason.NO_WORKER_FREE, n1.propose(claim(new WorkerRange(100, 200))));
-    n1.granted(WorkerClaimed.class, new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000));
+    n1.granted(
+        WorkerClaimed.class,
+        new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000));
     assertRefused(RejectionReason.BAD_COMMAND, n2.propose(claim(new WorkerRange(0, 1_024))));
   }
 
@@ -71,7 +81,8 @@ final class WorkerRangesTest {
       StringBuilder text = new StringBuilder();
       random.ints(random.nextInt(22), 0, 8).forEach(at -> text.append("01999-- ".charAt(at)));
       WorkerRange.parse(text.toString())
-          .ifPresent(range -> assertEquals(Optional.of(range), WorkerRange.parse(range.toString())));
+          .ifPresent(
+              range -> assertEquals(Optional.of(range), WorkerRange.parse(range.toString())));
     }
   }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.lease;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.lease.PoolRecord;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param workers the numbers to choose from, such as 512-1023; by default all
  */
 public record WorkerRequest(
-    @Min(1) @Max(PoolRecord.BITS_MAX) @Nullable Integer bits, @DurationString @Nullable String ttl, @Nullable String workers)
+    @Min(1) @Max(PoolRecord.BITS_MAX) @Nullable Integer bits,
+    @DurationString @Nullable String ttl,
+    @Nullable String workers)
     implements Validated {
 
   private static final int BITS_DEFAULT = 10;

@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-import java.util.Objects;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -10,10 +9,12 @@ import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.HoldingNode;
+import io.tidemark.http.api.namespace.RuleRequest.SeriesCounter;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.LongAsString;
@@ -25,6 +26,7 @@ import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
  * @param workers the worker numbers that snowflakes may use, if they are restricted
  * @param exhaustedAt when the namespace runs out of IDs
+ * @param retention how long documents are kept, if not for ever
  * @param description free-form text
  * @param labels free-form key-value labels
  * @param frozen whether the settings that could cause duplicates have become immutable
@@ -48,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param usage present in the response to a read of a sequence
  * @param inForceOn nodes that have applied the change
  * @param stillHolding nodes that may still use the previous state
+ * @param warnings risks of the stored rule, each with a remedy; only in the response to a change
  */
 public record Namespace(
     String name,
@@ -59,6 +63,7 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Nullable Layout layout,
     @JsonInclude(NON_NULL) @Nullable String workers,
     @JsonInclude(NON_NULL) @Nullable Instant exhaustedAt,
+    @JsonInclude(NON_NULL) @Nullable String retention,
     String description,
     Map<String, String> labels,
     Boolean frozen,
@@ -66,7 +71,8 @@ public record Namespace(
     @JsonUnwrapped @Nullable CurrentMark mark,
     @JsonUnwrapped @Nullable SequenceUsage usage,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
-    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
+    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
+    @JsonInclude(NON_NULL) @Nullable List<String> warnings) {
 
   /**
    * The settings that only a sequence has.
@@ -82,6 +88,9 @@ public record Namespace(
    * @param zone the time zone of the periods
    * @param yearStarts the first day of the year, such as 04-01
    * @param late how long a period stays open after its end, such as 5d
+   * @param early how long before its start a period opens, such as 10d
+   * @param chronological present if a date before that of the last document is refused
+   * @param seriesCounter whether each series has its own counter; present if there are series
    */
   public record SequenceSettings(
       @Schema(oneOf = SequenceMode.class) @Nullable String mode,
@@ -94,9 +103,15 @@ public record Namespace(
       @Schema(oneOf = Reset.class) @Nullable String reset,
       @Nullable String zone,
       @JsonInclude(NON_NULL) @Nullable String yearStarts,
-      @JsonInclude(NON_NULL) @Nullable String late) {
+      @JsonInclude(NON_NULL) @Nullable String late,
+      @JsonInclude(NON_NULL) @Nullable String early,
+      @JsonInclude(NON_NULL) @Nullable Boolean chronological,
+      @JsonInclude(NON_NULL) @Schema(oneOf = SeriesCounter.class) @Nullable String seriesCounter) {
 
     private static SequenceSettings of(SequenceRule rule) {
+      Numbering numbering = rule.numbering();
+      SeriesCounter counter =
+          numbering.sharedCounter() ? SeriesCounter.SHARED : SeriesCounter.SEPARATE;
       return new SequenceSettings(
           ApiNames.of(rule.mode()),
           rule.start(),
@@ -106,16 +121,23 @@ public record Namespace(
           rule.rangeSizeMax(),
           rule.template(),
           ApiNames.of(rule.reset()),
-          rule.reset() == Reset.NONE ? null : rule.zone(),
+          rule.reset() == Reset.NONE
+                  && !rule.printsDocumentDate()
+                  && rule.zone().equals(SequenceRule.ZONE_DEFAULT)
+              ? null
+              : rule.zone(),
           rule.yearStart().isJanuary1() ? null : rule.yearStart().toString(),
-          rule.lateMillis() > 0 ? DurationText.of(rule.lateMillis()) : null);
+          duration(rule.lateMillis()),
+          duration(numbering.earlyMillis()),
+          numbering.chronological() ? true : null,
+          rule.hasSeries() ? ApiNames.of(counter) : null);
     }
   }
 
   /**
    * How far a namespace has advanced.
    *
-   * @param highWaterMark the first value that was never reserved
+   * @param highWaterMark the first value that was never reserved; null without a single counter
    */
   public record CurrentMark(@LongAsString @Nullable Long highWaterMark) {}
 
@@ -141,7 +163,7 @@ public record Namespace(
    * Converts a stored namespace. PATCH merges into the result, so it has every field of the rule.
    */
   public static Namespace of(NamespaceRecord stored) {
-    return create(stored, null, null, null, null);
+    return create(stored, null, null, null, null, List.of());
   }
 
   /** Converts the result of a read. */
@@ -152,7 +174,8 @@ public record Namespace(
         new CurrentMark(mark.isPresent() ? mark.getAsLong() : null),
         listed.line().map(SequenceUsage::of).orElse(null),
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** Converts the result of a change. */
@@ -163,7 +186,12 @@ public record Namespace(
         null,
         null,
         change.inForceOn().stream().map(NodeName::value).toList(),
-        change.stillHolding().stream().map(node -> new HoldingNode(node.value(), until)).toList());
+        change.stillHolding().stream().map(node -> new HoldingNode(node.value(), until)).toList(),
+        change.warnings());
+  }
+
+  private static @Nullable String duration(long millis) {
+    return millis > 0 ? DurationText.of(millis) : null;
   }
 
   private static Namespace create(
@@ -171,7 +199,8 @@ public record Namespace(
       @Nullable CurrentMark mark,
       @Nullable SequenceUsage usage,
       @Nullable List<String> inForceOn,
-      @Nullable List<HoldingNode> stillHolding) {
+      @Nullable List<HoldingNode> stillHolding,
+      List<String> warnings) {
     NamespaceRule rule = stored.rule();
     SequenceRule sequence = rule.sequence();
     OptionalLong exhaustion = rule.exhaustionMillis();
@@ -183,8 +212,11 @@ public record Namespace(
         rule.form() instanceof Form.Rendered(var rendering) ? ApiNames.of(rendering) : null,
         rule.form() instanceof Form.Prefixed(var prefix) ? prefix : null,
         rule.form() instanceof Form.LaidOut(var layout) ? Layout.of(layout) : null,
-        rule.form() instanceof Form.LaidOut(var layout) ? Objects.toString(layout.workers(), null) : null,
+        rule.form() instanceof Form.LaidOut(var layout)
+            ? Objects.toString(layout.workers(), null)
+            : null,
         exhaustion.isPresent() ? Instant.ofEpochMilli(exhaustion.getAsLong()) : null,
+        duration(rule.retentionMillis()),
         rule.description(),
         rule.labels(),
         stored.isFrozen(),
@@ -192,6 +224,7 @@ public record Namespace(
         mark,
         usage,
         inForceOn,
-        stillHolding);
+        stillHolding,
+        warnings.isEmpty() ? null : warnings);
   }
 }

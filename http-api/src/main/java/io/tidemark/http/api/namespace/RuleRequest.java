@@ -1,15 +1,16 @@
 package io.tidemark.http.api.namespace;
 
-import io.tidemark.core.value.WorkerRange;
 import static java.util.Objects.requireNonNullElse;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SnowflakeRule;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
@@ -40,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  * @param zone the time zone of the periods
  * @param yearStarts the first day of the year, such as 04-01
  * @param late how long a period stays open after its end, such as 5d
+ * @param early how long before its start a period opens, such as 10d
+ * @param chronological whether a date before that of the last document is refused
+ * @param seriesCounter whether each series has its own counter, by default {@code separate}
+ * @param retention how long documents are kept, such as 3650d; null keeps them for ever
  * @param rendering the text format of {@code uuid7} and {@code uuid4}
  * @param prefix the prefix; required for {@code typeid}
  * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
@@ -63,6 +68,10 @@ public record RuleRequest(
     @Nullable String zone,
     @Nullable String yearStarts,
     @Schema(type = "string") @Nullable Object late,
+    @Schema(type = "string") @Nullable Object early,
+    @Nullable Boolean chronological,
+    @Schema(oneOf = SeriesCounter.class) @Nullable String seriesCounter,
+    @Schema(type = "string") @Nullable Object retention,
     @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
     @Nullable String prefix,
     @Nullable Layout layout,
@@ -70,14 +79,21 @@ public record RuleRequest(
     @Schema(maxLength = NamespaceRule.TEXT_LENGTH_MAX) @Nullable String description,
     @Nullable Map<String, String> labels) {
 
+  /** How the series of a namespace are counted. */
+  public enum SeriesCounter {
+    SEPARATE,
+    SHARED
+  }
+
   /** Returns the rule for a kind, with defaults filled in. It is only valid without errors. */
   public NamespaceRule toRule(Kind ofKind, FieldErrors errors) {
     return new NamespaceRule(
-        ofKind,
-        ofKind == Kind.SEQUENCE ? sequence(errors) : null,
-        requireNonNullElse(description, ""),
-        labels == null ? new TreeMap<>() : new TreeMap<>(labels),
-        form(Form.standardOf(ofKind), errors));
+            ofKind,
+            ofKind == Kind.SEQUENCE ? sequence(errors) : null,
+            requireNonNullElse(description, ""),
+            labels == null ? new TreeMap<>() : new TreeMap<>(labels),
+            form(Form.standardOf(ofKind), errors))
+        .withRetention(millis("retention", retention, "keeps documents for ever", errors));
   }
 
   private Form form(Form defaults, FieldErrors errors) {
@@ -93,7 +109,9 @@ public record RuleRequest(
         yield new Form.Prefixed(requireNonNullElse(prefix, ""));
       }
       case Form.LaidOut(SnowflakeRule standard) ->
-          new Form.LaidOut((layout == null ? standard : layout.toRule(standard, errors)).withWorkers(workerRange(errors)));
+          new Form.LaidOut(
+              (layout == null ? standard : layout.toRule(standard, errors))
+                  .withWorkers(workerRange(errors)));
     };
   }
 
@@ -110,18 +128,27 @@ public record RuleRequest(
     long sizeMin = requireNonNullElse(rangeSizeMin, defaults.rangeSizeMin());
     long sizeMax = requireNonNullElse(rangeSizeMax, defaults.rangeSizeMax());
     return new SequenceRule(
-        ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
-        requireNonNullElse(start, defaults.start()),
-        requireNonNullElse(step, defaults.step()),
-        requireNonNullElse(max, defaults.max()),
-        // A default is adjusted to fit the other bound, if that was given.
-        requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
-        requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax)),
-        template,
-        ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
-        requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
-        yearStart(errors),
-        lateMillis(errors));
+            ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
+            requireNonNullElse(start, defaults.start()),
+            requireNonNullElse(step, defaults.step()),
+            requireNonNullElse(max, defaults.max()),
+            // A default is adjusted to fit the other bound, if that was given.
+            requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
+            requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax)),
+            template,
+            ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
+            requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
+            yearStart(errors),
+            millis("late", late, "closes each period when it ends", errors))
+        .withNumbering(numbering(errors));
+  }
+
+  private Numbering numbering(FieldErrors errors) {
+    return new Numbering(
+        millis("early", early, "opens each period when it starts", errors),
+        Boolean.TRUE.equals(chronological),
+        ApiNames.find(SeriesCounter.class, seriesCounter).orElse(SeriesCounter.SEPARATE)
+            == SeriesCounter.SHARED);
   }
 
   private YearStart yearStart(FieldErrors errors) {
@@ -135,10 +162,12 @@ public record RuleRequest(
     return parsed.orElse(YearStart.JANUARY_1);
   }
 
-  private long lateMillis(FieldErrors errors) {
-    OptionalLong millis = late == null ? OptionalLong.of(0) : DurationText.parse(late.toString());
+  /** Returns an optional duration in milliseconds, or 0 if it is omitted. */
+  private static long millis(
+      String field, @Nullable Object value, String meaningOfNull, FieldErrors errors) {
+    OptionalLong millis = value == null ? OptionalLong.of(0) : DurationText.parse(value.toString());
     if (millis.isEmpty()) {
-      errors.addError("late", DurationText.FAULT + "; null closes each period when it ends");
+      errors.addError(field, DurationText.FAULT + "; null " + meaningOfNull);
     }
     return millis.orElse(0);
   }

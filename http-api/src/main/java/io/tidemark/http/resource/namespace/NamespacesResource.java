@@ -37,8 +37,10 @@ import io.tidemark.http.api.namespace.RuleRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
+import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
@@ -201,15 +203,30 @@ final class NamespacesResource {
 
   /**
    * Preview upcoming IDs. Uses the rule in the body, or the namespace's rule if there is no body.
+   *
+   * @param series the series to preview, by default an example; also accepted in the body
+   * @param date the document date, such as 2026-11-30, by default today; also accepted in the body
    */
   @Post("/{name}/preview")
   @RequiresPermission(Permission.READ)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
-  @Errors({Code.NAMESPACE_NOT_FOUND, Code.RULE_INVALID})
-  Preview previewIds(Exchange exchange, @PathVariable String name, @Body byte[] body)
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.RULE_INVALID, Code.SERIES_INVALID})
+  Preview previewIds(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue @Nullable String series,
+      @QueryValue @Nullable String date,
+      @Body byte[] body)
       throws ApiErrorException {
     NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
+    String chosenSeries = option(fields, "series", series).orElse(null);
+    Optional<String> dateText = option(fields, "date", date);
+    DocumentDate chosenDate = dateText.flatMap(DocumentDate::parse).orElse(null);
+    if (dateText.isPresent() && chosenDate == null) {
+      throw ApiError.invalid("date", "must be a date such as 2026-11-30 or 2026-11-30T15")
+          .asException();
+    }
     Optional<NamespaceBody> parsed =
         fields.isEmpty() ? Optional.empty() : Optional.of(RuleParser.parse(namespace, fields));
     boolean neverIssued = parsed.map(NamespaceBody::neverIssued).orElse(false);
@@ -217,8 +234,21 @@ final class NamespacesResource {
         valueOrThrow(
             namespaces()
                 .preview(
-                    exchange.context(), namespace, parsed.map(NamespaceBody::rule), neverIssued));
+                    exchange.context(),
+                    namespace,
+                    parsed.map(NamespaceBody::rule),
+                    neverIssued,
+                    chosenSeries,
+                    chosenDate));
     return new Preview(name, preview.period().orElse(null), preview.examples(), preview.warnings());
+  }
+
+  /** Consumes a field that may be given in the query or in the body. */
+  private static Optional<String> option(JsonFields fields, String name, @Nullable String inQuery) {
+    if (inQuery != null) {
+      fields.addText(name, inQuery);
+    }
+    return fields.text(name);
   }
 
   private Namespaces namespaces() throws ApiErrorException {

@@ -30,9 +30,13 @@ final class RuleParser {
           "reset",
           "year_starts",
           "late",
+          "early",
+          "chronological",
+          "series_counter",
           "zone");
 
-  private static final List<String> FORM_FIELDS = List.of("rendering", "prefix", "layout", "workers");
+  private static final List<String> FORM_FIELDS =
+      List.of("rendering", "prefix", "layout", "workers");
 
   /** Response fields that a request can't set. */
   static final List<String> READ_ONLY_FIELDS =

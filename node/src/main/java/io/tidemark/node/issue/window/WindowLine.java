@@ -1,12 +1,12 @@
 package io.tidemark.node.issue.window;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;

@@ -1,7 +1,7 @@
 package io.tidemark.node.issue.window;
 
-import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
@@ -17,13 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process's snowflake worker number for one worker class and range. It is claimed on first use or by
- * {@link #warmUp}, and expires when it is not used.
+ * This process's snowflake worker number for one worker class and range. It is claimed on first use
+ * or by {@link #warmUp}, and expires when it is not used.
  *
  * <ol>
  *   <li>There is one counter per sequence width, independent of the worker number. It serves all
  *       layouts of that width, which share their ticks and differ only in the epoch. A (tick,
- *       sequence) pair therefore never repeats within the line, in any namespace. Other lines of the process never hold the same number for the same time.
+ *       sequence) pair therefore never repeats within the line, in any namespace. Other lines of
+ *       the process never hold the same number for the same time.
  *   <li>A counter never delays a number that is claimed later. A number is lost only after
  *       replicated time has passed the end of its window, and so all of its stamps. The next
  *       number's window starts after that.
@@ -46,7 +47,8 @@ public final class WorkerLine extends WindowLine {
   }
 
   /** Creates the line for a range of a worker class; null is the whole class. */
-  public WorkerLine(IssuingContext context, WorkerClass workerClass, @Nullable WorkerRange workers) {
+  public WorkerLine(
+      IssuingContext context, WorkerClass workerClass, @Nullable WorkerRange workers) {
     super(Kind.SNOWFLAKE, context);
     this.workers = workers;
     this.workerClass = workerClass;
