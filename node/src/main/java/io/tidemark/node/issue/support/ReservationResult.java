@@ -69,7 +69,7 @@ public sealed interface ReservationResult {
   static Problem ended(long endMillis) {
     return Problem.refused(
         Problem.Code.LAYOUT_EXHAUSTED,
-        "IDs of this form end at %s, because no more time fits in their bits; make a new namespace"
+        "IDs of this form end at %s, because no more time fits in their bits; move to another kind of ID, because another snowflake layout can repeat old IDs"
             .formatted(Instant.ofEpochMilli(endMillis)));
   }
 
