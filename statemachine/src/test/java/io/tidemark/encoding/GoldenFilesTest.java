@@ -112,6 +112,7 @@ final class GoldenFilesTest {
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
     commands.add(LimitSamples.COMMAND.getClass());
+    RegistrySamples.commands().values().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
     assertEquals(
@@ -123,6 +124,7 @@ final class GoldenFilesTest {
                 TransactionSamples.outcomes(),
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
+                RegistrySamples.outcomes(),
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
@@ -243,6 +245,7 @@ final class GoldenFilesTest {
     addTransactions(goldens);
     addLeases(goldens);
     addLimits(goldens);
+    addRegistry(goldens);
     addEvents(goldens);
     addCompensations(goldens);
     goldens.add(
@@ -434,6 +437,34 @@ final class GoldenFilesTest {
     goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
     addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
     addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
+  }
+
+  private static void addRegistry(List<Golden<?>> goldens) throws IOException {
+    for (Map.Entry<String, Command> command : RegistrySamples.commands().entrySet()) {
+      goldens.add(entry("entry-registry-" + command.getKey(), 6, command.getValue()));
+    }
+    goldens.add(replies("reply-registry", RegistrySamples.outcomes()));
+    goldens.add(replies("reply-registry-rejections", RegistrySamples.rejections()));
+    for (RegistrySamples.Row<?, ?> row : RegistrySamples.rows()) {
+      addRow(goldens, row);
+    }
+    for (RegistrySamples.Extended<?> record : RegistrySamples.extendedRecords()) {
+      goldens.add(extended(record));
+    }
+  }
+
+  private static <K extends Comparable<? super K>, V> void addRow(
+      List<Golden<?>> goldens, RegistrySamples.Row<K, V> row) throws IOException {
+    addRow(goldens, row.table(), row.key(), row.value());
+  }
+
+  private static <V> Golden<V> extended(RegistrySamples.Extended<V> record) throws IOException {
+    TableEncoding<?, V> table = record.table();
+    return cbor(
+        "record-%s-%s".formatted(table.id(), record.name()),
+        record.value(),
+        table.encode(record.value()),
+        table::decode);
   }
 
   private static void addLeases(List<Golden<?>> goldens) throws IOException {
