@@ -1,5 +1,7 @@
 package io.tidemark.node;
 
+import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.node.mark.MovedMark;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -68,6 +70,8 @@ final class AppliedWatch implements AppliedListener {
         case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
             watched.ruleChanged(tombstone.key(), tombstone.generation());
         case LineOutcome.HighWaterMarkRaised _ -> raised(watched, entry.envelopes().get(i));
+        case IdempotentOutcome.Executed executed
+            when !executed.replayed() && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised -> raised(watched, entry.envelopes().get(i));
         case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
         case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
             now.own().registered(entry.envelopes().get(i).proposer(), number);
@@ -84,8 +88,9 @@ final class AppliedWatch implements AppliedListener {
    * Drops the cached ranges, because IDs issued after a raise are expected to lie above the mark.
    */
   private static void raised(Issuers watched, Envelope envelope) {
-    if (envelope.command() instanceof LineCommand.RaiseHighWaterMark(NamespaceName name, _, _, _)) {
-      watched.dropHeld(new NamespaceKey(envelope.tenant(), name));
+    MovedMark moved = MovedMark.of(envelope.command());
+    if (moved != null) {
+      watched.dropHeld(new NamespaceKey(envelope.tenant(), moved.namespace()));
     }
   }
 

@@ -1,5 +1,8 @@
 package io.tidemark.node;
 
+import io.tidemark.node.mark.MovedMark;
+import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationOutcome;
@@ -82,16 +85,13 @@ final class ChangeLog {
                       rule(namespace)));
       case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
           Optional.of("%s was deleted".formatted(named(tombstone.tenant(), tombstone.name())));
-      case LineOutcome.HighWaterMarkRaised raised
-          when envelope.command() instanceof LineCommand.RaiseHighWaterMark command ->
-          Optional.of(text(envelope.tenant(), command, raised));
+      case LineOutcome.HighWaterMarkRaised raised -> text(envelope, raised);
       case IdempotentOutcome.Executed executed
           when !executed.replayed()
-              && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised
-              && envelope.command()
-                  instanceof
-                  IdempotentCommand.Execute(_, _, LineCommand.RaiseHighWaterMark command) ->
-          Optional.of(text(envelope.tenant(), command, raised));
+              && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised ->
+          text(envelope, raised);
+      case RegistryOutcome.Resumed(boolean wasHeld) when wasHeld && envelope.command() instanceof RegistryCommand.Resume resume ->
+          Optional.of("%s was resumed".formatted(named(envelope.tenant(), resume.namespace())));
       case CompensationOutcome.DestinationPut(
               NamespaceName name,
               DestinationRecord destination,
@@ -105,17 +105,16 @@ final class ChangeLog {
     };
   }
 
-  private static String text(
-      TenantId tenant,
-      LineCommand.RaiseHighWaterMark command,
-      LineOutcome.HighWaterMarkRaised raised) {
-    PeriodLabel label = command.label();
-    return "the high-water mark of %s%s was raised from %d to %d"
+  private static Optional<String> text(Envelope envelope, LineOutcome.HighWaterMarkRaised raised) {
+    // A series is left out, because it may identify a customer.
+    return Optional.ofNullable(MovedMark.of(envelope.command()))
+        .map(line -> "the high-water mark of %s%s%s was raised from %d to %d"
         .formatted(
-            named(tenant, command.namespace()),
-            label.equals(PeriodLabel.NONE) ? "" : " in period " + label,
+            line.series().isEmpty() ? "" : "a series of ",
+            named(envelope.tenant(), line.namespace()),
+            line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
             raised.from(),
-            raised.to());
+            raised.to()));
   }
 
   private static String named(TenantId tenant, NamespaceName name) {

@@ -256,7 +256,7 @@ public final class Serving implements DrainService.Work {
     this.services =
         new ServiceSet(
             namespaces,
-            new MarkService(commands, peers, state, quorumRead, leaderTracker, wall),
+            new MarkService(commands, peers, state, quorumRead, leaderTracker, wall, printing),
             new DecodingService(state, leaderTracker, log, printing),
             new DocumentService(commands, state, quorumRead, leaderTracker, printing),
             new ImportService(commands, state, quorumRead, leaderTracker, shares, disk, printing),

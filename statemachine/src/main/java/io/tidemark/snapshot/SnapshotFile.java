@@ -1,5 +1,10 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.Tables;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.encoding.Schema;
@@ -111,6 +116,21 @@ public final class SnapshotFile {
   /** Like {@link #inspect(Path)}, for a source that may be encrypted. */
   public static SnapshotContent inspect(SnapshotSource source) {
     return read(source, Extent.WITH_HISTORY, Section::put, Schema.CURRENT);
+  }
+
+  /**
+   * Like {@link #inspect(SnapshotSource)}, and collects the rows of some small tables.
+   *
+   * @param rows receives an action per row that stores it; use them only after this has returned
+   */
+  public static SnapshotContent inspect(SnapshotSource source, Set<TableId<?, ?>> tables, List<Consumer<Tables>> rows) {
+    return read(source, Extent.WITH_HISTORY,
+        (section, key, record) -> {
+          Consumer<Tables> row = section.put(key, record);
+          if (tables.contains(section.encoding().id())) {
+            rows.add(row);
+          }
+        }, Schema.CURRENT);
   }
 
   /**

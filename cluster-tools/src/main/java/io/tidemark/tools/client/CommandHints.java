@@ -35,6 +35,8 @@ final class CommandHints {
   private static Map<String, String> commands() {
     Map<String, String> commands = new LinkedHashMap<>();
     commands.put("POST " + NAMESPACE + "/raise", "namespace raise $1");
+    commands.put("POST " + NAMESPACE + "/continue", "namespace continue $1 --after ID");
+    commands.put("POST " + NAMESPACE + "/resume", "namespace resume $1");
     commands.put("POST " + NAMESPACE + "/preview", "namespace preview $1");
     commands.put("GET " + NAMESPACE + "/gaps", "gaps $1");
     commands.put("PUT " + NAMESPACE, "namespace put $1 kind=KIND");

@@ -15,6 +15,8 @@ import picocli.CommandLine.Command;
       NamespaceSetCommand.class,
       NamespaceDeleteCommand.class,
       NamespaceRaiseCommand.class,
+      NamespaceContinueCommand.class,
+      NamespaceResumeCommand.class,
       NamespacePreviewCommand.class,
       NamespaceRefCommand.class
     })

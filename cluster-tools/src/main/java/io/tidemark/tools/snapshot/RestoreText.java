@@ -1,5 +1,6 @@
 package io.tidemark.tools.snapshot;
 
+import io.tidemark.node.restore.RestoreForecast;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.KeyText;
@@ -18,6 +19,7 @@ final class RestoreText {
   private final String file;
   private final NodeConfig config;
   private final RestorePlan plan;
+  private final RestoreForecast forecast;
   private final SnapshotSummary state;
   private final @Nullable KeyText newRootKey;
 
@@ -28,11 +30,13 @@ final class RestoreText {
       String file,
       NodeConfig config,
       RestorePlan plan,
+      RestoreForecast forecast,
       SnapshotSummary state,
       @Nullable KeyText newRootKey) {
     this.file = file;
     this.config = config;
     this.plan = plan;
+    this.forecast = forecast;
     this.state = state;
     this.newRootKey = newRootKey;
   }
@@ -45,6 +49,10 @@ final class RestoreText {
     json.put("cluster_id", plan.clusterId());
     json.put("epoch", state.epoch());
     json.put("raised_by", Long.toString(plan.valuesMax()));
+    ObjectNode raised = json.putObject("raised_namespaces");
+    forecast.raised().forEach((name, values) -> raised.put(name, values.toString()));
+    forecast.held().forEach(json.putArray("held")::add);
+    forecast.warnings().forEach(json.putArray("warnings")::add);
     json.put("incarnations_passed", Long.toString(plan.incarnationsMax()));
     json.put("restored_at", plan.restoredAt().toString());
     json.put("snowflakes_from", plan.snowflakesFrom().toString());
@@ -63,7 +71,10 @@ final class RestoreText {
     lines.add("restored %s as node %s of a new cluster".formatted(config.dataDir(), config.name()));
     lines.add("CLUSTER            " + plan.clusterId());
     lines.add("EPOCH              " + state.epoch());
-    lines.add("RAISED BY          %d values, every line".formatted(plan.valuesMax()));
+    boolean alike = forecast.raised().isEmpty() && forecast.held().isEmpty();
+    lines.add("RAISED BY          %d values, every %s".formatted(plan.valuesMax(), alike ? "line" : "line but those below"));
+    forecast.raised().forEach((name, values) -> lines.add("RAISED             %s by %d values".formatted(name, values)));
+    forecast.held().forEach(name -> lines.add("HELD               " + name));
     lines.add("SNOWFLAKES FROM    " + plan.snowflakesFrom());
     lines.add("STATE SHA-256      %s, the same on every node".formatted(state.checksum()));
     if (newRootKey != null) {
@@ -71,11 +82,18 @@ final class RestoreText {
       lines.add("All keys of the old cluster are revoked. The new root key, shown this once:");
       lines.add("  " + newRootKey.reveal());
     }
+    if (!forecast.held().isEmpty()) {
+      lines.add("");
+      lines.add("A held namespace issues nothing (409 namespace_held). When the cluster runs, import what");
+      lines.add("it issued after the backup, and resume it:");
+      lines.add("  tidemark documents import NAME FILE");
+      lines.add("  tidemark namespace resume NAME");
+    }
     if (plan.valuesMax() > 0) {
       lines.add("");
       lines.add(
-          "A sequence whose template or max has no more than %d values is used up (507 sequence_exhausted)."
-              .formatted(plan.valuesMax()));
+          "%s sequence whose template or max has no more than %d values is used up (507 sequence_exhausted)."
+              .formatted(alike ? "A" : "Any other", plan.valuesMax()));
       lines.add(
           "So is a new one, unless you say that the old cluster never had a namespace of its"
               + " name:");
@@ -106,7 +124,7 @@ final class RestoreText {
     RootKey root = plan.rootKey();
     return ("tidemark snapshot restore %s --data-dir DIR --name %s --peers %s --raise-by %d"
             + " --incarnations-at-most %d --clock-error-at-most %d --restored-at %s"
-            + "%s --old-cluster-stopped")
+            + "%s%s --old-cluster-stopped")
         .formatted(
             file,
             other,
@@ -115,6 +133,15 @@ final class RestoreText {
             plan.incarnationsMax(),
             plan.clockErrorMillisMax() / 1_000,
             plan.restoredAt(),
+            namespaceOptions(),
             root == null ? "" : " --root-key-hash " + root.text());
+  }
+
+  /** Quotes the patterns, so that a shell does not expand them. */
+  private String namespaceOptions() {
+    StringBuilder options = new StringBuilder();
+    plan.bounds().forEach(bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
+    plan.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
+    return options.toString();
   }
 }

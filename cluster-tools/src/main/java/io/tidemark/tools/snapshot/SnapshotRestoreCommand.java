@@ -1,5 +1,10 @@
 package io.tidemark.tools.snapshot;
 
+import io.tidemark.core.state.Tables;
+import io.tidemark.node.restore.RestoreForecast;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.function.Consumer;
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.node.access.ApiKeyGenerator;
@@ -46,7 +51,7 @@ import picocli.CommandLine.Spec;
           + " running node.",
       "The old cluster may have issued IDs after the backup, so every number line is"
           + " raised past anything it could have reserved. You must supply that bound with"
-          + " --reserved-at-most or --raise-by.",
+          + " --reserved-at-most or --raise-by. To continue invoice numbers without a gap, add --hold.",
       "Run it for one node; it prints the command for each other node. Start the nodes when all are"
           + " restored."
     },
@@ -104,6 +109,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "An upper bound on how far any number line has risen since the backup.")
   private @Nullable Long raiseBy;
+
+  @Mixin private NamespaceBoundOptions namespaces;
 
   @Option(
       names = "--old-cluster-stopped",
@@ -173,25 +180,30 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     try {
       SnapshotSource source = decryption.of(file);
       SnapshotContent backup;
+      List<Consumer<Tables>> rules = new ArrayList<>();
       try (ProgressReporter progress = ProgressLines.start(spec)) {
-        backup = SnapshotFile.inspect(source.reportingTo(progress));
+        backup = SnapshotFile.inspect(source.reportingTo(progress), RestoreForecast.TABLES, rules);
       }
       KeyText newRootKey = newRootKey(backup);
       RootKey root =
           newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash());
-      RestorePlan open = plan(backup, config, restoredMillis);
+      RestorePlan open = plan(backup, config, restoredMillis).withNamespaces(namespaces.bounds, namespaces.holds);
       RestorePlan plan = root == null ? open : open.withRootKey(root);
       String refusal = plan.restoration().refusal(plan.backup().cluster());
       if (refusal != null) {
         return fail(ExitCode.USAGE, refusal);
       }
+      RestoreForecast forecast = RestoreForecast.of(plan, rules);
+      PrintWriter err = spec.commandLine().getErr();
+      forecast.warnings().forEach(warning -> err.println("warning: " + warning));
+      err.flush();
       SnapshotSummary state;
       try (ProgressReporter progress = ProgressLines.start(spec)) {
         state =
             RestoredDirectory.write(
                 source.reportingTo(progress), plan, config.dataDir(), config.name());
       }
-      RestoreText text = new RestoreText(decryption.named(file), config, plan, state, newRootKey);
+      RestoreText text = new RestoreText(decryption.named(file), config, plan, forecast, state, newRootKey);
       CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {

@@ -4,6 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.period.Reset;
+import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessMode;
@@ -42,7 +51,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a restore treats API keys. */
+/** How a restore treats API keys and single namespaces. */
 final class SnapshotRestoreCommandTest {
 
   private static final NodeName NODE = new NodeName("n1");
@@ -68,6 +77,15 @@ final class SnapshotRestoreCommandTest {
               "process", ClusterSecret.of(new byte[ClusterSecret.BYTES])));
       if (closed) {
         apply(store, 2, new AccessCommand.BootstrapAccess(OLD_KEY.id(), OLD_KEY.hash()));
+      }
+      int index = closed ? 3 : 2;
+      SequenceRule gapless = SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS);
+      for (Map.Entry<String, SequenceRule> rule :
+          List.of(
+              Map.entry("invoices", gapless.withTemplate("INV-{seq:1}", Reset.NONE, "UTC")),
+              Map.entry("credits", gapless.withTemplate("CR-{seq:4}", Reset.NONE, "UTC")),
+              Map.entry("orders", SequenceRule.DEFAULT))) {
+        apply(store, index++, new NamespaceCommand.PutNamespace(new NamespaceName(rule.getKey()), NamespaceRule.of(rule.getValue()), Precondition.none()));
       }
       store.read(view -> SnapshotFile.write(view, file));
     }
@@ -195,5 +213,46 @@ final class SnapshotRestoreCommandTest {
       assertEquals(
           restored.path("cluster_id").asText(), state.read(view -> view.cluster().clusterId()));
     }
+  }
+
+  @Test
+  void usingUpATenthOfAGaplessLineIsOnlyAWarning() throws Exception {
+    CommandRun run = restore(backup(false));
+    assertEquals(1, json(run).path("warnings").size(), run.err());
+    assertTrue(run.err().contains("5 of the 9 values"), run.err());
+    assertTrue(run.err().contains("--hold invoices"), run.err());
+  }
+
+  @Test
+  void everyNodeGetsTheSameHoldsAndBounds() throws Exception {
+    Path backup = backup(false);
+    CommandRun run =
+        restore(backup, "--hold", "inv*", "--hold", "orders", "--hold", "acme/*", "--raise-namespace", "credits=7", "--raise-namespace", "c*=900");
+    JsonNode first = json(run);
+    assertEquals("[\"invoices\"]", first.path("held").toString());
+    assertEquals("{\"credits\":\"900\"}", first.path("raised_namespaces").toString());
+    assertEquals(2, first.path("warnings").size(), run.err());
+    assertTrue(run.err().contains("orders, which is not gapless"), run.err());
+    assertTrue(run.err().contains("--hold acme/* matches no sequence"), run.err());
+
+    List<String> words = new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
+    words.replaceAll(word -> word.equals("DIR") ? home.resolve("n2").toString() : word);
+    words.addAll(List.of("-o", "json"));
+    JsonNode second = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
+    assertEquals(first.path("sha256"), second.path("sha256"));
+
+    // A node that lacks a hold must not be able to join the others.
+    words.replaceAll(word -> word.equals("inv*") ? "orders" : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
+    JsonNode other = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
+    assertNotEquals(first.path("cluster_id"), other.path("cluster_id"));
+  }
+
+  @Test
+  void aMalformedPatternIsAUsageError() {
+    Path backup = backup(false);
+    assertEquals(2, restore(backup, "--hold", "*voices").exit());
+    assertEquals(2, restore(backup, "--raise-namespace", "invoices").exit());
+    assertEquals(2, restore(backup, "--raise-namespace", "invoices=-1").exit());
+    assertFalse(Files.exists(home.resolve("n1")));
   }
 }

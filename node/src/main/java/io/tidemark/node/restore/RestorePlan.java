@@ -1,5 +1,10 @@
 package io.tidemark.node.restore;
 
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.RestoreHistory;
+import java.util.List;
+import java.util.Comparator;
+import java.util.stream.Collectors;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
@@ -27,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param restoredMillis see {@link Restoration}
  * @param clockErrorMillisMax see {@link Restoration}
  * @param rootKey see {@link Restoration}
+ * @param bounds the bounds of single namespaces; their order does not matter
+ * @param holds the namespaces to put on hold; their order does not matter
  */
 public record RestorePlan(
     SnapshotContent backup,
@@ -35,7 +42,9 @@ public record RestorePlan(
     long incarnationsMax,
     long restoredMillis,
     long clockErrorMillisMax,
-    @Nullable RootKey rootKey) {
+    @Nullable RootKey rootKey,
+ List<RestoreHistory.Bound> bounds,
+ List<NamespacePattern> holds) {
 
   /** An upper bound on registrations per second; more than 7 nodes can start in that time. */
   public static final long INCARNATIONS_PER_SECOND_MAX = 10;
@@ -48,6 +57,8 @@ public record RestorePlan(
 
   public RestorePlan {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
+    bounds = bounds.stream().distinct().sorted(Comparator.comparing(RestorePlan::text)).toList();
+    holds = holds.stream().distinct().sorted(Comparator.comparing(NamespacePattern::toString)).toList();
   }
 
   /**
@@ -87,19 +98,29 @@ public record RestorePlan(
         INCARNATIONS_MIN
             + INCARNATIONS_PER_SECOND_MAX * ageSeconds(backup, restoredMillis, clockErrorMillisMax);
     return new RestorePlan(
-        backup, peers, valuesMax, incarnations, restoredMillis, clockErrorMillisMax, null);
+        backup, peers, valuesMax, incarnations, restoredMillis, clockErrorMillisMax, null, List.of(), List.of());
   }
 
   /** Returns a copy with a different bound on incarnations. */
   public RestorePlan withIncarnations(long max) {
     return new RestorePlan(
-        backup, peers, valuesMax, max, restoredMillis, clockErrorMillisMax, rootKey);
+        backup, peers, valuesMax, max, restoredMillis, clockErrorMillisMax, rootKey, bounds, holds);
   }
 
   /** Returns a copy for a cluster that starts with a root key. */
   public RestorePlan withRootKey(RootKey root) {
     return new RestorePlan(
-        backup, peers, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, root);
+        backup, peers, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, root, bounds, holds);
+  }
+
+  /** Returns a copy with bounds and holds for single namespaces. */
+  public RestorePlan withNamespaces(List<RestoreHistory.Bound> ownBounds, List<NamespacePattern> held) {
+    return new RestorePlan(backup, peers, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey, ownBounds, held);
+  }
+
+  /** Returns a bound as {@code PATTERN=N}. */
+  public static String text(RestoreHistory.Bound bound) {
+    return bound.pattern() + "=" + bound.values();
   }
 
   /**
@@ -117,7 +138,9 @@ public record RestorePlan(
                     incarnationsMax,
                     restoredMillis,
                     clockErrorMillisMax)
-            + (rootKey == null ? "" : rootKey.text() + "\n");
+            + (rootKey == null ? "" : rootKey.text() + "\n")
+            + bounds.stream().map(bound -> "bound " + text(bound) + "\n").collect(Collectors.joining())
+            + holds.stream().map(hold -> "hold " + hold + "\n").collect(Collectors.joining());
     ByteBuffer hash = ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
     long high = (hash.getLong() & ~0xF000L) | 0x8000L;
     long low = (hash.getLong() & ~(0b11L << 62)) | (0b10L << 62);
@@ -127,7 +150,7 @@ public record RestorePlan(
   /** Returns the transformation to apply to the backup's state. */
   public Restoration restoration() {
     return new Restoration(
-        clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey);
+        clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey).withNamespaceBounds(bounds, holds);
   }
 
   /** Returns the time by which the old cluster had stopped. */

@@ -27,6 +27,6 @@ public final class TestingMarks {
         state,
         new QuorumRead(node.log, node.sight),
         node.sight,
-        node.clock);
+        node.clock, node.context.printing());
   }
 }

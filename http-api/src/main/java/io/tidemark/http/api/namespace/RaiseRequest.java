@@ -1,9 +1,19 @@
 package io.tidemark.http.api.namespace;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import io.tidemark.core.line.LineCommand;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.http.api.Page;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.http.json.Validated;
+import io.tidemark.node.service.Marks;
+import io.tidemark.template.Template;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param to the next value that may be issued
  * @param period the period, for a sequence that resets
+ * @param series the series, if each has its own counter
+ * @param reason free-form text for the gap report
  */
 public record RaiseRequest(
     @NotNull(message = "is required: the new high-water mark") @LongAsString Long to,
-    @Nullable String period)
+    @Nullable String period,
+    @Nullable String series,
+    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason)
     implements Validated {
 
   @Override

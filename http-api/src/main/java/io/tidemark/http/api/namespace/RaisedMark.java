@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the namespace
  * @param period the period as given
+ * @param series the series as given
  * @param from the previous high-water mark
  * @param to the new high-water mark
  */
 public record RaisedMark(
     String name,
     @JsonInclude(NON_NULL) @Nullable String period,
+    @JsonInclude(NON_NULL) @Nullable String series,
     @LongAsString long from,
     @LongAsString long to) {}

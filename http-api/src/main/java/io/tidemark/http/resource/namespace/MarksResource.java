@@ -2,6 +2,20 @@ package io.tidemark.http.resource.namespace;
 
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
+import io.tidemark.http.api.namespace.ContinueRequest;
+import io.tidemark.http.api.namespace.ContinuedLine;
+import io.tidemark.http.api.namespace.HoldPage;
+import io.tidemark.http.api.namespace.LineEnd;
+import io.tidemark.http.api.namespace.ResumeRequest;
+import io.tidemark.http.api.namespace.Resumed;
+import io.tidemark.node.service.Marks;
+import java.util.List;
+import java.util.Objects;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.QueryValue;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import org.jspecify.annotations.Nullable;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
@@ -53,29 +67,86 @@ final class MarksResource {
     Code.MARK_NOT_RAISED,
     Code.TRANSACTIONS_OPEN,
     Code.WRONG_KIND,
+    Code.SERIES_INVALID,
+    Code.UNKNOWN_FEATURE,
     Code.IDEMPOTENCY_KEY_REUSED
   })
   HttpResponse<RaisedMark> raiseMark(
       Exchange exchange, @PathVariable String name, @Body RaiseRequest body)
       throws ApiErrorException {
     NamespaceName namespace = Requests.namespace(name);
-    Optional<String> period = Optional.ofNullable(body.period());
+    Marks.Raise raise =
+        new Marks.Raise(Optional.ofNullable(body.period()), orEmpty(body.series()), body.to(), orEmpty(body.reason()));
     Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
-    Raised raised =
-        valueOrThrow(
-            services
-                .open()
-                .marks()
-                .raise(
-                    exchange.context(),
-                    namespace,
-                    period,
-                    body.to(),
-                    key == null ? null : key.key()));
+    Raised raised = valueOrThrow(marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key()));
     MutableHttpResponse<RaisedMark> response =
-        HttpResponse.ok(new RaisedMark(name, body.period(), raised.from(), raised.to()));
+        HttpResponse.ok(new RaisedMark(name, body.period(), body.series(), raised.from(), raised.to()));
     return raised.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
         : response;
+  }
+
+  /** Continue after the last ID of another system. Affects only that ID's period and series. */
+  @Post("/{name}/continue")
+  @RequiresPermission(Permission.MANAGE)
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.MARK_NOT_RAISED,
+    Code.TRANSACTIONS_OPEN,
+    Code.WRONG_KIND,
+    Code.RULE_INVALID,
+    Code.UNKNOWN_FEATURE
+  })
+  ContinuedLine continueAfter(Exchange exchange, @PathVariable String name, @Body ContinueRequest body)
+      throws ApiErrorException {
+    NamespaceName namespace = Requests.namespace(name);
+    return ContinuedLine.of(name, valueOrThrow(marks().continueAfter(exchange.context(), namespace, body.after(), orEmpty(body.reason()))));
+  }
+
+  /**
+   * Get a namespace's hold. Lists the last ID of each line, which resuming will assume.
+   *
+   * @param limit the maximum number of items to return
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   */
+  @Get("/{name}/hold")
+  @RequiresPermission(Permission.MANAGE)
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.PAGE_TOKEN_INVALID})
+  HoldPage getHold(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(Marks.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken)
+      throws ApiErrorException {
+    NamespaceName namespace = Requests.namespace(name);
+    Marks.Hold hold = valueOrThrow(marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken)));
+    return new HoldPage(name, hold.held(), LineEnd.of(hold.lines()), hold.nextPageToken().orElse(null));
+  }
+
+  /** Resume a namespace that a restore put on hold. */
+  @Post("/{name}/resume")
+  @RequiresPermission(Permission.MANAGE)
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.MARK_NOT_RAISED,
+    Code.TRANSACTIONS_OPEN,
+    Code.WRONG_KIND,
+    Code.RULE_INVALID,
+    Code.UNKNOWN_FEATURE
+  })
+  Resumed resumeNamespace(Exchange exchange, @PathVariable String name, @Body ResumeRequest body)
+      throws ApiErrorException {
+    NamespaceName namespace = Requests.namespace(name);
+    List<String> after = Objects.requireNonNullElse(body.after(), List.of());
+    boolean dryRun = Boolean.TRUE.equals(body.dryRun());
+    return new Resumed(name, dryRun, LineEnd.of(valueOrThrow(marks().resume(exchange.context(), namespace, after, dryRun))));
+  }
+
+  private Marks marks() throws ApiErrorException {
+    return services.open().marks();
+  }
+
+  private static String orEmpty(@Nullable String text) {
+    return Objects.requireNonNullElse(text, "");
   }
 }

@@ -1,0 +1,127 @@
+package io.tidemark.tools.namespace;
+
+import io.tidemark.http.api.namespace.RaiseRequest;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Fields;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.http.api.namespace.HoldPage;
+import io.tidemark.http.api.namespace.LineEnd;
+import io.tidemark.http.api.namespace.ResumeRequest;
+import io.tidemark.http.api.namespace.Resumed;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ExitCode;
+import io.tidemark.tools.output.Columns;
+import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.ConfirmationPrompt;
+import io.tidemark.tools.output.Pages;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.ParameterException;
+
+/** Ends the hold that a restore put on a namespace. */
+@Command(
+    name = "resume",
+    description = {
+      "Resume a namespace that a restore put on hold.",
+      "Import the documents that were issued after the backup first. Each line continues after its"
+          + " highest restored or imported ID, unless you give a later one. The command shows these"
+          + " IDs and asks for confirmation."
+    },
+    footer = {"", "Examples:", "  tidemark namespace resume invoices", "  tidemark namespace resume invoices --after INV-2026-000412 --yes"})
+final class NamespaceResumeCommand implements Callable<Integer> {
+  private static final List<String> HEADER = List.of("SERIES", "PERIOD", "LAST ID", "NEXT VALUE");
+
+  private static final String WARNING =
+      """
+      warning: a number that was handed out but never booked, such as that of a voided draft, is \
+      issued again if it is above the last ID of its line. Give the highest such ID with --after. \
+      Periods and series that are not listed begin at their start.\
+      """;
+
+  @Spec private CommandSpec spec;
+  @Mixin private ClientOptions client;
+  @Mixin private ConfirmationPrompt consent;
+
+  @Parameters(paramLabel = "NAME", description = "The namespace.")
+  private String name = "";
+
+  @Option(names = "--after", paramLabel = "ID", description = "The last ID that was handed out on a line, booked or not. Repeatable, once per period and series.")
+  private List<String> after = new ArrayList<>();
+
+  @Option(names = "--list", description = "Only print the last ID of every line; don't resume.")
+  private boolean list;
+
+  @Override
+  public Integer call() throws JsonProcessingException {
+    if (list) {
+      return list();
+    }
+    ApiResult result = client.call(ApiCall.get(NamespacePath.of(name) + "/hold"));
+    if (!(result instanceof ApiResult.Response shown) || !shown.succeeded()) {
+      return CommandOutput.print(spec, result);
+    }
+    HoldPage hold = shown.as(HoldPage.class);
+    if (hold.held()) {
+      result = client.call(ApiCall.idempotent("POST", path(), new ResumeRequest(after, true)));
+      if (!(result instanceof ApiResult.Response checked) || !checked.succeeded()) {
+        return CommandOutput.print(spec, result);
+      }
+      show(hold, checked.as(Resumed.class).lines());
+      if (!consent.confirm("%s will issue IDs again.".formatted(name), name)) {
+        return ExitCode.FAILED.code();
+      }
+    } else {
+      spec.commandLine().getErr().println("%s is not on hold.".formatted(name));
+      spec.commandLine().getErr().flush();
+    }
+    return Fields.print(spec, client, client.call(ApiCall.mutation("POST", path(), new ResumeRequest(after, null))));
+  }
+
+  private int list() throws JsonProcessingException {
+    if (!after.isEmpty()) {
+      throw new ParameterException(spec.commandLine(), "give --list or --after, not both");
+    }
+    return Pages.print(spec, client, NamespacePath.of(name) + "/hold", HoldPage.class, HEADER, NamespaceResumeCommand::row,
+        page -> page.held() ? "" : "%s is not on hold".formatted(name));
+  }
+
+  private String path() {
+    return NamespacePath.of(name) + "/resume";
+  }
+
+  /** Prints the assumptions to standard error, so that standard output has only the result. */
+  private void show(HoldPage hold, List<LineEnd> given) {
+    Map<List<String>, List<String>> rows = new LinkedHashMap<>();
+    for (List<LineEnd> lines : List.of(hold.lines(), given)) {
+      lines.forEach(line -> rows.put(Pages.cells(line.series(), line.period()), row(line)));
+    }
+    PrintWriter err = spec.commandLine().getErr();
+    if (rows.isEmpty()) {
+      err.println("Resuming assumes that %s has never handed out an ID.".formatted(name));
+    } else {
+      err.println("Resuming assumes that these are the last IDs that %s handed out:".formatted(name));
+      err.print(Columns.aligned(HEADER, List.copyOf(rows.values())));
+    }
+    if (hold.nextPageToken() != null) {
+      err.println("There are more lines; 'tidemark namespace resume %s --list' prints all.".formatted(name));
+    }
+    err.println(WARNING);
+    err.flush();
+  }
+
+  private static List<String> row(LineEnd line) {
+    return Pages.cells(line.series(), line.period(), line.lastId(), line.highWaterMark());
+  }
+}

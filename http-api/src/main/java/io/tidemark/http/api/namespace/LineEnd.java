@@ -1,0 +1,36 @@
+package io.tidemark.http.api.namespace;
+
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.http.api.Page;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.http.json.Validated;
+import io.tidemark.node.service.Marks;
+import io.tidemark.template.Template;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Where a number line ends.
+ *
+ * @param series the series, if each has its own counter
+ * @param period the period, for a sequence that resets
+ * @param lastId the last ID that counts as handed out; null if there is none. A `*` stands for an
+ *     unknown series or date
+ * @param highWaterMark the next value to be issued
+ */
+public record LineEnd(
+    @Nullable String series,
+    @Nullable String period,
+    @Nullable String lastId,
+    @LongAsString long highWaterMark) {
+
+  public static List<LineEnd> of(List<Marks.LineEnd> lines) {
+    return lines.stream().map(line -> new LineEnd(line.series(), line.period(), line.lastId(), line.highWaterMark())).toList();
+  }
+}

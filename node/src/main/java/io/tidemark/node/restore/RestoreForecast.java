@@ -1,0 +1,103 @@
+package io.tidemark.node.restore;
+
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.store.MemoryStore;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * What a restore will do to the sequences in the backup. Namespaces are named as in patterns.
+ *
+ * @param held the namespaces that will be on hold, including those that an earlier restore held
+ * @param raised how many values each namespace with its own bound skips
+ * @param warnings likely mistakes, each with a remedy
+ */
+public record RestoreForecast(List<String> held, Map<String, Long> raised, List<String> warnings) {
+
+  /** The tables of the backup that a forecast needs. */
+  public static final Set<TableId<?, ?>> TABLES = Set.of(NamespaceRecord.TABLE, RestoreHistory.TABLE, ResumeRecord.TABLE);
+
+  /** A warning is due if a restore skips more than one in this many values of a gapless line. */
+  private static final int SHARE = 10;
+
+  /**
+   * Computes the forecast in memory.
+   *
+   * @param rows actions that store the backup's rows of {@link #TABLES}
+   */
+  public static RestoreForecast of(RestorePlan plan, List<Consumer<Tables>> rows) {
+    try (MemoryStore store = new MemoryStore()) {
+      return store.write(
+          tables -> {
+            tables.putCluster(plan.backup().cluster());
+            rows.forEach(row -> row.accept(tables));
+            return compute(plan, tables);
+          });
+    }
+  }
+
+  private static RestoreForecast compute(RestorePlan plan, Tables tables) {
+    RestoreHistory history = plan.restoration().history(tables);
+    RestoreHistory.Restore restore = history.restores().getLast();
+    tables.table(RestoreHistory.TABLE).put(OneRow.KEY, history);
+    List<NamespaceRecord> sequences = sequences(tables);
+    List<String> held = new ArrayList<>();
+    Map<String, Long> raised = new LinkedHashMap<>();
+    List<String> warnings = new ArrayList<>();
+    for (NamespaceRecord namespace : sequences) {
+      NamespaceKey key = namespace.key();
+      String name = key.tenant().equals(TenantId.DEFAULT) ? key.name().value() : key.tenant().value() + "/" + key.name().value();
+      if (RestoreHistory.isHeld(tables, namespace)) {
+        held.add(name);
+        continue;
+      }
+      long skipped = history.skippedBy(restore, tables, namespace);
+      if (plan.bounds().stream().anyMatch(bound -> bound.pattern().matches(key))) {
+        raised.put(name, skipped);
+      }
+      SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
+      long values = rule.remainingFrom(rule.start());
+      if (namespace.isGapless() && skipped > values / SHARE) {
+        warnings.add(
+            "the restore uses up %d of the %d values of each line of the gapless sequence %s; to continue it without a gap, restore with --hold %s, or give it a lower bound with --raise-namespace %s=N"
+                .formatted(Math.min(skipped, values), values, name, name, name));
+      } else if (!namespace.isGapless() && plan.holds().stream().anyMatch(hold -> hold.matches(key))) {
+        warnings.add("--hold matches %s, which is not gapless and can't be held; it is raised by %d values".formatted(name, skipped));
+      }
+    }
+    plan.bounds().forEach(bound -> warnIfUnmatched("--raise-namespace", bound.pattern(), sequences, warnings));
+    plan.holds().forEach(hold -> warnIfUnmatched("--hold", hold, sequences, warnings));
+    return new RestoreForecast(List.copyOf(held), Collections.unmodifiableMap(raised), List.copyOf(warnings));
+  }
+
+  /** Returns the sequences that are not deleted, as the restore leaves them. */
+  private static List<NamespaceRecord> sequences(Tables tables) {
+    List<NamespaceRecord> sequences = new ArrayList<>();
+    tables
+        .table(NamespaceRecord.TABLE)
+        .scanAll((_, namespace) -> namespace.deleted() || namespace.rule().sequence() == null || sequences.add(namespace.restored()));
+    return sequences;
+  }
+
+  private static void warnIfUnmatched(String option, NamespacePattern pattern, List<NamespaceRecord> sequences, List<String> warnings) {
+    if (sequences.stream().noneMatch(namespace -> pattern.matches(namespace.key()))) {
+      warnings.add(
+          "%s %s matches no sequence in the backup, so it only applies to one that you create later; check the spelling, and write TENANT/NAME for a tenant other than the default"
+              .formatted(option, pattern));
+    }
+  }
+}

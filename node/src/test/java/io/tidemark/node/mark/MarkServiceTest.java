@@ -1,0 +1,196 @@
+package io.tidemark.node.mark;
+
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.service.Marks.Hold;
+import io.tidemark.node.service.Marks.LineEnd;
+import io.tidemark.node.service.Marks.Moved;
+import io.tidemark.node.service.Marks.Raise;
+import io.tidemark.node.service.Marks.Raised;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.period.Reset;
+import io.tidemark.node.peer.FakePeers;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class MarkServiceTest {
+
+  private static final RequestContext CONTEXT = new RequestContext(TenantId.DEFAULT, "ops", "r-1");
+  private static final NamespaceName NAME = new NamespaceName("invoices");
+
+  private final TestingNode node = new TestingNode();
+  private final MarkService marks = TestingMarks.of(node, new FakePeers());
+  private final String year = "" + node.clock.instant().atOffset(ZoneOffset.UTC).getYear();
+
+  private void put(String template, Reset reset) {
+    node.put("invoices", SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withTemplate(template, reset, "UTC"));
+  }
+
+  private void hold() {
+    RestoreHistory.Restore restore = new RestoreHistory.Restore(1, 0, 0, List.of(), List.of(NamespacePattern.parse("invoices").orElseThrow()));
+    node.log.store().writeOnly(tables -> tables.table(RestoreHistory.TABLE).put(OneRow.KEY, new RestoreHistory(EpochFloor.NONE, List.of(restore))));
+  }
+
+  private static <T> T value(Result<T> result) {
+    if (result instanceof Result.Success<T>(T value)) {
+      return value;
+    }
+    throw new AssertionError("request failed: " + result);
+  }
+
+  private Result<Moved> continueAfter(String id) {
+    return marks.continueAfter(CONTEXT, NAME, id, "");
+  }
+
+  private Hold page(int limit, Optional<String> token) {
+    return value(marks.hold(CONTEXT, NAME, limit, token));
+  }
+
+  @Test
+  void continuingIsRepeatableAndAcceptsStrippedZeros() {
+    put("{date:yyyy}-{seq:4}", Reset.YEARLY);
+    LineEnd line = new LineEnd(null, year, year + "-0347", 348);
+    assertEquals(new Moved(1, line), value(continueAfter(year + "-347")));
+    assertEquals(new Moved(348, line), value(continueAfter(year + "-0347")));
+    assertEquals(Code.MARK_NOT_RAISED, problem(continueAfter(year + "-0300")).code());
+  }
+
+  @Test
+  void continuingMovesOnlyTheSeriesOfTheId() {
+    put("INV/{series}/{seq:3}", Reset.NONE);
+    assertEquals(new Moved(1, new LineEnd("a", null, "INV/a/050", 51)), value(continueAfter("INV/a/050")));
+    assertEquals(1, value(continueAfter("INV/A/007")).from());
+  }
+
+  @Test
+  void aSequenceWithoutATemplateContinuesAfterANumber() {
+    node.put("invoices", SequenceRule.DEFAULT);
+    assertEquals(new LineEnd(null, null, "48211", 48_212), value(continueAfter("048211")).line());
+    assertEquals(Code.RULE_INVALID, problem(continueAfter("-4")).code());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INV-{seq:4}, ORD-0001, does not match the template",
+    "INV-{seq:4}, INV-10000, does not match the template",
+    "{seq:4}{check:luhn}, 00011, wrong check digit",
+    "{opaque:8}, 00000001, {opaque}"
+  })
+  void anIdThatNamesNoValueIsRefused(String template, String id, String why) {
+    put(template, Reset.NONE);
+    Problem problem = problem(continueAfter(id));
+    assertEquals("after", problem.faults().getFirst().field());
+    assertTrue(problem.detail().contains(why), problem.detail());
+  }
+
+  @Test
+  void aPlainRaiseStaysTheCommandThatOlderMembersKnow() {
+    put("INV-{seq:4}", Reset.NONE);
+    value(marks.raise(CONTEXT, NAME, Optional.empty(), 5));
+    assertEquals(LineCommand.RaiseHighWaterMark.class, node.log.submitted().getLast().envelopes().getFirst().command().getClass());
+  }
+
+  @Test
+  void aRaiseWithAReasonIsReplayedEvenIfTheRuleHasChanged() {
+    put("INV/{series}/{seq:3}", Reset.NONE);
+    Raise raise = new Raise(Optional.empty(), "a", 40, "printed forms");
+    assertEquals(new Raised(1, 40, false), value(marks.raise(CONTEXT, NAME, raise, "k")));
+    put("INV/{series}/{seq:3+}", Reset.NONE);
+    assertEquals(new Raised(1, 40, true), value(marks.raise(CONTEXT, NAME, raise, "k")));
+    Raise other = new Raise(Optional.empty(), "b", 40, "printed forms");
+    assertEquals(Code.IDEMPOTENCY_KEY_REUSED, problem(marks.raise(CONTEXT, NAME, other, "k")).code());
+    assertEquals(Code.SERIES_INVALID, problem(marks.raise(CONTEXT, NAME, Optional.empty(), 50)).code());
+  }
+
+  @Test
+  void theLinesOfAHoldArePagedAcrossSeriesAndPeriods() {
+    put("{series}/{date:yyyy}/{seq:3}", Reset.YEARLY);
+    List<String> ids = new ArrayList<>();
+    for (String series : List.of("a", "b", "c")) {
+      for (int period : List.of(Integer.parseInt(year) - 1, Integer.parseInt(year))) {
+        ids.add("%s/%d/%03d".formatted(series, period, ids.size() + 1));
+        value(continueAfter(ids.getLast()));
+      }
+    }
+    assertEquals(new Hold(false, List.of(), Optional.empty()), page(100, Optional.empty()));
+    hold();
+    for (int limit = 1; limit <= 7; limit++) {
+      List<String> listed = new ArrayList<>();
+      Optional<String> token = Optional.empty();
+      do {
+        Hold page = page(limit, token);
+        page.lines().forEach(line -> listed.add(String.valueOf(line.lastId())));
+        token = page.nextPageToken();
+      } while (token.isPresent());
+      assertEquals(ids, listed.stream().sorted().toList(), "limit " + limit);
+    }
+    assertEquals(Code.PAGE_TOKEN_INVALID, problem(marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
+  }
+
+  @Test
+  void resumingChecksItsIdsAndEndsTheHold() {
+    put("INV-{seq:4}", Reset.NONE);
+    value(continueAfter("INV-0008"));
+    hold();
+    assertEquals(Code.MARK_NOT_RAISED, problem(marks.resume(CONTEXT, NAME, List.of("INV-0007"), true)).code());
+    assertEquals(Code.RULE_INVALID, problem(marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false)).code());
+    List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12));
+    assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), true)));
+    assertEquals(new Hold(true, List.of(new LineEnd(null, null, "INV-0008", 9)), Optional.empty()), page(100, Optional.empty()));
+
+    assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), false)));
+    assertFalse(page(100, Optional.empty()).held());
+    assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), false)));
+    assertEquals(Code.MARK_NOT_RAISED, problem(marks.resume(CONTEXT, NAME, List.of("INV-15"), false)).code());
+    assertEquals(12, value(continueAfter("INV-0020")).from());
+  }
+
+  @Test
+  void resumingReadsTheSeriesAndTheDateOfAnId() {
+    node.put("invoices", SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC").withNumbering(new Numbering(0, false, true)));
+    hold();
+    String id = "a/%s-02/007".formatted(year);
+    assertEquals(List.of(new LineEnd(null, year, id, 8)), value(marks.resume(CONTEXT, NAME, List.of(id), false)));
+    assertEquals(8, value(continueAfter("b/%s-03/009".formatted(year))).from());
+  }
+
+  @Test
+  void nothingNewIsProposedBelowFeatureLevel6() {
+    TestingNode early = new TestingNode("n1", new FakeLog(node.ticker, "n1", "n2"), node.ticker, node.clock);
+    early.put("invoices", SequenceRule.DEFAULT);
+    MarkService service = TestingMarks.of(early, new FakePeers());
+    int proposed = early.log.submitted().size();
+    for (Result<?> result :
+        List.of(
+            service.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 5, "why"), null),
+            service.continueAfter(CONTEXT, NAME, "5", ""),
+            service.resume(CONTEXT, NAME, List.of(), false))) {
+      assertEquals(Code.UNKNOWN_FEATURE, problem(result).code());
+    }
+    assertEquals(proposed, early.log.submitted().size());
+  }
+}
