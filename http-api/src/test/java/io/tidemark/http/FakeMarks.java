@@ -1,11 +1,11 @@
 package io.tidemark.http;
 
-import java.util.List;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -21,22 +21,26 @@ final class FakeMarks implements Marks {
   }
 
   @Override
-  public Result<Raised> raise(RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
+  public Result<Raised> raise(
+      RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
     return admitted(context, new Raised(1, raise.to(), key != null));
   }
 
   @Override
-  public Result<Moved> continueAfter(RequestContext context, NamespaceName name, String id, String reason) {
+  public Result<Moved> continueAfter(
+      RequestContext context, NamespaceName name, String id, String reason) {
     return admitted(context, new Moved(1, endingWith(id)));
   }
 
   @Override
-  public Result<Hold> hold(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
+  public Result<Hold> hold(
+      RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
     return admitted(context, new Hold(true, List.of(endingWith("2026-0347")), pageToken));
   }
 
   @Override
-  public Result<List<LineEnd>> resume(RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
+  public Result<List<LineEnd>> resume(
+      RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
     return admitted(context, after.stream().map(FakeMarks::endingWith).toList());
   }
 

@@ -1,15 +1,13 @@
 package io.tidemark.node;
 
-import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.node.mark.MovedMark;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -17,9 +15,9 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.mark.MovedMark;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.replica.AppliedListener;
@@ -71,7 +69,9 @@ final class AppliedWatch implements AppliedListener {
             watched.ruleChanged(tombstone.key(), tombstone.generation());
         case LineOutcome.HighWaterMarkRaised _ -> raised(watched, entry.envelopes().get(i));
         case IdempotentOutcome.Executed executed
-            when !executed.replayed() && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised -> raised(watched, entry.envelopes().get(i));
+            when !executed.replayed()
+                && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised ->
+            raised(watched, entry.envelopes().get(i));
         case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
         case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
             now.own().registered(entry.envelopes().get(i).proposer(), number);

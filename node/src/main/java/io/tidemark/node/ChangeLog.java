@@ -1,23 +1,21 @@
 package io.tidemark.node;
 
-import io.tidemark.node.mark.MovedMark;
-import io.tidemark.core.registry.RegistryOutcome;
-import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.DestinationRecord;
-import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.mark.MovedMark;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -90,7 +88,8 @@ final class ChangeLog {
           when !executed.replayed()
               && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised ->
           text(envelope, raised);
-      case RegistryOutcome.Resumed(boolean wasHeld) when wasHeld && envelope.command() instanceof RegistryCommand.Resume resume ->
+      case RegistryOutcome.Resumed(boolean wasHeld)
+          when wasHeld && envelope.command() instanceof RegistryCommand.Resume resume ->
           Optional.of("%s was resumed".formatted(named(envelope.tenant(), resume.namespace())));
       case CompensationOutcome.DestinationPut(
               NamespaceName name,
@@ -108,13 +107,15 @@ final class ChangeLog {
   private static Optional<String> text(Envelope envelope, LineOutcome.HighWaterMarkRaised raised) {
     // A series is left out, because it may identify a customer.
     return Optional.ofNullable(MovedMark.of(envelope.command()))
-        .map(line -> "the high-water mark of %s%s%s was raised from %d to %d"
-        .formatted(
-            line.series().isEmpty() ? "" : "a series of ",
-            named(envelope.tenant(), line.namespace()),
-            line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
-            raised.from(),
-            raised.to()));
+        .map(
+            line ->
+                "the high-water mark of %s%s%s was raised from %d to %d"
+                    .formatted(
+                        line.series().isEmpty() ? "" : "a series of ",
+                        named(envelope.tenant(), line.namespace()),
+                        line.label().equals(PeriodLabel.NONE) ? "" : " in period " + line.label(),
+                        raised.from(),
+                        raised.to()));
   }
 
   private static String named(TenantId tenant, NamespaceName name) {

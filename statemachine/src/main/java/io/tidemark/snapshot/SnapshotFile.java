@@ -1,11 +1,8 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.encoding.Schema;
 import io.tidemark.snapshot.SnapshotInput.Extent;
@@ -21,7 +18,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,14 +123,18 @@ public final class SnapshotFile {
    *
    * @param rows receives an action per row that stores it; use them only after this has returned
    */
-  public static SnapshotContent inspect(SnapshotSource source, Set<TableId<?, ?>> tables, List<Consumer<Tables>> rows) {
-    return read(source, Extent.WITH_HISTORY,
+  public static SnapshotContent inspect(
+      SnapshotSource source, Set<TableId<?, ?>> tables, List<Consumer<Tables>> rows) {
+    return read(
+        source,
+        Extent.WITH_HISTORY,
         (section, key, record) -> {
           Consumer<Tables> row = section.put(key, record);
           if (tables.contains(section.encoding().id())) {
             rows.add(row);
           }
-        }, Schema.CURRENT);
+        },
+        Schema.CURRENT);
   }
 
   /**

@@ -1,6 +1,6 @@
 package io.tidemark.tools.namespace;
 
-import io.tidemark.http.api.namespace.RaiseRequest;
+import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Fields;
@@ -12,14 +12,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import io.tidemark.http.api.namespace.ContinueRequest;
 
 /** Continues the numbering of another system. */
 @Command(
     name = "continue",
     description = {
       "Continue after the last ID that another system issued.",
-      "Only that ID's period and series are affected. The gap report shows the earlier values as external."
+      "Only that ID's period and series are affected. The gap report shows the earlier values as"
+          + " external."
     },
     footer = {"", "Example:", "  tidemark namespace continue invoices --after 2026-0347"})
 final class NamespaceContinueCommand implements Callable<Integer> {
@@ -29,15 +29,24 @@ final class NamespaceContinueCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "The namespace.")
   private String name = "";
 
-  @Option(names = "--after", required = true, paramLabel = "ID", description = "The last ID of the other system, as printed.")
+  @Option(
+      names = "--after",
+      required = true,
+      paramLabel = "ID",
+      description = "The last ID of the other system, as printed.")
   private String after = "";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "A note for the gap report, such as the other system's name.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "A note for the gap report, such as the other system's name.")
   private @Nullable String reason;
 
   @Override
   public Integer call() {
-    ApiCall call = ApiCall.idempotent("POST", NamespacePath.of(name) + "/continue", new ContinueRequest(after, reason));
+    ApiCall call =
+        ApiCall.idempotent(
+            "POST", NamespacePath.of(name) + "/continue", new ContinueRequest(after, reason));
     return Fields.print(spec, client, client.call(call));
   }
 }

@@ -38,16 +38,25 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
           "The period whose mark to raise, such as 2026-11-22. Only for a sequence with reset.")
   private @Nullable String period;
 
-  @Option(names = "--series", paramLabel = "SERIES", description = "The series whose mark to raise, if each has its own counter.")
+  @Option(
+      names = "--series",
+      paramLabel = "SERIES",
+      description = "The series whose mark to raise, if each has its own counter.")
   private @Nullable String series;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Why the values are skipped, for the gap report.")
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Why the values are skipped, for the gap report.")
   private @Nullable String reason;
 
   @Override
   public Integer call() {
     ApiCall call =
-        ApiCall.mutation("POST", NamespacePath.of(name) + "/raise", new RaiseRequest(to, period, series, reason));
+        ApiCall.mutation(
+            "POST",
+            NamespacePath.of(name) + "/raise",
+            new RaiseRequest(to, period, series, reason));
     return Fields.print(spec, client, client.call(call));
   }
 }

@@ -1,34 +1,32 @@
 package io.tidemark.tools.namespace;
 
-import io.tidemark.http.api.namespace.RaiseRequest;
-import io.tidemark.tools.client.ApiCall;
-import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Fields;
-import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.HoldPage;
 import io.tidemark.http.api.namespace.LineEnd;
 import io.tidemark.http.api.namespace.ResumeRequest;
 import io.tidemark.http.api.namespace.Resumed;
+import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
+import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.output.Pages;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Ends the hold that a restore put on a namespace. */
 @Command(
@@ -39,7 +37,12 @@ import picocli.CommandLine.ParameterException;
           + " highest restored or imported ID, unless you give a later one. The command shows these"
           + " IDs and asks for confirmation."
     },
-    footer = {"", "Examples:", "  tidemark namespace resume invoices", "  tidemark namespace resume invoices --after INV-2026-000412 --yes"})
+    footer = {
+      "",
+      "Examples:",
+      "  tidemark namespace resume invoices",
+      "  tidemark namespace resume invoices --after INV-2026-000412 --yes"
+    })
 final class NamespaceResumeCommand implements Callable<Integer> {
   private static final List<String> HEADER = List.of("SERIES", "PERIOD", "LAST ID", "NEXT VALUE");
 
@@ -57,7 +60,12 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "The namespace.")
   private String name = "";
 
-  @Option(names = "--after", paramLabel = "ID", description = "The last ID that was handed out on a line, booked or not. Repeatable, once per period and series.")
+  @Option(
+      names = "--after",
+      paramLabel = "ID",
+      description =
+          "The last ID that was handed out on a line, booked or not. Repeatable, once per period"
+              + " and series.")
   private List<String> after = new ArrayList<>();
 
   @Option(names = "--list", description = "Only print the last ID of every line; don't resume.")
@@ -86,14 +94,23 @@ final class NamespaceResumeCommand implements Callable<Integer> {
       spec.commandLine().getErr().println("%s is not on hold.".formatted(name));
       spec.commandLine().getErr().flush();
     }
-    return Fields.print(spec, client, client.call(ApiCall.mutation("POST", path(), new ResumeRequest(after, null))));
+    return Fields.print(
+        spec,
+        client,
+        client.call(ApiCall.mutation("POST", path(), new ResumeRequest(after, null))));
   }
 
   private int list() throws JsonProcessingException {
     if (!after.isEmpty()) {
       throw new ParameterException(spec.commandLine(), "give --list or --after, not both");
     }
-    return Pages.print(spec, client, NamespacePath.of(name) + "/hold", HoldPage.class, HEADER, NamespaceResumeCommand::row,
+    return Pages.print(
+        spec,
+        client,
+        NamespacePath.of(name) + "/hold",
+        HoldPage.class,
+        HEADER,
+        NamespaceResumeCommand::row,
         page -> page.held() ? "" : "%s is not on hold".formatted(name));
   }
 
@@ -111,11 +128,14 @@ final class NamespaceResumeCommand implements Callable<Integer> {
     if (rows.isEmpty()) {
       err.println("Resuming assumes that %s has never handed out an ID.".formatted(name));
     } else {
-      err.println("Resuming assumes that these are the last IDs that %s handed out:".formatted(name));
+      err.println(
+          "Resuming assumes that these are the last IDs that %s handed out:".formatted(name));
       err.print(Columns.aligned(HEADER, List.copyOf(rows.values())));
     }
     if (hold.nextPageToken() != null) {
-      err.println("There are more lines; 'tidemark namespace resume %s --list' prints all.".formatted(name));
+      err.println(
+          "There are more lines; 'tidemark namespace resume %s --list' prints all."
+              .formatted(name));
     }
     err.println(WARNING);
     err.flush();

@@ -1,12 +1,12 @@
 package io.tidemark.tools.snapshot;
 
-import io.tidemark.node.restore.RestoreForecast;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.node.restore.RestorePlan;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.util.ArrayList;
@@ -72,8 +72,14 @@ final class RestoreText {
     lines.add("CLUSTER            " + plan.clusterId());
     lines.add("EPOCH              " + state.epoch());
     boolean alike = forecast.raised().isEmpty() && forecast.held().isEmpty();
-    lines.add("RAISED BY          %d values, every %s".formatted(plan.valuesMax(), alike ? "line" : "line but those below"));
-    forecast.raised().forEach((name, values) -> lines.add("RAISED             %s by %d values".formatted(name, values)));
+    lines.add(
+        "RAISED BY          %d values, every %s"
+            .formatted(plan.valuesMax(), alike ? "line" : "line but those below"));
+    forecast
+        .raised()
+        .forEach(
+            (name, values) ->
+                lines.add("RAISED             %s by %d values".formatted(name, values)));
     forecast.held().forEach(name -> lines.add("HELD               " + name));
     lines.add("SNOWFLAKES FROM    " + plan.snowflakesFrom());
     lines.add("STATE SHA-256      %s, the same on every node".formatted(state.checksum()));
@@ -84,7 +90,9 @@ final class RestoreText {
     }
     if (!forecast.held().isEmpty()) {
       lines.add("");
-      lines.add("A held namespace issues nothing (409 namespace_held). When the cluster runs, import what");
+      lines.add(
+          "A held namespace issues nothing (409 namespace_held). When the cluster runs, import"
+              + " what");
       lines.add("it issued after the backup, and resume it:");
       lines.add("  tidemark documents import NAME FILE");
       lines.add("  tidemark namespace resume NAME");
@@ -140,7 +148,9 @@ final class RestoreText {
   /** Quotes the patterns, so that a shell does not expand them. */
   private String namespaceOptions() {
     StringBuilder options = new StringBuilder();
-    plan.bounds().forEach(bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
+    plan.bounds()
+        .forEach(
+            bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
     plan.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
     return options.toString();
   }

@@ -1,17 +1,14 @@
 package io.tidemark.tools.snapshot;
 
-import io.tidemark.core.state.Tables;
-import io.tidemark.node.restore.RestoreForecast;
-import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.function.Consumer;
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.state.Tables;
 import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigLoader;
 import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.node.restore.RestorePlan;
 import io.tidemark.node.restore.RestoredDirectory;
 import io.tidemark.snapshot.BrokenSnapshotException;
@@ -25,6 +22,7 @@ import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -32,9 +30,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,9 +49,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Create the data directory for one node of a NEW cluster from a backup. Needs no"
           + " running node.",
-      "The old cluster may have issued IDs after the backup, so every number line is"
-          + " raised past anything it could have reserved. You must supply that bound with"
-          + " --reserved-at-most or --raise-by. To continue invoice numbers without a gap, add --hold.",
+      "The old cluster may have issued IDs after the backup, so every number line is raised past"
+          + " anything it could have reserved. You must supply that bound with --reserved-at-most"
+          + " or --raise-by. To continue invoice numbers without a gap, add --hold.",
       "Run it for one node; it prints the command for each other node. Start the nodes when all are"
           + " restored."
     },
@@ -187,7 +187,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       KeyText newRootKey = newRootKey(backup);
       RootKey root =
           newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash());
-      RestorePlan open = plan(backup, config, restoredMillis).withNamespaces(namespaces.bounds, namespaces.holds);
+      RestorePlan open =
+          plan(backup, config, restoredMillis).withNamespaces(namespaces.bounds, namespaces.holds);
       RestorePlan plan = root == null ? open : open.withRootKey(root);
       String refusal = plan.restoration().refusal(plan.backup().cluster());
       if (refusal != null) {
@@ -203,7 +204,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
             RestoredDirectory.write(
                 source.reportingTo(progress), plan, config.dataDir(), config.name());
       }
-      RestoreText text = new RestoreText(decryption.named(file), config, plan, forecast, state, newRootKey);
+      RestoreText text =
+          new RestoreText(decryption.named(file), config, plan, forecast, state, newRootKey);
       CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {

@@ -3,8 +3,8 @@ package io.tidemark.tools.namespace;
 import static io.tidemark.tools.CommandRun.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
 import java.util.List;
@@ -26,14 +26,17 @@ final class NamespaceResumeCommandTest {
   @Test
   void resumeShowsWhatItAssumesWithTheGivenIdsInPlace() {
     try (FakeNode node = FakeNode.answering(200, RESUMED).first(HOLD)) {
-      CommandRun finished = run("namespace", "resume", "a", "--after", "2026-11", "--yes", "--endpoints", node.url());
+      CommandRun finished =
+          run("namespace", "resume", "a", "--after", "2026-11", "--yes", "--endpoints", node.url());
 
       assertEquals(0, finished.exit(), finished.err());
       for (String shown : List.of("2025-0900", "2026-0011", "never booked", "--list")) {
         assertTrue(finished.err().contains(shown), finished.err());
       }
       assertFalse(finished.err().contains("2026-0008"), finished.err());
-      assertEquals("POST /v1/namespaces/a/resume application/json {\"after\":[\"2026-11\"]}", node.calls().getLast());
+      assertEquals(
+          "POST /v1/namespaces/a/resume application/json {\"after\":[\"2026-11\"]}",
+          node.calls().getLast());
     }
   }
 
@@ -44,7 +47,9 @@ final class NamespaceResumeCommandTest {
 
       assertEquals(2, finished.exit(), finished.err());
       assertEquals(
-          List.of("GET /v1/namespaces/a/hold application/json", "POST /v1/namespaces/a/resume application/json {\"after\":[],\"dry_run\":true}"),
+          List.of(
+              "GET /v1/namespaces/a/hold application/json",
+              "POST /v1/namespaces/a/resume application/json {\"after\":[],\"dry_run\":true}"),
           node.calls());
     }
   }
@@ -53,10 +58,20 @@ final class NamespaceResumeCommandTest {
   void continueFailsOverBecauseItIsRepeatable() {
     try (FakeNode hangingUp = FakeNode.hangingUp();
         FakeNode well = FakeNode.answering(200, "{}")) {
-      CommandRun finished = run("namespace", "continue", "a", "--after", "2026-0347", "--endpoints", hangingUp.url() + "," + well.url());
+      CommandRun finished =
+          run(
+              "namespace",
+              "continue",
+              "a",
+              "--after",
+              "2026-0347",
+              "--endpoints",
+              hangingUp.url() + "," + well.url());
 
       assertEquals(0, finished.exit(), finished.err());
-      assertEquals(List.of("POST /v1/namespaces/a/continue application/json {\"after\":\"2026-0347\"}"), well.calls());
+      assertEquals(
+          List.of("POST /v1/namespaces/a/continue application/json {\"after\":\"2026-0347\"}"),
+          well.calls());
     }
   }
 }

@@ -2,17 +2,9 @@ package io.tidemark.tools.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.namespace.SequenceMode;
-import io.tidemark.core.namespace.NamespaceCommand;
-import io.tidemark.core.namespace.NamespaceRule;
-import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.period.Reset;
-import java.util.Map;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessMode;
@@ -26,12 +18,19 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
@@ -46,6 +45,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -85,7 +85,13 @@ final class SnapshotRestoreCommandTest {
               Map.entry("invoices", gapless.withTemplate("INV-{seq:1}", Reset.NONE, "UTC")),
               Map.entry("credits", gapless.withTemplate("CR-{seq:4}", Reset.NONE, "UTC")),
               Map.entry("orders", SequenceRule.DEFAULT))) {
-        apply(store, index++, new NamespaceCommand.PutNamespace(new NamespaceName(rule.getKey()), NamespaceRule.of(rule.getValue()), Precondition.none()));
+        apply(
+            store,
+            index++,
+            new NamespaceCommand.PutNamespace(
+                new NamespaceName(rule.getKey()),
+                NamespaceRule.of(rule.getValue()),
+                Precondition.none()));
       }
       store.read(view -> SnapshotFile.write(view, file));
     }
@@ -227,7 +233,18 @@ final class SnapshotRestoreCommandTest {
   void everyNodeGetsTheSameHoldsAndBounds() throws Exception {
     Path backup = backup(false);
     CommandRun run =
-        restore(backup, "--hold", "inv*", "--hold", "orders", "--hold", "acme/*", "--raise-namespace", "credits=7", "--raise-namespace", "c*=900");
+        restore(
+            backup,
+            "--hold",
+            "inv*",
+            "--hold",
+            "orders",
+            "--hold",
+            "acme/*",
+            "--raise-namespace",
+            "credits=7",
+            "--raise-namespace",
+            "c*=900");
     JsonNode first = json(run);
     assertEquals("[\"invoices\"]", first.path("held").toString());
     assertEquals("{\"credits\":\"900\"}", first.path("raised_namespaces").toString());
@@ -235,14 +252,19 @@ final class SnapshotRestoreCommandTest {
     assertTrue(run.err().contains("orders, which is not gapless"), run.err());
     assertTrue(run.err().contains("--hold acme/* matches no sequence"), run.err());
 
-    List<String> words = new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
+    List<String> words =
+        new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
     words.replaceAll(word -> word.equals("DIR") ? home.resolve("n2").toString() : word);
     words.addAll(List.of("-o", "json"));
     JsonNode second = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
     assertEquals(first.path("sha256"), second.path("sha256"));
 
     // A node that lacks a hold must not be able to join the others.
-    words.replaceAll(word -> word.equals("inv*") ? "orders" : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
+    words.replaceAll(
+        word ->
+            word.equals("inv*")
+                ? "orders"
+                : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
     JsonNode other = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
     assertNotEquals(first.path("cluster_id"), other.path("cluster_id"));
   }

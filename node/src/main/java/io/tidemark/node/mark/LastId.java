@@ -1,61 +1,20 @@
 package io.tidemark.node.mark;
 
-import java.time.format.DateTimeFormatter;
-import java.util.Locale;
 import io.tidemark.core.line.ForeignValue;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.line.GapRecord;
-import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.line.LineRecord;
-import io.tidemark.core.line.Lines;
-import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.RequestHash;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
-import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
-import java.time.InstantSource;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.HashSet;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An ID that an administrator names as the last one of its line.
@@ -67,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 record LastId(String id, String series, PeriodSpan span, DocumentDetails details, long mark) {
 
-  private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH", Locale.ROOT);
+  private static final DateTimeFormatter HOUR =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH", Locale.ROOT);
 
   /**
    * Reads an ID as printed, or as a spreadsheet or a person may have changed it.
@@ -77,25 +37,50 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
   static LastId parse(NamespaceRecord namespace, String text) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
-      throw new RefusedException(Problem.refused(Problem.Code.WRONG_KIND, "%s is not a sequence, so its IDs have no order to continue".formatted(namespace.name())));
+      throw new RefusedException(
+          Problem.refused(
+              Problem.Code.WRONG_KIND,
+              "%s is not a sequence, so its IDs have no order to continue"
+                  .formatted(namespace.name())));
     }
     Template template = rule.compiled();
     if (template == null) {
       long value = decimal(text.strip());
-      return new LastId(Long.toString(value), "", PeriodSpan.ENDLESS, new DocumentDetails("", "", namespace.templateVersion()), markAfter(rule, text, value));
+      return new LastId(
+          Long.toString(value),
+          "",
+          PeriodSpan.ENDLESS,
+          new DocumentDetails("", "", namespace.templateVersion()),
+          markAfter(rule, text, value));
     }
     if (template.isOpaque()) {
-      throw invalid(text, "can't be continued from, because {opaque} prints the values in a random order; raise the mark to a value instead");
+      throw invalid(
+          text,
+          "can't be continued from, because {opaque} prints the values in a random order; raise the"
+              + " mark to a value instead");
     }
     String id = spelling(template, text);
     PrintedId printed = template.read(id).orElseThrow();
     if (printed.check() == PrintedId.Check.INVALID) {
       throw invalid(text, "has a wrong check digit; look for a typing error");
     }
-    PeriodCalendar calendar = PeriodCalendar.of(rule).orElseThrow(() -> new RefusedException(PeriodCalendar.unknownZone(namespace.name(), rule)));
-    DateTimeFormatter format = template.printsDocumentHour() ? HOUR : DateTimeFormatter.ISO_LOCAL_DATE;
-    DocumentDetails details = new DocumentDetails(printed.series().orElse(""), printed.date().map(format::format).orElse(""), namespace.templateVersion());
-    return new LastId(id, rule.hasSeriesLines() ? details.series() : "", printed.period().map(calendar::spanOf).orElse(PeriodSpan.ENDLESS), details, markAfter(rule, text, printed.number()));
+    PeriodCalendar calendar =
+        PeriodCalendar.of(rule)
+            .orElseThrow(
+                () -> new RefusedException(PeriodCalendar.unknownZone(namespace.name(), rule)));
+    DateTimeFormatter format =
+        template.printsDocumentHour() ? HOUR : DateTimeFormatter.ISO_LOCAL_DATE;
+    DocumentDetails details =
+        new DocumentDetails(
+            printed.series().orElse(""),
+            printed.date().map(format::format).orElse(""),
+            namespace.templateVersion());
+    return new LastId(
+        id,
+        rule.hasSeriesLines() ? details.series() : "",
+        printed.period().map(calendar::spanOf).orElse(PeriodSpan.ENDLESS),
+        details,
+        markAfter(rule, text, printed.number()));
   }
 
   /** Returns the last value of the sequence before the mark. */
@@ -111,15 +96,21 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
 
   static RefusedException invalid(String text, String why) {
     String detail = "'%s' %s".formatted(text, why);
-    return new RefusedException(Problem.refused(Problem.Code.RULE_INVALID, detail, List.of(new FieldFault("after", detail))));
+    return new RefusedException(
+        Problem.refused(
+            Problem.Code.RULE_INVALID, detail, List.of(new FieldFault("after", detail))));
   }
 
   private static String spelling(Template template, String text) {
-    Set<String> ids = template.read(text).isPresent() ? Set.of(text) : template.spellings(text.strip());
+    Set<String> ids =
+        template.read(text).isPresent() ? Set.of(text) : template.spellings(text.strip());
     if (ids.size() != 1) {
-      throw invalid(text, ids.isEmpty()
-          ? "does not match the template %s; give the ID as that template prints it".formatted(template)
-          : "could be %s; give the ID as printed".formatted(String.join(" or ", ids)));
+      throw invalid(
+          text,
+          ids.isEmpty()
+              ? "does not match the template %s; give the ID as that template prints it"
+                  .formatted(template)
+              : "could be %s; give the ID as printed".formatted(String.join(" or ", ids)));
     }
     return ids.iterator().next();
   }

@@ -1,69 +1,35 @@
 package io.tidemark.node.mark;
 
-import io.tidemark.core.registry.Document;
-import io.tidemark.core.line.SeriesKey;
-import io.tidemark.core.command.Command;
-import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.line.GapRecord;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.registry.Document;
+import io.tidemark.core.registry.Register;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.IssuingService;
-import io.tidemark.node.issue.period.PeriodCalendar;
-import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
-import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
-import io.tidemark.template.PrintedId;
-import io.tidemark.template.Template;
-import java.time.InstantSource;
-import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.core.registry.Register;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Lists where the lines of a namespace end: by the hash of the series, then by period. */
 final class LineEnds {
 
   /** The position of a page's last line: the hash of its series, if any, and its period. */
-  private static final Pattern TOKEN = Pattern.compile("([0-9a-f]{%d})_([0-9A-Za-z-]{0,32})".formatted(2 * RequestHash.BYTES));
+  private static final Pattern TOKEN =
+      Pattern.compile("([0-9a-f]{%d})_([0-9A-Za-z-]{0,32})".formatted(2 * RequestHash.BYTES));
 
   private final SequencePrinting printing;
 
@@ -72,11 +38,17 @@ final class LineEnds {
   }
 
   private record Line(RequestHash hash, String series, LineKey key, long mark) {
- PeriodLabel label() { return key.label(); }
-}
+    PeriodLabel label() {
+      return key.label();
+    }
+  }
 
   static Marks.LineEnd of(String series, PeriodLabel label, @Nullable String lastId, long mark) {
-    return new Marks.LineEnd(series.isEmpty() ? null : series, label.equals(PeriodLabel.NONE) ? null : label.value(), lastId, mark);
+    return new Marks.LineEnd(
+        series.isEmpty() ? null : series,
+        label.equals(PeriodLabel.NONE) ? null : label.value(),
+        lastId,
+        mark);
   }
 
   /** Returns one page of the lines of a held namespace. */
@@ -84,8 +56,11 @@ final class LineEnds {
     Matcher token = TOKEN.matcher(pageToken.orElse(""));
     boolean continues = token.matches();
     if (pageToken.isPresent() && !continues) {
-      throw new RefusedException(Problem.refused(Problem.Code.PAGE_TOKEN_INVALID,
-          "'%s' is not a page token of this API; take next_page_token of the page before".formatted(pageToken.get())));
+      throw new RefusedException(
+          Problem.refused(
+              Problem.Code.PAGE_TOKEN_INVALID,
+              "'%s' is not a page token of this API; take next_page_token of the page before"
+                  .formatted(pageToken.get())));
     }
     RequestHash lastHash = continues ? new RequestHash(token.group(1)) : null;
     PeriodLabel lastLabel = continues ? new PeriodLabel(token.group(2)) : null;
@@ -93,16 +68,28 @@ final class LineEnds {
     if (!Lines.areBySeries(namespace)) {
       lines.add(RequestHash.LOWEST, new SeriesRecord("", namespace.number()), lastLabel);
     } else {
-      SeriesRecord begun = lastHash == null ? null : view.table(SeriesRecord.TABLE).get(new SeriesKey(namespace.tenant(), namespace.number(), lastHash));
+      SeriesRecord begun =
+          lastHash == null
+              ? null
+              : view.table(SeriesRecord.TABLE)
+                  .get(new SeriesKey(namespace.tenant(), namespace.number(), lastHash));
       if (lastHash == null || begun == null || lines.add(lastHash, begun, lastLabel)) {
-        SeriesRecord.scan(view, namespace, lastHash, (hash, series) -> lines.add(hash, series, null));
+        SeriesRecord.scan(
+            view, namespace, lastHash, (hash, series) -> lines.add(hash, series, null));
       }
     }
     List<Line> found = lines.found();
     return new Marks.Hold(
         true,
-        found.stream().limit(limit).map(line -> of(line.series(), line.label(), lastId(view, namespace, line), line.mark())).toList(),
-        found.size() > limit ? Optional.of(found.get(limit - 1)).map(last -> last.hash().hex() + "_" + last.label().value()) : Optional.empty());
+        found.stream()
+            .limit(limit)
+            .map(
+                line -> of(line.series(), line.label(), lastId(view, namespace, line), line.mark()))
+            .toList(),
+        found.size() > limit
+            ? Optional.of(found.get(limit - 1))
+                .map(last -> last.hash().hex() + "_" + last.label().value())
+            : Optional.empty());
   }
 
   private @Nullable String lastId(View view, NamespaceRecord namespace, Line line) {
@@ -113,9 +100,15 @@ final class LineEnds {
     }
     Document last = Register.byValue(view, namespace, line.key(), value);
     if (last != null) {
-      return printing.ids(namespace, line.label(), last.range(), last.epoch(), last.details()).getLast();
+      return printing
+          .ids(namespace, line.label(), last.range(), last.epoch(), last.details())
+          .getLast();
     }
-    return printing.masked(namespace, line.label(), value, new DocumentDetails(line.series(), "", namespace.templateVersion()));
+    return printing.masked(
+        namespace,
+        line.label(),
+        value,
+        new DocumentDetails(line.series(), "", namespace.templateVersion()));
   }
 
   private record Collector(View view, NamespaceRecord namespace, int wanted, List<Line> found) {
@@ -124,7 +117,10 @@ final class LineEnds {
     boolean add(RequestHash hash, SeriesRecord series, @Nullable PeriodLabel after) {
       view.table(LineRecord.TABLE)
           .scan(
-              new LineKey(namespace.tenant(), series.number(), Objects.requireNonNullElse(after, PeriodLabel.NONE)),
+              new LineKey(
+                  namespace.tenant(),
+                  series.number(),
+                  Objects.requireNonNullElse(after, PeriodLabel.NONE)),
               (key, line) -> {
                 if (key.namespaceNumber() != series.number()) {
                   return false;

@@ -10,20 +10,17 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
-import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.IssuingService;
@@ -41,14 +38,10 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
-import io.tidemark.template.PrintedId;
-import io.tidemark.template.Template;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -68,7 +61,14 @@ public final class MarkService implements Marks {
   private final InstantSource wall;
   private final LineEnds ends;
 
-  public MarkService(ClientCommands commands, Peers peers, StateReader state, QuorumRead quorumRead, LeaderTracker leaderTracker, InstantSource wall, SequencePrinting printing) {
+  public MarkService(
+      ClientCommands commands,
+      Peers peers,
+      StateReader state,
+      QuorumRead quorumRead,
+      LeaderTracker leaderTracker,
+      InstantSource wall,
+      SequencePrinting printing) {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
@@ -79,11 +79,14 @@ public final class MarkService implements Marks {
   }
 
   @Override
-  public Result<Raised> raise(RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
-    return afterRead(() -> {
-      Command command = state.read(view -> raising(view, context.tenant(), name, raise));
-      return move(context, key == null ? command : idempotent(context, key, name, raise, command));
-    });
+  public Result<Raised> raise(
+      RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
+    return afterRead(
+        () -> {
+          Command command = state.read(view -> raising(view, context.tenant(), name, raise));
+          return move(
+              context, key == null ? command : idempotent(context, key, name, raise, command));
+        });
   }
 
   private Command raising(View view, TenantId tenant, NamespaceName name, Raise raise) {
@@ -94,11 +97,20 @@ public final class MarkService implements Marks {
     requireRegistry(view, "a raise with a reason or a series");
     NamespaceRecord namespace = live(view, tenant, name);
     PeriodSpan span = spanOf(namespace, name, raise.period());
-    return new LineCommand.SkipValues(name, namespace.generation(), raise.series(), span.label(), span.proposed(), raise.to(), GapRecord.Cause.RAISED, raise.reason());
+    return new LineCommand.SkipValues(
+        name,
+        namespace.generation(),
+        raise.series(),
+        span.label(),
+        span.proposed(),
+        raise.to(),
+        GapRecord.Cause.RAISED,
+        raise.reason());
   }
 
   /** Returns the period that a raise names. */
-  private PeriodSpan spanOf(@Nullable NamespaceRecord namespace, NamespaceName name, Optional<String> period) {
+  private PeriodSpan spanOf(
+      @Nullable NamespaceRecord namespace, NamespaceName name, Optional<String> period) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
     if (rule == null || (rule.reset() == Reset.NONE && period.isEmpty())) {
       return PeriodSpan.ENDLESS;
@@ -110,7 +122,10 @@ public final class MarkService implements Marks {
           rule.reset() == Reset.NONE
               ? "is not for a namespace that never resets; leave it out"
               : "must name the period whose mark is meant, as %s does"
-                  .formatted(rule.recurrence().periodOf(LocalDate.ofEpochDay(wall.millis() / 86_400_000), 0).label());
+                  .formatted(
+                      rule.recurrence()
+                          .periodOf(LocalDate.ofEpochDay(wall.millis() / 86_400_000), 0)
+                          .label());
       throw new RefusedException(
           Problem.refused(
               Problem.Code.RULE_INVALID,
@@ -120,14 +135,23 @@ public final class MarkService implements Marks {
     return calendar.get().spanOf(parsed.get());
   }
 
-  private static Command idempotent(RequestContext context, String key, NamespaceName name, Raise raise, Command command) {
+  private static Command idempotent(
+      RequestContext context, String key, NamespaceName name, Raise raise, Command command) {
     // Stored fingerprints contain the text of the plain command. The other one has the generation,
     // which may change between a request and its retry.
     List<String> fingerprint =
         command instanceof LineCommand.RaiseHighWaterMark
             ? List.of(command.toString())
-            : List.of(name.value(), raise.period().orElse(""), raise.series(), Long.toString(raise.to()), raise.reason());
-    return new IdempotentCommand.Execute(RequestHash.of(List.of(context.principal(), "raise", key)), RequestHash.of(fingerprint), command);
+            : List.of(
+                name.value(),
+                raise.period().orElse(""),
+                raise.series(),
+                Long.toString(raise.to()),
+                raise.reason());
+    return new IdempotentCommand.Execute(
+        RequestHash.of(List.of(context.principal(), "raise", key)),
+        RequestHash.of(fingerprint),
+        command);
   }
 
   private Result<Raised> move(RequestContext context, Command command) {
@@ -135,61 +159,103 @@ public final class MarkService implements Marks {
         context,
         command,
         (outcome, position) -> {
-          boolean replayed = outcome instanceof IdempotentOutcome.Executed executed && executed.replayed();
-          Outcome done = outcome instanceof IdempotentOutcome.Executed executed ? executed.stored().outcome() : outcome;
-          return done instanceof LineOutcome.HighWaterMarkRaised(long from, long to) ? inForce(position, new Raised(from, to, replayed)) : null;
+          boolean replayed =
+              outcome instanceof IdempotentOutcome.Executed executed && executed.replayed();
+          Outcome done =
+              outcome instanceof IdempotentOutcome.Executed executed
+                  ? executed.stored().outcome()
+                  : outcome;
+          return done instanceof LineOutcome.HighWaterMarkRaised(long from, long to)
+              ? inForce(position, new Raised(from, to, replayed))
+              : null;
         });
   }
 
   @Override
-  public Result<Moved> continueAfter(RequestContext context, NamespaceName name, String id, String reason) {
-    return afterRead(() -> {
-      NamespaceRecord namespace = state.read(view -> {
-        requireRegistry(view, "continuing after an ID");
-        return live(view, context.tenant(), name);
-      });
-      LastId last = LastId.parse(namespace, id);
-      Command command =
-          new LineCommand.SkipValues(name, namespace.generation(), last.series(), last.span().label(), last.span().proposed(), last.mark(), GapRecord.Cause.EXTERNAL, reason);
-      return commands.untilDecided(context, command,
-          (outcome, position) -> outcome instanceof LineOutcome.HighWaterMarkRaised raised ? inForce(position, new Moved(raised.from(), last.lineEnd())) : null);
-    });
+  public Result<Moved> continueAfter(
+      RequestContext context, NamespaceName name, String id, String reason) {
+    return afterRead(
+        () -> {
+          NamespaceRecord namespace =
+              state.read(
+                  view -> {
+                    requireRegistry(view, "continuing after an ID");
+                    return live(view, context.tenant(), name);
+                  });
+          LastId last = LastId.parse(namespace, id);
+          Command command =
+              new LineCommand.SkipValues(
+                  name,
+                  namespace.generation(),
+                  last.series(),
+                  last.span().label(),
+                  last.span().proposed(),
+                  last.mark(),
+                  GapRecord.Cause.EXTERNAL,
+                  reason);
+          return commands.untilDecided(
+              context,
+              command,
+              (outcome, position) ->
+                  outcome instanceof LineOutcome.HighWaterMarkRaised raised
+                      ? inForce(position, new Moved(raised.from(), last.lineEnd()))
+                      : null);
+        });
   }
 
   @Override
-  public Result<Hold> hold(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
-    return afterRead(() -> Result.of(state.read(view -> {
-      NamespaceRecord namespace = live(view, context.tenant(), name);
-      return RestoreHistory.isHeld(view, namespace)
-          ? ends.page(view, namespace, Math.clamp(limit, 1, PAGE_MAX), pageToken)
-          : new Hold(false, List.of(), Optional.empty());
-    })));
+  public Result<Hold> hold(
+      RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
+    return afterRead(
+        () ->
+            Result.of(
+                state.read(
+                    view -> {
+                      NamespaceRecord namespace = live(view, context.tenant(), name);
+                      return RestoreHistory.isHeld(view, namespace)
+                          ? ends.page(view, namespace, Math.clamp(limit, 1, PAGE_MAX), pageToken)
+                          : new Hold(false, List.of(), Optional.empty());
+                    })));
   }
 
   @Override
-  public Result<List<LineEnd>> resume(RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
-    return afterRead(() -> {
-      NamespaceRecord namespace = state.read(view -> {
-        requireRegistry(view, "resuming a namespace");
-        return live(view, context.tenant(), name);
-      });
-      List<LastId> lasts = after.stream().map(id -> LastId.parse(namespace, id)).toList();
-      List<LineEnd> lines = state.read(view -> checked(view, namespace, lasts));
-      if (dryRun) {
-        return Result.of(lines);
-      }
-      Command command =
-          new RegistryCommand.Resume(name, namespace.generation(),
-              lasts.stream().map(last -> last.value(namespace)).toList());
-      Result<Boolean> wasHeld = commands.untilDecided(context, command,
-          (outcome, position) -> outcome instanceof RegistryOutcome.Resumed resumed ? inForce(position, resumed.wasHeld()) : null);
-      return switch (wasHeld) {
-        case Result.Failure<Boolean>(Problem problem) -> Result.failure(problem);
-        case Result.Success<Boolean>(Boolean held) when held -> Result.of(lines);
-        // The command was ignored. If another request resumed it first, the marks may be too low.
-        case Result.Success<Boolean> _ -> afterRead(() -> Result.of(state.read(view -> checked(view, namespace, lasts))));
-      };
-    });
+  public Result<List<LineEnd>> resume(
+      RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
+    return afterRead(
+        () -> {
+          NamespaceRecord namespace =
+              state.read(
+                  view -> {
+                    requireRegistry(view, "resuming a namespace");
+                    return live(view, context.tenant(), name);
+                  });
+          List<LastId> lasts = after.stream().map(id -> LastId.parse(namespace, id)).toList();
+          List<LineEnd> lines = state.read(view -> checked(view, namespace, lasts));
+          if (dryRun) {
+            return Result.of(lines);
+          }
+          Command command =
+              new RegistryCommand.Resume(
+                  name,
+                  namespace.generation(),
+                  lasts.stream().map(last -> last.value(namespace)).toList());
+          Result<Boolean> wasHeld =
+              commands.untilDecided(
+                  context,
+                  command,
+                  (outcome, position) ->
+                      outcome instanceof RegistryOutcome.Resumed resumed
+                          ? inForce(position, resumed.wasHeld())
+                          : null);
+          return switch (wasHeld) {
+            case Result.Failure<Boolean>(Problem problem) -> Result.failure(problem);
+            case Result.Success<Boolean>(Boolean held) when held -> Result.of(lines);
+            // The command was ignored. If another request resumed it first, the marks may be too
+            // low.
+            case Result.Success<Boolean> _ ->
+                afterRead(() -> Result.of(state.read(view -> checked(view, namespace, lasts))));
+          };
+        });
   }
 
   /** Returns the lines of the IDs, unless the IDs contradict each other or the register. */
@@ -198,19 +264,26 @@ public final class MarkService implements Marks {
     Set<List<String>> lines = new HashSet<>();
     for (LastId last : lasts) {
       if (!lines.add(List.of(last.series(), last.span().label().value()))) {
-        throw LastId.invalid(last.id(), "is the second ID of its period and series; give only the highest");
+        throw LastId.invalid(
+            last.id(), "is the second ID of its period and series; give only the highest");
       }
       LineKey key = Lines.key(view, namespace, last.series(), last.span().label());
       LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
       long mark = line == null ? 0 : line.highWaterMark();
       if (held ? mark > last.mark() : mark < last.mark()) {
         throw new RefusedException(
-            Problem.refused(Problem.Code.MARK_NOT_RAISED,
+            Problem.refused(
+                Problem.Code.MARK_NOT_RAISED,
                 held
-                    ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out".formatted(last.id(), mark)
-                    : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue".formatted(namespace.name(), last.id(), namespace.name())));
+                    ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
+                        .formatted(last.id(), mark)
+                    : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
+                        .formatted(namespace.name(), last.id(), namespace.name())));
       }
-      String invalid = held ? last.value(namespace).invalidIn(namespace, view.cluster().replicatedTimeMillis()) : null;
+      String invalid =
+          held
+              ? last.value(namespace).invalidIn(namespace, view.cluster().replicatedTimeMillis())
+              : null;
       if (invalid != null) {
         throw LastId.invalid(last.id(), "can't have been issued: " + invalid);
       }
@@ -239,8 +312,10 @@ public final class MarkService implements Marks {
     int level = view.cluster().featureLevel();
     if (level < FeatureLevel.REGISTRY) {
       throw new RefusedException(
-          Problem.refused(Problem.Code.UNKNOWN_FEATURE,
-              "%s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first".formatted(feature, FeatureLevel.REGISTRY, level)));
+          Problem.refused(
+              Problem.Code.UNKNOWN_FEATURE,
+              "%s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
+                  .formatted(feature, FeatureLevel.REGISTRY, level)));
     }
   }
 

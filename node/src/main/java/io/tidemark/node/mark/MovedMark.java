@@ -17,8 +17,10 @@ public record MovedMark(NamespaceName namespace, String series, PeriodLabel labe
   /** Returns the line of a raise or a continue, with or without an idempotency key; else null. */
   public static @Nullable MovedMark of(Command command) {
     return switch (command) {
-      case LineCommand.RaiseHighWaterMark raise -> new MovedMark(raise.namespace(), "", raise.label());
-      case LineCommand.SkipValues skip -> new MovedMark(skip.namespace(), skip.series(), skip.label());
+      case LineCommand.RaiseHighWaterMark raise ->
+          new MovedMark(raise.namespace(), "", raise.label());
+      case LineCommand.SkipValues skip ->
+          new MovedMark(skip.namespace(), skip.series(), skip.label());
       case IdempotentCommand.Execute execute -> of(execute.command());
       default -> null;
     };

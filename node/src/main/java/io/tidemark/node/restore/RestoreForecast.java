@@ -29,7 +29,8 @@ import java.util.function.Consumer;
 public record RestoreForecast(List<String> held, Map<String, Long> raised, List<String> warnings) {
 
   /** The tables of the backup that a forecast needs. */
-  public static final Set<TableId<?, ?>> TABLES = Set.of(NamespaceRecord.TABLE, RestoreHistory.TABLE, ResumeRecord.TABLE);
+  public static final Set<TableId<?, ?>> TABLES =
+      Set.of(NamespaceRecord.TABLE, RestoreHistory.TABLE, ResumeRecord.TABLE);
 
   /** A warning is due if a restore skips more than one in this many values of a gapless line. */
   private static final int SHARE = 10;
@@ -60,7 +61,10 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
     List<String> warnings = new ArrayList<>();
     for (NamespaceRecord namespace : sequences) {
       NamespaceKey key = namespace.key();
-      String name = key.tenant().equals(TenantId.DEFAULT) ? key.name().value() : key.tenant().value() + "/" + key.name().value();
+      String name =
+          key.tenant().equals(TenantId.DEFAULT)
+              ? key.name().value()
+              : key.tenant().value() + "/" + key.name().value();
       if (RestoreHistory.isHeld(tables, namespace)) {
         held.add(name);
         continue;
@@ -75,13 +79,19 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
         warnings.add(
             "the restore uses up %d of the %d values of each line of the gapless sequence %s; to continue it without a gap, restore with --hold %s, or give it a lower bound with --raise-namespace %s=N"
                 .formatted(Math.min(skipped, values), values, name, name, name));
-      } else if (!namespace.isGapless() && plan.holds().stream().anyMatch(hold -> hold.matches(key))) {
-        warnings.add("--hold matches %s, which is not gapless and can't be held; it is raised by %d values".formatted(name, skipped));
+      } else if (!namespace.isGapless()
+          && plan.holds().stream().anyMatch(hold -> hold.matches(key))) {
+        warnings.add(
+            "--hold matches %s, which is not gapless and can't be held; it is raised by %d values"
+                .formatted(name, skipped));
       }
     }
-    plan.bounds().forEach(bound -> warnIfUnmatched("--raise-namespace", bound.pattern(), sequences, warnings));
+    plan.bounds()
+        .forEach(
+            bound -> warnIfUnmatched("--raise-namespace", bound.pattern(), sequences, warnings));
     plan.holds().forEach(hold -> warnIfUnmatched("--hold", hold, sequences, warnings));
-    return new RestoreForecast(List.copyOf(held), Collections.unmodifiableMap(raised), List.copyOf(warnings));
+    return new RestoreForecast(
+        List.copyOf(held), Collections.unmodifiableMap(raised), List.copyOf(warnings));
   }
 
   /** Returns the sequences that are not deleted, as the restore leaves them. */
@@ -89,11 +99,19 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
     List<NamespaceRecord> sequences = new ArrayList<>();
     tables
         .table(NamespaceRecord.TABLE)
-        .scanAll((_, namespace) -> namespace.deleted() || namespace.rule().sequence() == null || sequences.add(namespace.restored()));
+        .scanAll(
+            (_, namespace) ->
+                namespace.deleted()
+                    || namespace.rule().sequence() == null
+                    || sequences.add(namespace.restored()));
     return sequences;
   }
 
-  private static void warnIfUnmatched(String option, NamespacePattern pattern, List<NamespaceRecord> sequences, List<String> warnings) {
+  private static void warnIfUnmatched(
+      String option,
+      NamespacePattern pattern,
+      List<NamespaceRecord> sequences,
+      List<String> warnings) {
     if (sequences.stream().noneMatch(namespace -> pattern.matches(namespace.key()))) {
       warnings.add(
           "%s %s matches no sequence in the backup, so it only applies to one that you create later; check the spelling, and write TENANT/NAME for a tenant other than the default"

@@ -1,11 +1,8 @@
 package io.tidemark.node.restore;
 
+import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
-import java.util.List;
-import java.util.Comparator;
-import java.util.stream.Collectors;
-import io.tidemark.core.access.RootKey;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.Sha256;
@@ -16,9 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +43,8 @@ public record RestorePlan(
     long restoredMillis,
     long clockErrorMillisMax,
     @Nullable RootKey rootKey,
- List<RestoreHistory.Bound> bounds,
- List<NamespacePattern> holds) {
+    List<RestoreHistory.Bound> bounds,
+    List<NamespacePattern> holds) {
 
   /** An upper bound on registrations per second; more than 7 nodes can start in that time. */
   public static final long INCARNATIONS_PER_SECOND_MAX = 10;
@@ -58,7 +58,8 @@ public record RestorePlan(
   public RestorePlan {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     bounds = bounds.stream().distinct().sorted(Comparator.comparing(RestorePlan::text)).toList();
-    holds = holds.stream().distinct().sorted(Comparator.comparing(NamespacePattern::toString)).toList();
+    holds =
+        holds.stream().distinct().sorted(Comparator.comparing(NamespacePattern::toString)).toList();
   }
 
   /**
@@ -98,7 +99,15 @@ public record RestorePlan(
         INCARNATIONS_MIN
             + INCARNATIONS_PER_SECOND_MAX * ageSeconds(backup, restoredMillis, clockErrorMillisMax);
     return new RestorePlan(
-        backup, peers, valuesMax, incarnations, restoredMillis, clockErrorMillisMax, null, List.of(), List.of());
+        backup,
+        peers,
+        valuesMax,
+        incarnations,
+        restoredMillis,
+        clockErrorMillisMax,
+        null,
+        List.of(),
+        List.of());
   }
 
   /** Returns a copy with a different bound on incarnations. */
@@ -110,12 +119,30 @@ public record RestorePlan(
   /** Returns a copy for a cluster that starts with a root key. */
   public RestorePlan withRootKey(RootKey root) {
     return new RestorePlan(
-        backup, peers, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, root, bounds, holds);
+        backup,
+        peers,
+        valuesMax,
+        incarnationsMax,
+        restoredMillis,
+        clockErrorMillisMax,
+        root,
+        bounds,
+        holds);
   }
 
   /** Returns a copy with bounds and holds for single namespaces. */
-  public RestorePlan withNamespaces(List<RestoreHistory.Bound> ownBounds, List<NamespacePattern> held) {
-    return new RestorePlan(backup, peers, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey, ownBounds, held);
+  public RestorePlan withNamespaces(
+      List<RestoreHistory.Bound> ownBounds, List<NamespacePattern> held) {
+    return new RestorePlan(
+        backup,
+        peers,
+        valuesMax,
+        incarnationsMax,
+        restoredMillis,
+        clockErrorMillisMax,
+        rootKey,
+        ownBounds,
+        held);
   }
 
   /** Returns a bound as {@code PATTERN=N}. */
@@ -139,7 +166,9 @@ public record RestorePlan(
                     restoredMillis,
                     clockErrorMillisMax)
             + (rootKey == null ? "" : rootKey.text() + "\n")
-            + bounds.stream().map(bound -> "bound " + text(bound) + "\n").collect(Collectors.joining())
+            + bounds.stream()
+                .map(bound -> "bound " + text(bound) + "\n")
+                .collect(Collectors.joining())
             + holds.stream().map(hold -> "hold " + hold + "\n").collect(Collectors.joining());
     ByteBuffer hash = ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
     long high = (hash.getLong() & ~0xF000L) | 0x8000L;
@@ -150,7 +179,8 @@ public record RestorePlan(
   /** Returns the transformation to apply to the backup's state. */
   public Restoration restoration() {
     return new Restoration(
-        clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey).withNamespaceBounds(bounds, holds);
+            clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey)
+        .withNamespaceBounds(bounds, holds);
   }
 
   /** Returns the time by which the old cluster had stopped. */

@@ -25,7 +25,8 @@ public interface Marks {
    *
    * @param key the idempotency key; null if there is none
    */
-  Result<Raised> raise(RequestContext context, NamespaceName name, Raise raise, @Nullable String key);
+  Result<Raised> raise(
+      RequestContext context, NamespaceName name, Raise raise, @Nullable String key);
 
   /** Raises a high-water mark without a series, a reason or an idempotency key. */
   default Result<Raised> raise(
@@ -46,7 +47,8 @@ public interface Marks {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Hold#nextPageToken}
    */
-  Result<Hold> hold(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken);
+  Result<Hold> hold(
+      RequestContext context, NamespaceName name, int limit, Optional<String> pageToken);
 
   /**
    * Ends a hold.
@@ -56,7 +58,8 @@ public interface Marks {
    * @param dryRun whether to only check the request
    * @return the lines of those IDs
    */
-  Result<List<LineEnd>> resume(RequestContext context, NamespaceName name, List<String> after, boolean dryRun);
+  Result<List<LineEnd>> resume(
+      RequestContext context, NamespaceName name, List<String> after, boolean dryRun);
 
   /**
    * A request to raise a mark.
@@ -87,7 +90,11 @@ public interface Marks {
    * @param period null for a namespace that never resets
    * @param lastId the ID of the value before the mark; null if the mark is at the start
    */
-  record LineEnd(@Nullable String series, @Nullable String period, @Nullable String lastId, long highWaterMark) {}
+  record LineEnd(
+      @Nullable String series,
+      @Nullable String period,
+      @Nullable String lastId,
+      long highWaterMark) {}
 
   /**
    * A line whose mark was moved.

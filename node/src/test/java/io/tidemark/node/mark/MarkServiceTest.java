@@ -3,11 +3,11 @@ package io.tidemark.node.mark;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.tidemark.core.namespace.Numbering;
+
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
@@ -17,6 +17,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.Marks.Hold;
 import io.tidemark.node.service.Marks.LineEnd;
 import io.tidemark.node.service.Marks.Moved;
@@ -27,12 +28,10 @@ import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
-import io.tidemark.node.peer.FakePeers;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,12 +46,22 @@ final class MarkServiceTest {
   private final String year = "" + node.clock.instant().atOffset(ZoneOffset.UTC).getYear();
 
   private void put(String template, Reset reset) {
-    node.put("invoices", SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withTemplate(template, reset, "UTC"));
+    node.put(
+        "invoices",
+        SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withTemplate(template, reset, "UTC"));
   }
 
   private void hold() {
-    RestoreHistory.Restore restore = new RestoreHistory.Restore(1, 0, 0, List.of(), List.of(NamespacePattern.parse("invoices").orElseThrow()));
-    node.log.store().writeOnly(tables -> tables.table(RestoreHistory.TABLE).put(OneRow.KEY, new RestoreHistory(EpochFloor.NONE, List.of(restore))));
+    RestoreHistory.Restore restore =
+        new RestoreHistory.Restore(
+            1, 0, 0, List.of(), List.of(NamespacePattern.parse("invoices").orElseThrow()));
+    node.log
+        .store()
+        .writeOnly(
+            tables ->
+                tables
+                    .table(RestoreHistory.TABLE)
+                    .put(OneRow.KEY, new RestoreHistory(EpochFloor.NONE, List.of(restore))));
   }
 
   private static <T> T value(Result<T> result) {
@@ -82,7 +91,8 @@ final class MarkServiceTest {
   @Test
   void continuingMovesOnlyTheSeriesOfTheId() {
     put("INV/{series}/{seq:3}", Reset.NONE);
-    assertEquals(new Moved(1, new LineEnd("a", null, "INV/a/050", 51)), value(continueAfter("INV/a/050")));
+    assertEquals(
+        new Moved(1, new LineEnd("a", null, "INV/a/050", 51)), value(continueAfter("INV/a/050")));
     assertEquals(1, value(continueAfter("INV/A/007")).from());
   }
 
@@ -111,7 +121,9 @@ final class MarkServiceTest {
   void aPlainRaiseStaysTheCommandThatOlderMembersKnow() {
     put("INV-{seq:4}", Reset.NONE);
     value(marks.raise(CONTEXT, NAME, Optional.empty(), 5));
-    assertEquals(LineCommand.RaiseHighWaterMark.class, node.log.submitted().getLast().envelopes().getFirst().command().getClass());
+    assertEquals(
+        LineCommand.RaiseHighWaterMark.class,
+        node.log.submitted().getLast().envelopes().getFirst().command().getClass());
   }
 
   @Test
@@ -122,8 +134,10 @@ final class MarkServiceTest {
     put("INV/{series}/{seq:3+}", Reset.NONE);
     assertEquals(new Raised(1, 40, true), value(marks.raise(CONTEXT, NAME, raise, "k")));
     Raise other = new Raise(Optional.empty(), "b", 40, "printed forms");
-    assertEquals(Code.IDEMPOTENCY_KEY_REUSED, problem(marks.raise(CONTEXT, NAME, other, "k")).code());
-    assertEquals(Code.SERIES_INVALID, problem(marks.raise(CONTEXT, NAME, Optional.empty(), 50)).code());
+    assertEquals(
+        Code.IDEMPOTENCY_KEY_REUSED, problem(marks.raise(CONTEXT, NAME, other, "k")).code());
+    assertEquals(
+        Code.SERIES_INVALID, problem(marks.raise(CONTEXT, NAME, Optional.empty(), 50)).code());
   }
 
   @Test
@@ -148,7 +162,8 @@ final class MarkServiceTest {
       } while (token.isPresent());
       assertEquals(ids, listed.stream().sorted().toList(), "limit " + limit);
     }
-    assertEquals(Code.PAGE_TOKEN_INVALID, problem(marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
+    assertEquals(
+        Code.PAGE_TOKEN_INVALID, problem(marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
   }
 
   @Test
@@ -156,31 +171,47 @@ final class MarkServiceTest {
     put("INV-{seq:4}", Reset.NONE);
     value(continueAfter("INV-0008"));
     hold();
-    assertEquals(Code.MARK_NOT_RAISED, problem(marks.resume(CONTEXT, NAME, List.of("INV-0007"), true)).code());
-    assertEquals(Code.RULE_INVALID, problem(marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false)).code());
+    assertEquals(
+        Code.MARK_NOT_RAISED,
+        problem(marks.resume(CONTEXT, NAME, List.of("INV-0007"), true)).code());
+    assertEquals(
+        Code.RULE_INVALID,
+        problem(marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false)).code());
     List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12));
     assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), true)));
-    assertEquals(new Hold(true, List.of(new LineEnd(null, null, "INV-0008", 9)), Optional.empty()), page(100, Optional.empty()));
+    assertEquals(
+        new Hold(true, List.of(new LineEnd(null, null, "INV-0008", 9)), Optional.empty()),
+        page(100, Optional.empty()));
 
     assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), false)));
     assertFalse(page(100, Optional.empty()).held());
     assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), false)));
-    assertEquals(Code.MARK_NOT_RAISED, problem(marks.resume(CONTEXT, NAME, List.of("INV-15"), false)).code());
+    assertEquals(
+        Code.MARK_NOT_RAISED,
+        problem(marks.resume(CONTEXT, NAME, List.of("INV-15"), false)).code());
     assertEquals(12, value(continueAfter("INV-0020")).from());
   }
 
   @Test
   void resumingReadsTheSeriesAndTheDateOfAnId() {
-    node.put("invoices", SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS).withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC").withNumbering(new Numbering(0, false, true)));
+    node.put(
+        "invoices",
+        SequenceRule.DEFAULT
+            .withMode(SequenceMode.GAPLESS)
+            .withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC")
+            .withNumbering(new Numbering(0, false, true)));
     hold();
     String id = "a/%s-02/007".formatted(year);
-    assertEquals(List.of(new LineEnd(null, year, id, 8)), value(marks.resume(CONTEXT, NAME, List.of(id), false)));
+    assertEquals(
+        List.of(new LineEnd(null, year, id, 8)),
+        value(marks.resume(CONTEXT, NAME, List.of(id), false)));
     assertEquals(8, value(continueAfter("b/%s-03/009".formatted(year))).from());
   }
 
   @Test
   void nothingNewIsProposedBelowFeatureLevel6() {
-    TestingNode early = new TestingNode("n1", new FakeLog(node.ticker, "n1", "n2"), node.ticker, node.clock);
+    TestingNode early =
+        new TestingNode("n1", new FakeLog(node.ticker, "n1", "n2"), node.ticker, node.clock);
     early.put("invoices", SequenceRule.DEFAULT);
     MarkService service = TestingMarks.of(early, new FakePeers());
     int proposed = early.log.submitted().size();

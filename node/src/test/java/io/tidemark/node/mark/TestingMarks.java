@@ -27,6 +27,7 @@ public final class TestingMarks {
         state,
         new QuorumRead(node.log, node.sight),
         node.sight,
-        node.clock, node.context.printing());
+        node.clock,
+        node.context.printing());
   }
 }

@@ -1,17 +1,8 @@
 package io.tidemark.http.api.namespace;
 
-import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import io.tidemark.core.transaction.TransactionRecord;
-import io.tidemark.http.api.Page;
-import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.http.json.Validated;
 import io.tidemark.node.service.Marks;
-import io.tidemark.template.Template;
-import jakarta.validation.constraints.NotNull;
-import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +22,8 @@ public record LineEnd(
     @LongAsString long highWaterMark) {
 
   public static List<LineEnd> of(List<Marks.LineEnd> lines) {
-    return lines.stream().map(line -> new LineEnd(line.series(), line.period(), line.lastId(), line.highWaterMark())).toList();
+    return lines.stream()
+        .map(line -> new LineEnd(line.series(), line.period(), line.lastId(), line.highWaterMark()))
+        .toList();
   }
 }

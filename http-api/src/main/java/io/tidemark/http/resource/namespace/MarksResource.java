@@ -2,27 +2,15 @@ package io.tidemark.http.resource.namespace;
 
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
-import io.tidemark.http.api.namespace.ContinueRequest;
-import io.tidemark.http.api.namespace.ContinuedLine;
-import io.tidemark.http.api.namespace.HoldPage;
-import io.tidemark.http.api.namespace.LineEnd;
-import io.tidemark.http.api.namespace.ResumeRequest;
-import io.tidemark.http.api.namespace.Resumed;
-import io.tidemark.node.service.Marks;
-import java.util.List;
-import java.util.Objects;
-import io.micronaut.http.annotation.Get;
-import io.micronaut.http.annotation.QueryValue;
-import jakarta.validation.constraints.Max;
-import jakarta.validation.constraints.Min;
-import org.jspecify.annotations.Nullable;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -31,17 +19,29 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.namespace.ContinueRequest;
+import io.tidemark.http.api.namespace.ContinuedLine;
+import io.tidemark.http.api.namespace.HoldPage;
+import io.tidemark.http.api.namespace.LineEnd;
 import io.tidemark.http.api.namespace.RaiseRequest;
 import io.tidemark.http.api.namespace.RaisedMark;
+import io.tidemark.http.api.namespace.ResumeRequest;
+import io.tidemark.http.api.namespace.Resumed;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Marks.Raised;
 import io.tidemark.node.service.request.Problem.Code;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Moves the high-water marks of a sequence. */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -76,11 +76,18 @@ final class MarksResource {
       throws ApiErrorException {
     NamespaceName namespace = Requests.namespace(name);
     Marks.Raise raise =
-        new Marks.Raise(Optional.ofNullable(body.period()), orEmpty(body.series()), body.to(), orEmpty(body.reason()));
+        new Marks.Raise(
+            Optional.ofNullable(body.period()),
+            orEmpty(body.series()),
+            body.to(),
+            orEmpty(body.reason()));
     Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
-    Raised raised = valueOrThrow(marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key()));
+    Raised raised =
+        valueOrThrow(
+            marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key()));
     MutableHttpResponse<RaisedMark> response =
-        HttpResponse.ok(new RaisedMark(name, body.period(), body.series(), raised.from(), raised.to()));
+        HttpResponse.ok(
+            new RaisedMark(name, body.period(), body.series(), raised.from(), raised.to()));
     return raised.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
         : response;
@@ -97,10 +104,16 @@ final class MarksResource {
     Code.RULE_INVALID,
     Code.UNKNOWN_FEATURE
   })
-  ContinuedLine continueAfter(Exchange exchange, @PathVariable String name, @Body ContinueRequest body)
+  ContinuedLine continueAfter(
+      Exchange exchange, @PathVariable String name, @Body ContinueRequest body)
       throws ApiErrorException {
     NamespaceName namespace = Requests.namespace(name);
-    return ContinuedLine.of(name, valueOrThrow(marks().continueAfter(exchange.context(), namespace, body.after(), orEmpty(body.reason()))));
+    return ContinuedLine.of(
+        name,
+        valueOrThrow(
+            marks()
+                .continueAfter(
+                    exchange.context(), namespace, body.after(), orEmpty(body.reason()))));
   }
 
   /**
@@ -119,8 +132,11 @@ final class MarksResource {
       @QueryValue("page_token") @Nullable String pageToken)
       throws ApiErrorException {
     NamespaceName namespace = Requests.namespace(name);
-    Marks.Hold hold = valueOrThrow(marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken)));
-    return new HoldPage(name, hold.held(), LineEnd.of(hold.lines()), hold.nextPageToken().orElse(null));
+    Marks.Hold hold =
+        valueOrThrow(
+            marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken)));
+    return new HoldPage(
+        name, hold.held(), LineEnd.of(hold.lines()), hold.nextPageToken().orElse(null));
   }
 
   /** Resume a namespace that a restore put on hold. */
@@ -139,7 +155,10 @@ final class MarksResource {
     NamespaceName namespace = Requests.namespace(name);
     List<String> after = Objects.requireNonNullElse(body.after(), List.of());
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
-    return new Resumed(name, dryRun, LineEnd.of(valueOrThrow(marks().resume(exchange.context(), namespace, after, dryRun))));
+    return new Resumed(
+        name,
+        dryRun,
+        LineEnd.of(valueOrThrow(marks().resume(exchange.context(), namespace, after, dryRun))));
   }
 
   private Marks marks() throws ApiErrorException {
