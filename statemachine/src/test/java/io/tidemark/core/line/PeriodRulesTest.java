@@ -269,7 +269,7 @@ class PeriodRulesTest extends DailyOrders {
       for (SequenceRule changed :
           List.of(
               SequenceRule.DEFAULT.withTemplate(
-                  "{date:yyyyMMdd}-{seq:5}", Reset.DAILY, "Europe/Berlin"),
+                  "{date:yyyyddMM}-{seq:4}", Reset.DAILY, "Europe/Berlin"),
               SequenceRule.DEFAULT.withTemplate(
                   "{date:yyyyMMdd}-{seq:4}", Reset.DAILY, "Europe/Paris"),
               SequenceRule.DEFAULT.withTemplate(
