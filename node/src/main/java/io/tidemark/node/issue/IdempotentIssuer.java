@@ -1,5 +1,6 @@
 package io.tidemark.node.issue;
 
+
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -403,18 +404,12 @@ public final class IdempotentIssuer {
         List<String> ids =
             rule == null
                 ? List.of(ref.entry().id())
-                : ofRef(context.printing(), namespace, rule, ref);
+                : context.printing().ids(namespace, ref.label(), ref.range(rule), ref.epoch(), ref.details());
         yield new IssuedIds(
             text -> text.addAll(ids), isReplay, Optional.empty(), ref.isCancelled());
       }
       default -> throw new IllegalStateException("unexpected outcome: " + outcome);
     };
-  }
-
-  /** Returns a document's ID as a singleton list. */
-  public static List<String> ofRef(
-      SequencePrinting printing, NamespaceRecord namespace, SequenceRule rule, RefRecord ref) {
-    return printing.ids(namespace, ref.label(), ref.range(rule), ref.epoch(), ref.details());
   }
 
   private Optional<Instant> until(long keptMillis) {

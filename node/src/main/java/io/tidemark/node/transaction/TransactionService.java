@@ -1,5 +1,6 @@
 package io.tidemark.node.transaction;
 
+
 import io.tidemark.core.command.Command;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
@@ -60,27 +61,6 @@ public final class TransactionService implements Transactions {
   private final AttemptCheck attempts;
   private final ItemPlaces places;
   private final TransactionPrinting printing;
-
-  public TransactionService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      TenantShares shares,
-      DiskGuard disk,
-      SequencePrinting printing,
-      RandomBits random) {
-    this(
-        commands,
-        state,
-        quorumRead,
-        leaderTracker,
-        shares,
-        disk,
-        printing,
-        random,
-        _ -> Result.failure(Problem.unavailable(Problem.Code.NOT_READY, "no generator")));
-  }
 
   /**
    * @param generator issues IDs without checking permissions or quotas; blocks

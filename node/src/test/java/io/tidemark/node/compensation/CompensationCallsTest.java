@@ -1,5 +1,6 @@
 package io.tidemark.node.compensation;
 
+import static org.junit.jupiter.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -72,7 +73,7 @@ final class CompensationCallsTest {
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
-          () -> 7);
+          () -> 7, _ -> fail("only sequences are used"));
   private final Queue<String> called = new ConcurrentLinkedQueue<>();
   private final Queue<Integer> responses = new ArrayDeque<>();
   private final CountDownLatch slowResponse = new CountDownLatch(1);

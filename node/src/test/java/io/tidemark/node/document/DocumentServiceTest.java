@@ -1,5 +1,6 @@
 package io.tidemark.node.document;
 
+import static org.junit.jupiter.api.Assertions.fail;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static io.tidemark.node.issue.TestingNode.problem;
@@ -197,7 +198,7 @@ final class DocumentServiceTest {
             node.context.shares(),
             node.context.disk(),
             node.context.printing(),
-            () -> 1);
+            () -> 1, _ -> fail("only sequences are used"));
     OpenRequest request =
         new OpenRequest(
             new Name.Given("t"),

@@ -1,5 +1,6 @@
 package io.tidemark.node.transaction;
 
+import static org.junit.jupiter.api.Assertions.fail;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static io.tidemark.node.issue.TestingNode.problem;
@@ -82,7 +83,7 @@ final class TransactionServiceTest {
         node.context.shares(),
         node.context.disk(),
         node.context.printing(),
-        generated::incrementAndGet);
+        generated::incrementAndGet, _ -> fail("only sequences are used"));
   }
 
   private static <T> T granted(Supplier<Result<T>> call) {

@@ -143,12 +143,4 @@ public record NamespaceRecord(
         formerTemplates);
   }
 
-  /**
-   * Returns the first value of a line that has no high-water mark yet, without bounds per
-   * namespace.
-   */
-  public long firstValueOf(
-      EpochFloor floor, SequenceRule sequence, PeriodLabel label, TimeWindow period) {
-    return neverIssued ? sequence.start() : LineStarts.firstValueOf(floor, sequence, label, period);
-  }
 }

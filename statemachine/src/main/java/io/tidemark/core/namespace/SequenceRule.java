@@ -1,5 +1,6 @@
 package io.tidemark.core.namespace;
 
+
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
@@ -69,34 +70,6 @@ public record SequenceRule(
       new SequenceRule(SequenceMode.RANGE, 1, 1, VALUE_MAX, 100, 10_000_000);
 
   private static final RecentTemplates TEMPLATES = new RecentTemplates();
-
-  /** Creates a rule without options for documents. */
-  public SequenceRule(
-      SequenceMode mode,
-      long start,
-      long step,
-      long max,
-      long rangeSizeMin,
-      long rangeSizeMax,
-      @Nullable String template,
-      Reset reset,
-      String zone,
-      YearStart yearStart,
-      long lateMillis) {
-    this(
-        mode,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        template,
-        reset,
-        zone,
-        yearStart,
-        lateMillis,
-        Numbering.DEFAULT);
-  }
 
   /** Creates a rule that uses calendar years. */
   public SequenceRule(

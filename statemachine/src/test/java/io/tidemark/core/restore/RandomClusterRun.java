@@ -1,5 +1,7 @@
 package io.tidemark.core.restore;
 
+import io.tidemark.core.line.Lines;
+
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -266,8 +268,7 @@ final class RandomClusterRun {
         store.read(view -> Optional.ofNullable(view.table(LineRecord.TABLE).get(key))).orElse(null);
     long mark =
         stored == null
-            ? namespace.firstValueOf(
-                store.read(View::cluster).floor(), rule, line.label(), line.period())
+            ? store.read(view -> Lines.firstValue(view, namespace, line.label(), line.period()))
             : stored.highWaterMark();
     long left = bounds.valuesMax() - risen.getOrDefault(line.key(), 0L);
     long by = Math.min(left, random.nextInt(20));

@@ -139,8 +139,7 @@ public record RuleRequest(
             ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
             requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
             yearStart(errors),
-            millis("late", late, "closes each period when it ends", errors))
-        .withNumbering(numbering(errors));
+            millis("late", late, "closes each period when it ends", errors), numbering(errors));
   }
 
   private Numbering numbering(FieldErrors errors) {
