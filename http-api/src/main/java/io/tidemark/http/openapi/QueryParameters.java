@@ -120,6 +120,7 @@ public final class QueryParameters implements QueryCheck {
       if (UNPAGED.contains(call.route())) {
         refused.remove("limit");
       }
+      refused.remove("from"); // Released clients may tag their requests with it.
       refused.remove(TENANT); // The permission check honours it.
       return Map.copyOf(refused);
     }
