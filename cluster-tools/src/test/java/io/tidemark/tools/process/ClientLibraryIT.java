@@ -4,17 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.client.CsvFormat;
+import io.tidemark.client.DecodedId;
+import io.tidemark.client.Document;
+import io.tidemark.client.DocumentFilter;
+import io.tidemark.client.Documents;
+import io.tidemark.client.Generated;
 import io.tidemark.client.IdRequest;
+import io.tidemark.client.ImportResult;
+import io.tidemark.client.ImportedDocument;
 import io.tidemark.client.OrderedIds;
 import io.tidemark.client.PrefetchedIds;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.Transaction;
 import io.tidemark.client.TransactionRequest;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -126,6 +138,53 @@ final class ClientLibraryIT {
     assertEquals(Transaction.State.VOIDED, client.voidTransaction("order-3", "no payment").state());
     assertEquals(Optional.of("no payment"), client.transaction("order-3").map(Transaction::reason));
     assertEquals(Optional.empty(), client.transaction("order-4"));
+  }
+
+  @Test
+  void documentsOfEveryKindAreIssuedImportedCancelledAndExported() throws Exception {
+    String payment = client.commit(client.begin()).id();
+    assertEquals(7, UUID.fromString(payment).version());
+    assertEquals(
+        Optional.of(Transaction.State.COMMITTED),
+        client.decode(payment).readings().get(0).transactionState());
+
+    cluster.put("client-payments", "{\"kind\":\"uuid7\"}");
+    String uuid = client.generateFor("client-payments", "order-1");
+    assertEquals(uuid, client.documents("client-payments").cancel("order-1", "").id());
+    DecodedId.Reading reading = client.decode(uuid).readings().get(0);
+    assertEquals(Optional.of("order-1"), reading.ref());
+    assertEquals(Optional.of(Document.State.CANCELLED), reading.documentState());
+
+    String name = "client-branches";
+    cluster.put(
+        name, "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"B/{series}/{seq:3}\"}");
+    Documents documents = client.documents(name);
+    List<ImportedDocument> books = List.of(ImportedDocument.of("B/x/010").ref("old"));
+    assertEquals(new ImportResult(1, 0), documents.checkImport(books));
+    assertEquals(new ImportResult(1, 0), documents.importAll(books));
+    IdRequest request = IdRequest.of(name).series("x").ref("a/b ä");
+    assertEquals(new Generated(List.of("B/x/011"), false), client.generateWithState(request));
+    documents.cancel("a/b ä", "sent twice");
+    assertEquals(new Generated(List.of("B/x/011"), true), client.generateWithState(request));
+    assertEquals(Optional.of("x"), documents.find("a/b ä").flatMap(Document::series));
+    Transaction order =
+        client.commit(
+            client.reserve(
+                TransactionRequest.unnamed().item(TransactionRequest.Item.of(name).series("y"))));
+    assertEquals(Optional.of("y"), order.items().get(0).series());
+
+    List<String> listed = new ArrayList<>();
+    documents.list(DocumentFilter.all().pageSize(1)).forEach(each -> listed.add(each.id()));
+    assertEquals(List.of("B/x/010", "B/x/011", "B/y/001"), listed);
+    ByteArrayOutputStream csv = new ByteArrayOutputStream();
+    documents.export(DocumentFilter.all(), CsvFormat.EXCEL, csv);
+    String path = "/v1/namespaces/" + name + "/documents?excel=true";
+    assertEquals(
+        cluster.nodes().getFirst().call("GET", path, Map.of("Accept", "text/csv"), null).body(),
+        csv.toString(StandardCharsets.UTF_8));
+
+    documents.continueAfter("B/z/041");
+    assertEquals(List.of("B/z/042"), client.generate(request.series("z").ref("next")));
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.tidemark.node.issue;
 
-
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -23,7 +22,6 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.period.Placement;
 import io.tidemark.node.issue.support.IssuingContext;
-import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.Idempotency;
@@ -404,7 +402,9 @@ public final class IdempotentIssuer {
         List<String> ids =
             rule == null
                 ? List.of(ref.entry().id())
-                : context.printing().ids(namespace, ref.label(), ref.range(rule), ref.epoch(), ref.details());
+                : context
+                    .printing()
+                    .ids(namespace, ref.label(), ref.range(rule), ref.epoch(), ref.details());
         yield new IssuedIds(
             text -> text.addAll(ids), isReplay, Optional.empty(), ref.isCancelled());
       }

@@ -1,6 +1,5 @@
 package io.tidemark.node.transaction;
 
-
 import io.tidemark.core.command.Command;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;

@@ -1,10 +1,10 @@
 package io.tidemark.node.compensation;
 
-import static org.junit.jupiter.api.Assertions.fail;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.compensation.CallAddress;
 import io.tidemark.core.compensation.Compensation;
@@ -73,7 +73,8 @@ final class CompensationCallsTest {
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
-          () -> 7, _ -> fail("only sequences are used"));
+          () -> 7,
+          _ -> fail("only sequences are used"));
   private final Queue<String> called = new ConcurrentLinkedQueue<>();
   private final Queue<Integer> responses = new ArrayDeque<>();
   private final CountDownLatch slowResponse = new CountDownLatch(1);

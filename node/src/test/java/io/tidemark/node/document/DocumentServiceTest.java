@@ -1,12 +1,12 @@
 package io.tidemark.node.document;
 
-import static org.junit.jupiter.api.Assertions.fail;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -198,7 +198,8 @@ final class DocumentServiceTest {
             node.context.shares(),
             node.context.disk(),
             node.context.printing(),
-            () -> 1, _ -> fail("only sequences are used"));
+            () -> 1,
+            _ -> fail("only sequences are used"));
     OpenRequest request =
         new OpenRequest(
             new Name.Given("t"),

@@ -1,12 +1,12 @@
 package io.tidemark.node.transaction;
 
-import static org.junit.jupiter.api.Assertions.fail;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
@@ -83,7 +83,8 @@ final class TransactionServiceTest {
         node.context.shares(),
         node.context.disk(),
         node.context.printing(),
-        generated::incrementAndGet, _ -> fail("only sequences are used"));
+        generated::incrementAndGet,
+        _ -> fail("only sequences are used"));
   }
 
   private static <T> T granted(Supplier<Result<T>> call) {

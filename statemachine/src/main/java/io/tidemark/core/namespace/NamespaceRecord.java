@@ -1,13 +1,10 @@
 package io.tidemark.core.namespace;
 
-import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.core.value.TimeWindow;
 import java.util.List;
 
 /**
@@ -142,5 +139,4 @@ public record NamespaceRecord(
         vouched,
         formerTemplates);
   }
-
 }

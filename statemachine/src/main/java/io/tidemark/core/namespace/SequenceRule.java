@@ -1,6 +1,5 @@
 package io.tidemark.core.namespace;
 
-
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;

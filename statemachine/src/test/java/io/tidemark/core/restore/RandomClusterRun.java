@@ -1,7 +1,5 @@
 package io.tidemark.core.restore;
 
-import io.tidemark.core.line.Lines;
-
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -13,6 +11,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.LineStarts;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;

@@ -128,18 +128,19 @@ public record RuleRequest(
     long sizeMin = requireNonNullElse(rangeSizeMin, defaults.rangeSizeMin());
     long sizeMax = requireNonNullElse(rangeSizeMax, defaults.rangeSizeMax());
     return new SequenceRule(
-            ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
-            requireNonNullElse(start, defaults.start()),
-            requireNonNullElse(step, defaults.step()),
-            requireNonNullElse(max, defaults.max()),
-            // A default is adjusted to fit the other bound, if that was given.
-            requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
-            requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax)),
-            template,
-            ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
-            requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
-            yearStart(errors),
-            millis("late", late, "closes each period when it ends", errors), numbering(errors));
+        ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
+        requireNonNullElse(start, defaults.start()),
+        requireNonNullElse(step, defaults.step()),
+        requireNonNullElse(max, defaults.max()),
+        // A default is adjusted to fit the other bound, if that was given.
+        requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
+        requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax)),
+        template,
+        ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
+        requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
+        yearStart(errors),
+        millis("late", late, "closes each period when it ends", errors),
+        numbering(errors));
   }
 
   private Numbering numbering(FieldErrors errors) {
