@@ -10,6 +10,7 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
@@ -83,13 +84,14 @@ public final class SequenceForecast {
 
   /** Returns a namespace with the status of its current period's line. */
   public Listed listed(View view, NamespaceRecord namespace) {
+    boolean held = RestoreHistory.isHeld(view, namespace);
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || rule.hasSeriesLines()) {
-      return new Listed(namespace, OptionalLong.empty());
+      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held);
     }
     Optional<PeriodSpan> span = present(view, rule);
     if (span.isEmpty()) {
-      return new Listed(namespace, OptionalLong.empty());
+      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held);
     }
     LineKey key = key(namespace, span.get().label());
     LineRecord line = view.table(LineRecord.TABLE).get(key);
@@ -106,7 +108,7 @@ public final class SequenceForecast {
             bounded.remainingFrom(rule.start()),
             exhausted(view, key, rule, left)
                 .filter(end -> end.toEpochMilli() < span.get().window().endMillis()));
-    return new Listed(namespace, OptionalLong.of(mark), Optional.of(status));
+    return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held);
   }
 
   /**

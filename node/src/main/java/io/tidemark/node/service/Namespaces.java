@@ -107,8 +107,19 @@ public interface Namespaces {
    *
    * @param highWaterMark the first value never reserved; empty for kinds without a line
    * @param line the remaining capacity; empty for kinds without a line
+   * @param held whether a restore has put the namespace on hold
    */
-  record Listed(NamespaceRecord namespace, OptionalLong highWaterMark, Optional<LineStatus> line) {
+  record Listed(
+      NamespaceRecord namespace,
+      OptionalLong highWaterMark,
+      Optional<LineStatus> line,
+      boolean held) {
+
+    /** Creates the entry of a namespace that is not held. */
+    public Listed(
+        NamespaceRecord namespace, OptionalLong highWaterMark, Optional<LineStatus> line) {
+      this(namespace, highWaterMark, line, false);
+    }
 
     /** Creates an entry without capacity information. */
     public Listed(NamespaceRecord namespace, OptionalLong highWaterMark) {

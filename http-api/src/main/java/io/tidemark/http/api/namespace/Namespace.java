@@ -138,8 +138,10 @@ public record Namespace(
    * How far a namespace has advanced.
    *
    * @param highWaterMark the first value that was never reserved; null without a single counter
+   * @param held present while a restore keeps the namespace on hold
    */
-  public record CurrentMark(@LongAsString @Nullable Long highWaterMark) {}
+  public record CurrentMark(
+      @LongAsString @Nullable Long highWaterMark, @JsonInclude(NON_NULL) @Nullable Boolean held) {}
 
   /**
    * How much of a sequence is left.
@@ -171,7 +173,7 @@ public record Namespace(
     OptionalLong mark = listed.highWaterMark();
     return create(
         listed.namespace(),
-        new CurrentMark(mark.isPresent() ? mark.getAsLong() : null),
+        new CurrentMark(mark.isPresent() ? mark.getAsLong() : null, listed.held() ? true : null),
         listed.line().map(SequenceUsage::of).orElse(null),
         null,
         null,

@@ -44,6 +44,7 @@ final class RuleParser {
           "generation",
           "frozen",
           "high_water_mark",
+          "held",
           "period",
           "values_left",
           "exhausted_at",
