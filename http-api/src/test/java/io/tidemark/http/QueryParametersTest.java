@@ -78,6 +78,7 @@ final class QueryParametersTest {
     }
     foreign.removeAll(honoured);
     foreign.remove("tenant");
+    foreign.remove("from"); // Ignored, as released.
     assertFalse(foreign.isEmpty());
 
     honoured.remove("tenant");

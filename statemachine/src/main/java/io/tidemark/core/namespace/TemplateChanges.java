@@ -27,6 +27,9 @@ final class TemplateChanges {
    */
   static boolean isSafe(NamespaceRecord stored, NamespaceRule next) {
     SequenceRule sequence = Objects.requireNonNull(next.sequence());
+    if (stored.sequenceAt(stored.templateVersion()).template() == null) {
+      return false; // Its callers, including Redis clients, rely on getting plain numbers.
+    }
     List<String> formers = withCurrent(stored);
     try {
       Template template = Template.compile(textOf(sequence), sequence.recurrence());

@@ -113,7 +113,7 @@ public final class ImportCheck {
         row.transaction().isEmpty()
             ? null
             : ImportedTransactions.obstacle(
-                view, new TransactionKey(namespace.tenant(), row.transaction()));
+                view, new TransactionKey(namespace.tenant(), row.transaction()), namespace.name());
     if (obstacle != null) {
       return new Verdict.Conflict("transaction", obstacle);
     }

@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,7 +27,7 @@ public final class ImportedTransactions {
   private ImportedTransactions() {}
 
   /** Returns why an import can't add a value to the transaction, or null if it can. */
-  public static @Nullable String obstacle(View view, TransactionKey key) {
+  public static @Nullable String obstacle(View view, TransactionKey key, NamespaceName namespace) {
     TransactionRecord known = view.table(TransactionRecord.TABLE).get(key);
     if (known == null) {
       return null;
@@ -38,13 +39,22 @@ public final class ImportedTransactions {
           case EXPIRED -> known.saga().isEmpty() || !isBeingUndone(view, key, known);
           case COMMITTED ->
               known.origin() == TransactionRecord.Origin.IMPORTED
-                  && known.items().size() < ITEMS_MAX;
+                  && known.items().size() < ITEMS_MAX
+                  && !hasAllItsNumbersEarly(known, namespace);
           case OPEN, VOIDED, CANCELLED -> false;
         };
     return accepts
         ? null
         : "transaction %s is %s here, without this number"
             .formatted(key.id(), state.name().toLowerCase(Locale.ROOT));
+  }
+
+  /** Such a transaction was settled by another row, and can't have had a further number here. */
+  private static boolean hasAllItsNumbersEarly(TransactionRecord known, NamespaceName namespace) {
+    List<TransactionItem> items =
+        known.items().stream().filter(item -> item.namespace().equals(namespace)).toList();
+    return items.stream().anyMatch(TransactionItem::early)
+        && items.stream().allMatch(TransactionItem::isAssigned);
   }
 
   private static boolean isBeingUndone(View view, TransactionKey key, TransactionRecord known) {

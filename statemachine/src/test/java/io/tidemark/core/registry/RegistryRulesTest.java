@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
@@ -182,6 +183,18 @@ final class RegistryRulesTest {
     assertEquals(
         List.of(2L),
         cluster.documents("invoices").stream().map(document -> document.range().first()).toList());
+  }
+
+  @Test
+  void aSettledTransactionGetsNoNumberBesideItsEarlyOne() {
+    cluster.transaction(RegistryCluster.open(INVOICES, "t", true));
+    cluster.backUp();
+    cluster.restore(0, List.of(), "invoices");
+    cluster.imported("invoices", INVOICES.row(1, "", "t"));
+
+    Outcome outcome = cluster.imported("invoices", INVOICES.row(2, "", "t"));
+
+    assertEquals(RejectionReason.IMPORT_CONFLICT, ((Outcome.Rejected) outcome).reason());
   }
 
   @Test
