@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Command;
-import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
@@ -192,9 +191,9 @@ final class RegistryRulesTest {
     cluster.restore(0, List.of(), "invoices");
     cluster.imported("invoices", INVOICES.row(1, "", "t"));
 
-    Outcome outcome = cluster.imported("invoices", INVOICES.row(2, "", "t"));
-
-    assertEquals(RejectionReason.IMPORT_CONFLICT, ((Outcome.Rejected) outcome).reason());
+    cluster.refused(
+        RejectionReason.IMPORT_CONFLICT,
+        cluster.importing("invoices", List.of(INVOICES.row(2, "", "t"))));
   }
 
   @Test
