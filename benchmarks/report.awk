@@ -80,7 +80,7 @@ function shown(column, unit, name,   m) {
   return m ? sprintf("%.2f%s", m / unit, name) : ""
 }
 function durability(name) {
-  if (name ~ /(full|empty) node$/) return "fsync of one process"
+  if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
   if (name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
@@ -171,6 +171,9 @@ END {
   compare("requests with keys to monotonic, 64 connections", "durable\tTidemark with a key for each request, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.8 or more")
   compare("requests with keys, a full node to an empty one", "remembered\twith a key for each request, full node", "remembered\twith a key for each request, empty node", 3, "about 1")
   compare("transactions, a full node to an empty one", "remembered\ttransactions, full node", "remembered\ttransactions, empty node", 3, "about 1")
+  compare("refs for uuid7 to a plain sequence", "registry\tuuid7", "registry\tplain sequence", 3, "0.8 or more")
+  compare("refs with one series to a plain sequence", "registry\tone series", "registry\tplain sequence", 3, "0.8 or more")
+  compare("refs with a random one of many series to a plain sequence", "registry\ta random one of many series", "registry\tplain sequence", 3, "0.8 or more")
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
   compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
   compare("uuid7 in the first 5 seconds to later", "warm-up\tuuid7, the first 5 seconds", "warm-up\tuuid7, later", 3, "0.5 or more")

@@ -1,6 +1,8 @@
 -- POST with the body and the Accept header given after "--", pipelined to the given depth.
 -- Arguments: depth, body, accept, and one of DIFFERING, "refs" to add a new ref to each body, or
 -- "transactions" to open transactions and commit them.
+-- After "refs" may follow a number of series. A random one then replaces the seven # signs in the body, or, if a
+-- first series follows too, each in turn.
 
 -- The header that is unique to each request.
 local DIFFERING = { varied = "X-Request-Id", keyed = "Idempotency-Key", decoded = "X-Order" }
@@ -14,6 +16,8 @@ local threads = 0
 local transactions
 local opened = {} -- Transactions that wait for their commit.
 local refs
+local series, next_series
+local before_series, after_series -- The two parts of head.
 
 local function random_uuid()
   local r = math.random
@@ -48,6 +52,8 @@ function init(arguments)
     math.randomseed(os.time() * 100 + number)
     wrk.body = wrk.body:gsub("}$", ',"ref":"' .. string.rep("@", #random_uuid()) .. '"}')
     head, tail = wrk.format():match("^([^@]*)@+(.*)$")
+    series, next_series = tonumber(arguments[5] or ""), tonumber(arguments[6] or "")
+    before_series, after_series = head:match("^([^#]*)#+(.*)$")
   elseif DIFFERING[arguments[4]] then
     wrk.headers[DIFFERING[arguments[4]]] = run .. "@"
     head, tail = wrk.format():match("^(.*)@(.*)$")
@@ -59,6 +65,12 @@ end
 function request()
   if requests then
     return requests
+  end
+  if series then
+    -- wrk discards the first request that it builds, so that one doesn't count.
+    local chosen = next_series and (next_series + made - 1) % series or math.random(0, series - 1)
+    made = made + 1
+    return before_series .. string.format("%07d", chosen) .. after_series .. random_uuid() .. tail
   end
   if refs then
     return head .. random_uuid() .. tail
