@@ -13,7 +13,9 @@ final class Mutants {
   private Mutants() {}
 
   static List<Mutant> all() {
-    return Stream.concat(general().stream(), HistoryMutants.all().stream()).toList();
+    return Stream.of(general(), HistoryMutants.all(), RegistryMutants.all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<Mutant> general() {

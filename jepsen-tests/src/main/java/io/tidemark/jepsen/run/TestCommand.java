@@ -182,6 +182,9 @@ public final class TestCommand implements Callable<Integer> {
 
   /** Returns why a fault cannot be injected or would cause a false verdict, if either is so. */
   private static Optional<String> obstacle(Fault fault, String workload, int nodes) {
+    if (nodes == 1 && !fault.need().restores()) {
+      return Optional.of("requires three nodes: --nodes 3");
+    }
     if (fault.need() == Fault.Need.FIVE && nodes < 5) {
       return Optional.of("requires five nodes: --nodes 5");
     }

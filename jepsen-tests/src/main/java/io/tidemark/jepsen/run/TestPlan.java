@@ -50,9 +50,9 @@ public record TestPlan(
           "the quiet period before a fault must be between 0 and %d s, not %s"
               .formatted(CALM_MAX.toSeconds(), calm));
     }
-    if (voters < 3 || sessionsPerNode < 1 || rate <= 0) {
+    if ((voters != 1 && voters < 3) || sessionsPerNode < 1 || rate <= 0) {
       throw new IllegalArgumentException(
-          "a test needs 3 nodes, a client and a rate above 0, not %d, %d and %s"
+          "a test needs 1 or at least 3 nodes, a client and a rate above 0, not %d, %d and %s"
               .formatted(voters, sessionsPerNode, rate));
     }
   }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,9 @@ public final class TestRun {
 
   /** The operator's first process number, far above those of the clients. */
   private static final int OPERATOR = 1 << 30;
+
+  /** The first process number of a workload's final calls. */
+  private static final int FINISHER = OPERATOR + (1 << 29);
 
   private static final int OPERATOR_STEP = 1;
   private static final Duration OPERATOR_PAUSE = Duration.ofSeconds(2);
@@ -149,6 +153,9 @@ public final class TestRun {
         injectFaults(db, history);
         clientsRunning = false;
         join(clients);
+        workload.finish(
+            new Session(
+                history, db.nodes().getFirst(), db.nodes().getLast(), random.split(), FINISHER, 1));
         reading = false;
         join(List.of(reader));
         finalReads(db, history, registry);
@@ -160,8 +167,15 @@ public final class TestRun {
   }
 
   private static void put(Db db, Workload.Rule rule) {
-    CallResult put =
-        db.nodes().getFirst().client().put("/v1/namespaces/" + rule.name(), rule.body(), null);
+    Supplier<CallResult> request =
+        () ->
+            db.nodes().getFirst().client().put("/v1/namespaces/" + rule.name(), rule.body(), null);
+    CallResult put = request.get();
+    // A new cluster reaches the latest feature level shortly after it is ready.
+    if (String.valueOf(put.error()).endsWith("unknown_feature")
+        && Db.await(Db.PATIENCE, () -> request.get().isOk())) {
+      return;
+    }
     require(put.isOk(), "namespace %s was not created: %s".formatted(rule.name(), put));
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.OneNumber;
+import io.tidemark.jepsen.checker.Register;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.nemesis.Fault;
@@ -18,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Clients request numbers for documents, by {@code Idempotency-Key}, {@code ref} or transaction.
- * They repeat each request on any node, regardless of earlier responses.
+ * They repeat each request on any node, regardless of earlier responses. {@link RegistryClients}
+ * add UUIDs, series, cancellations and imports.
  */
 final class Documents implements Workload {
-  private static final String LINE = "d-invoices";
+  private static final String LINE = Register.INVOICES;
   private static final String GENERATE = "/generate";
   private static final String TRANSACTIONS = "/v1/transactions/";
   private static final int COUNT_MAX = 3;
@@ -38,6 +40,10 @@ final class Documents implements Workload {
   /** How often a step simulates a stalled worker. */
   private static final int STALLED_EVERY = 20;
 
+  /** How often a step is one of the {@link RegistryClients}. */
+  private static final int REGISTRY_EVERY = 3;
+
+  private final RegistryClients registry = new RegistryClients();
   private final StalledWorkers stalled = new StalledWorkers(LINE);
   private final boolean refsOnly;
   private int documents;
@@ -70,12 +76,14 @@ final class Documents implements Workload {
 
   @Override
   public boolean supports(Fault.Need need) {
-    return need != Fault.Need.REWIND;
+    return need == Fault.Need.RESTORE || !need.restores();
   }
 
   @Override
   public List<Rule> namespaces() {
-    return List.of(new Rule(LINE, "{\"kind\":\"sequence\",\"mode\":\"gapless\"}"));
+    List<Rule> rules = new ArrayList<>(refsOnly ? List.of() : RegistryClients.RULES);
+    rules.add(new Rule(LINE, "{\"kind\":\"sequence\",\"mode\":\"gapless\"}"));
+    return rules;
   }
 
   @Override
@@ -88,6 +96,10 @@ final class Documents implements Workload {
       stalled.step(session);
       return;
     }
+    if (!refsOnly && session.random().nextInt(REGISTRY_EVERY) == 0) {
+      registry.step(session);
+      return;
+    }
     int document = document(session.random());
     // Derive everything from the document's number, so that repeated requests are identical.
     int count = 1 + document / 4 % COUNT_MAX;
@@ -96,7 +108,7 @@ final class Documents implements Workload {
           sendRequest(
               session,
               document,
-              "key-",
+              Register.KEYED,
               count,
               client -> client.postIdempotent(GENERATE, generate(count, null), "key-" + document));
       case 1 ->
@@ -205,7 +217,15 @@ final class Documents implements Workload {
   }
 
   @Override
+  public void finish(Session session) {
+    if (!refsOnly) {
+      new RegisterCalls(LINE, "").auditLine(session);
+      registry.audit(session);
+    }
+  }
+
+  @Override
   public List<Checker> checkers() {
-    return List.of(new OneNumber());
+    return refsOnly ? List.of(new OneNumber()) : List.of(new OneNumber(), new Register());
   }
 }

@@ -21,6 +21,9 @@ public interface Workload {
   /** Makes one call, chosen with the session's random generator. */
   void step(Session session);
 
+  /** Makes the final calls, after the last fault has healed and all clients have stopped. */
+  default void finish(Session session) {}
+
   /** Returns whether the workload and its checkers support faults with this need. */
   default boolean supports(Fault.Need need) {
     return !need.restores();

@@ -76,6 +76,11 @@ public final class Workloads {
     }
 
     @Override
+    public void finish(Session session) {
+      workloads.forEach(workload -> workload.finish(session));
+    }
+
+    @Override
     public List<Checker> checkers() {
       Map<String, Checker> byName = new LinkedHashMap<>();
       for (Workload workload : workloads) {

@@ -1,0 +1,38 @@
+package io.tidemark.jepsen.mutant;
+
+import io.tidemark.jepsen.mutant.Mutant.Edit;
+import java.util.List;
+
+/** Broken builds of imports and series. No replication is involved, so one node suffices. */
+final class RegistryMutants {
+  private static final String SOURCES = "statemachine/src/main/java/io/tidemark/";
+  private static final String CORE = SOURCES + "core/";
+
+  private RegistryMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        withoutFault(
+            "import-below-the-mark",
+            new Edit(CORE + "line/ForeignValue.java", "skippedSpan(view, key) != null", "true"),
+            // The other edits remove checks that would halt the node.
+            new Edit(
+                CORE + "line/ForeignValue.java",
+                "if (span == null) {",
+                "if (span == null) return; if (false) {"),
+            new Edit(
+                CORE + "document/RefRecords.java",
+                "transition.view().table(RefOfValue.TABLE).get(last) != null",
+                "false")),
+        withoutFault(
+            "two-series-print-one-text",
+            new Edit(
+                SOURCES + "template/Template.java",
+                "String.valueOf(MASK) : series);",
+                "String.valueOf(MASK) : series.toUpperCase(java.util.Locale.ROOT));")));
+  }
+
+  private static Mutant withoutFault(String name, Edit... edits) {
+    return new Mutant(name, "documents", List.of(), "register", true, 1, List.of(edits));
+  }
+}
