@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Fenced implements Checker {
   private static final double NANOS_PER_MILLI = 1e6;
-  private static final Set<String> REWINDS = Set.of("restore-backup", "wipe-two");
+  private static final Set<String> REWINDS = Set.of("restore-backup", "restore-held", "wipe-two");
 
   private final Map<String, Lease> leases = new HashMap<>();
   private final Map<Integer, PendingRequest> open = new HashMap<>();

@@ -3,7 +3,7 @@ package io.tidemark.jepsen.mutant;
 import io.tidemark.jepsen.mutant.Mutant.Edit;
 import java.util.List;
 
-/** Broken builds of imports and series. No replication is involved, so one node suffices. */
+/** Broken builds of imports, series and holds. No replication is involved, so one node suffices. */
 final class RegistryMutants {
   private static final String SOURCES = "statemachine/src/main/java/io/tidemark/";
   private static final String CORE = SOURCES + "core/";
@@ -29,10 +29,25 @@ final class RegistryMutants {
             new Edit(
                 SOURCES + "template/Template.java",
                 "String.valueOf(MASK) : series);",
-                "String.valueOf(MASK) : series.toUpperCase(java.util.Locale.ROOT));")));
+                "String.valueOf(MASK) : series.toUpperCase(java.util.Locale.ROOT));")),
+        withRestores(
+            "hold-lost-by-a-second-restore",
+            "register",
+            new Edit(
+                CORE + "namespace/RestoreHistory.java",
+                "restore.epoch() <= epoch",
+                "restore.epoch() <= epoch && restore == restores.getLast()")),
+        withRestores(
+            "early-ignored-by-the-restore-floor",
+            "unique",
+            new Edit(CORE + "namespace/LineStarts.java", "rule.numbering().earlyMillis()", "0")));
   }
 
   private static Mutant withoutFault(String name, Edit... edits) {
     return new Mutant(name, "documents", List.of(), "register", true, 1, List.of(edits));
+  }
+
+  private static Mutant withRestores(String name, String caughtBy, Edit edit) {
+    return new Mutant(name, "holds", List.of("restore-held"), caughtBy, false, 1, List.of(edit));
   }
 }

@@ -9,6 +9,7 @@ import io.tidemark.jepsen.nemesis.Fault.Need;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -24,16 +25,37 @@ final class BackupFaults {
   static List<Fault> all() {
     return List.of(
         new Fault("restore-backup", Need.REWIND, BackupFaults::restore),
+        new Fault("restore-held", Need.HOLD, BackupFaults::restoreHeld),
         new Fault("restore-survivor", Need.RESTORE, BackupFaults::restoreSurvivor));
   }
 
   private static Injection restore(Db db, SplittableRandom random) {
-    Path backup = db.nodes().getFirst().beside(".backup");
-    OperatorCommand.start(db, "snapshot", "save", backup.toString(), "--force").requireSuccess();
+    Path backup = save(db);
     Db.pause(AGE);
     restoreFrom(db, backup);
     db.startAll();
     return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing);
+  }
+
+  /** Restores with a hold, and then again without the flag, before anyone has resumed. */
+  private static Injection restoreHeld(Db db, SplittableRandom random) {
+    Path backup = save(db);
+    Db.pause(AGE);
+    restoreFrom(db, backup, "--hold", Fault.HELD_NAMESPACE);
+    db.startAll();
+    if (!db.awaitAllServing(Db.PATIENCE)) {
+      throw new IllegalStateException("the cluster does not serve after the first restore");
+    }
+    restoreFrom(db, save(db));
+    db.startAll();
+    return Injection.of(db.nodes(), Duration.ZERO, Injection::nothing)
+        .withDetail("held", Fault.HELD_NAMESPACE);
+  }
+
+  private static Path save(Db db) {
+    Path backup = db.nodes().getFirst().beside(".backup");
+    OperatorCommand.start(db, "snapshot", "save", backup.toString(), "--force").requireSuccess();
+    return backup;
   }
 
   /** Loses all nodes but the leader, whose state has every change that was acknowledged. */
@@ -62,30 +84,32 @@ final class BackupFaults {
   }
 
   /** Stops the cluster permanently and restores the data directories of a new one. */
-  private static void restoreFrom(Db db, Path backup) {
+  private static void restoreFrom(Db db, Path backup, String... flags) {
     db.nodes().parallelStream().forEach(Node::kill);
     String stopped = Instant.now().toString();
     for (Node node : db.nodes()) {
       Node.remove(node.dataDir());
-      OperatorCommand.offline(
-              db,
-              "snapshot",
-              "restore",
-              backup.toString(),
-              "--data-dir",
-              node.dataDir().toString(),
-              "--name",
-              node.name(),
-              "--peers",
-              db.peers(),
-              "--reserved-at-most",
-              RESERVED_PER_SECOND,
-              "--clock-error-at-most",
-              "2",
-              "--restored-at",
-              stopped,
-              "--old-cluster-stopped")
-          .requireSuccess();
+      List<String> arguments =
+          new ArrayList<>(
+              List.of(
+                  "snapshot",
+                  "restore",
+                  backup.toString(),
+                  "--data-dir",
+                  node.dataDir().toString(),
+                  "--name",
+                  node.name(),
+                  "--peers",
+                  db.peers(),
+                  "--reserved-at-most",
+                  RESERVED_PER_SECOND,
+                  "--clock-error-at-most",
+                  "2",
+                  "--restored-at",
+                  stopped,
+                  "--old-cluster-stopped"));
+      arguments.addAll(List.of(flags));
+      OperatorCommand.offline(db, arguments.toArray(String[]::new)).requireSuccess();
       node.assumeFsynced();
     }
   }

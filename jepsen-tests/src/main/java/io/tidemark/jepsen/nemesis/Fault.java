@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Fault(String name, Need need, Injector injector) {
 
+  /** The namespace that faults with {@link Need#HOLD} put on hold. */
+  public static final String HELD_NAMESPACE = "h-invoices";
+
   /** What a fault requires. */
   public enum Need {
     NOTHING,
@@ -44,11 +47,13 @@ public record Fault(String name, Need need, Injector injector) {
     /** A workload that tolerates a restore which loses no acknowledged change. */
     RESTORE,
     /** A workload that tolerates namespace rules being rolled back to a backup. */
-    REWIND;
+    REWIND,
+    /** As {@link #REWIND}, except that the books repair {@link Fault#HELD_NAMESPACE}. */
+    HOLD;
 
     /** Returns whether the cluster is restored, which skips values and revokes all keys. */
     public boolean restores() {
-      return this == RESTORE || this == REWIND;
+      return this == RESTORE || this == REWIND || this == HOLD;
     }
   }
 

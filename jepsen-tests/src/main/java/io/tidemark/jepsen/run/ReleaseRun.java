@@ -173,6 +173,7 @@ record ReleaseRun(
             .of("documents", NODES),
         history(),
         usual("survivor", 3, List.of("restore-survivor")).of("documents", NODES),
+        usual("holds", 2, List.of("restore-held")).of("holds", NODES),
         mix(),
         mix().withoutTls());
   }

@@ -41,7 +41,7 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "unique-ids, monotonic, namespaces, ranges, keys, documents, leases, all (of these),"
-              + " refs, membership, backup-restore or orders (default: ${DEFAULT-VALUE}).")
+              + " refs, holds, membership, backup-restore or orders (default: ${DEFAULT-VALUE}).")
   private String workload = "all";
 
   @Option(

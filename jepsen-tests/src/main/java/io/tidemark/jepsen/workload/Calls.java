@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.CallResult;
+import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /** Calls that several workloads make. */
@@ -24,6 +25,12 @@ final class Calls {
   /** Requests IDs of a format, without a namespace. */
   static CallResult generateFormat(Session session, String format, int count) {
     return generate(session, format, object().put("format", format), count);
+  }
+
+  /** Requests one ID for a document of the given date. */
+  static CallResult generateDated(Session session, String namespace, LocalDate date) {
+    ObjectNode body = object().put("namespace", namespace).put("date", date.toString());
+    return generate(session, namespace, body, 1);
   }
 
   private static CallResult generate(Session session, String line, ObjectNode body, int count) {

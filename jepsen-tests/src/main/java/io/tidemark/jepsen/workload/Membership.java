@@ -33,6 +33,7 @@ final class Membership implements Workload {
           Fault.Need.SPARE,
           Fault.Need.RESTORE,
           Fault.Need.REWIND,
+          Fault.Need.HOLD,
           Fault.Need.DISKS);
 
   /** Status 202 would mean that the change is still in progress. */
