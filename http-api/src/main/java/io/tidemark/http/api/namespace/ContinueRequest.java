@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.template.Template;
 import jakarta.validation.constraints.NotNull;

@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-
 import io.tidemark.http.api.Page;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.service.Marks;
 import java.util.List;

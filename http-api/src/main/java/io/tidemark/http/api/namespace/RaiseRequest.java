@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.LongAsString;

@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-
 import io.tidemark.node.service.Marks;
 import jakarta.validation.constraints.Size;
 import java.util.List;

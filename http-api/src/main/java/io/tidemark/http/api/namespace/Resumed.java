@@ -1,6 +1,5 @@
 package io.tidemark.http.api.namespace;
 
-
 import java.util.List;
 
 /**
