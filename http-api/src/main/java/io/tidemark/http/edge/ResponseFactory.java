@@ -71,7 +71,7 @@ public final class ResponseFactory {
     InputStream body = content;
     if (exchange.request() instanceof NettyHttpRequest<?> request) {
       Channel channel = request.getChannelHandlerContext().channel();
-      body = closingOnFailure(content, channel);
+      body = closingOnFailure(content, channel, false);
       // Micronaut closes the stream after sending it, but leaks it if the client disconnects first.
       channel.closeFuture().addListener(closed -> content.close());
     }
@@ -92,7 +92,7 @@ public final class ResponseFactory {
       Exchange exchange, String contentType, InputStream content) {
     InputStream body =
         exchange.request() instanceof NettyHttpRequest<?> request
-            ? closingOnFailure(content, request.getChannelHandlerContext().channel())
+            ? closingOnFailure(content, request.getChannelHandlerContext().channel(), true)
             : content;
     MutableHttpResponse<StreamedFile> response =
         HttpResponse.ok(new StreamedFile(body, MediaType.of(contentType), 0));
@@ -101,16 +101,22 @@ public final class ResponseFactory {
     return response;
   }
 
-  /** Micronaut would leave the connection open, and the client waiting for the rest. */
-  private static InputStream closingOnFailure(InputStream content, Channel channel) {
+  /**
+   * Micronaut would leave the connection open, and the client waiting for the rest.
+   *
+   * @param reset whether the client can't tell from a length that the body is incomplete
+   */
+  private static InputStream closingOnFailure(InputStream content, Channel channel, boolean reset) {
     return new FilterInputStream(content) {
       @Override
       public int read(byte[] buffer, int offset, int length) throws IOException {
         try {
           return in.read(buffer, offset, length);
         } catch (IOException | RuntimeException e) {
-          // In HTTP/1.0, which some proxies use, an orderly close would mark the end of the body.
-          channel.config().setOption(ChannelOption.SO_LINGER, 0);
+          if (reset) {
+            // In HTTP/1.0, which some proxies use, an orderly close would mark the end of the body.
+            channel.config().setOption(ChannelOption.SO_LINGER, 0);
+          }
           // Bypasses GenerateHandler, which would wait for the end of this response.
           ChannelHandlerContext first = channel.pipeline().firstContext();
           if (first != null) {
