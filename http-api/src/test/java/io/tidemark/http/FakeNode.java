@@ -288,6 +288,7 @@ final class FakeNode
     asked.clear();
     reads.clear();
     issuingThreads.clear();
+    transactions.clear();
     namespaces.clear();
     namespaces.put(
         NamespaceName.DEFAULT, record(NamespaceName.DEFAULT, 1, NamespaceRule.of(Kind.UUID7)));

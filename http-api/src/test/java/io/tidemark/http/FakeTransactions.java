@@ -79,6 +79,10 @@ final class FakeTransactions implements Transactions, Gaps {
     return Result.of(now);
   }
 
+  void clear() {
+    known.clear();
+  }
+
   @Override
   public Result<TransactionStatus> reserve(RequestContext context, OpenRequest request) {
     opening = request;
