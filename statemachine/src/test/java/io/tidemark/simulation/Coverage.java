@@ -1,6 +1,7 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.command.RejectionReason;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -8,6 +9,16 @@ import java.util.TreeSet;
 
 /** Counts how often each event happened, in one run or in a batch. Sorted by name. */
 final class Coverage {
+
+  /** The simulated clients use no series, dates, imports or holds; other tests do. */
+  private static final EnumSet<RejectionReason> OF_THE_REGISTER =
+      EnumSet.of(
+          RejectionReason.DATE_OUT_OF_ORDER,
+          RejectionReason.IMPORT_CONFLICT,
+          RejectionReason.NAMESPACE_HELD,
+          RejectionReason.REF_CONFLICT,
+          RejectionReason.REF_NOT_FOUND,
+          RejectionReason.SERIES_INVALID);
 
   private final Map<String, Long> counts = new TreeMap<>();
 
@@ -37,7 +48,7 @@ final class Coverage {
     for (Happening happening : Happening.values()) {
       wanted.saw(happening);
     }
-    for (RejectionReason reason : RejectionReason.values()) {
+    for (RejectionReason reason : EnumSet.complementOf(OF_THE_REGISTER)) {
       wanted.refused(reason);
     }
     for (Service service : Service.values()) {
