@@ -19,7 +19,8 @@ public record CsvFormat(char separator, boolean excel) {
   public static final CsvFormat EXCEL = new CsvFormat(',', true);
 
   /** Text that no spreadsheet reads as a number, a date, a truth value or a formula. */
-  private static final Pattern WORDS = Pattern.compile("(?!(?i:true|false)\\s*$)\\p{L}[^\\p{N}]*");
+  private static final Pattern WORDS =
+      Pattern.compile("(?!(?i:true|false)$)\\p{L}[^\\p{N}]*\\p{L}");
 
   /** Excel's limit for a string in a formula. */
   private static final int LITERAL_LENGTH_MAX = 255;
