@@ -274,10 +274,12 @@ final class RegistryEncoding {
   }
 
   private static void writeRestore(CborWriter out, RestoreHistory.Restore restore) {
-    out.array(5)
+    out.array(7)
         .number(restore.epoch())
         .number(restore.values())
         .number(restore.floorMillis())
+        .number(restore.nextNamespaceNumber())
+        .number(restore.earlyMillisMax())
         .list(
             restore.bounds(),
             (item, bound) ->
@@ -294,6 +296,8 @@ final class RegistryEncoding {
         in,
         () ->
             new RestoreHistory.Restore(
+                in.number(),
+                in.number(),
                 in.number(),
                 in.number(),
                 in.number(),

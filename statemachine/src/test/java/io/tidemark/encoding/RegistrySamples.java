@@ -141,6 +141,8 @@ final class RegistrySamples {
             3,
             1_000_000,
             1_800_000_060_000L,
+            12,
+            864_000_000,
             List.of(new RestoreHistory.Bound(invoices, 500)),
             List.of(NamespacePattern.parse("credits").orElseThrow()));
     return List.of(

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.node.restore.RestorePlan;
 import io.tidemark.snapshot.SnapshotSummary;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,6 +59,7 @@ final class RestoreText {
     json.put("restored_at", plan.restoredAt().toString());
     json.put("snowflakes_from", plan.snowflakesFrom().toString());
     json.put("periods_from", plan.periodsFrom().toString());
+    json.put("new_namespace_periods_from", plan.newNamespacePeriodsFrom().toString());
     json.put("sha256", state.checksum());
     if (newRootKey != null) {
       json.put("root_key", newRootKey.reveal());
@@ -107,6 +110,12 @@ final class RestoreText {
               + " name:");
       lines.add("  tidemark namespace put NAME kind=sequence template=TEMPLATE --never-issued");
       lines.add("Periods that begin after %s start at their start.".formatted(plan.periodsFrom()));
+      if (plan.earlyMillisMax() > 0) {
+        lines.add(
+            "In a namespace that the backup lacks, only those after %s do: it may have had 'early'."
+                .formatted(plan.newNamespacePeriodsFrom()));
+        lines.add("If none had, empty the directory and restore again with --early-at-most 0.");
+      }
     }
     if (!others().isEmpty()) {
       lines.add("");
@@ -152,6 +161,9 @@ final class RestoreText {
         .forEach(
             bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
     plan.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
+    if (plan.earlyMillisMax() != Restoration.earlyMillisAllowed(plan.backup().cluster())) {
+      options.append(" --early-at-most ").append(Duration.ofMillis(plan.earlyMillisMax()).toDays());
+    }
     return options.toString();
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.tools.snapshot;
 
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Tables;
 import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.LoadedConfig;
@@ -143,6 +144,15 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   private long clockErrorSecondsMax = RestorePlan.CLOCK_ERROR_MILLIS_DEFAULT / 1_000;
 
   @Option(
+      names = "--early-at-most",
+      paramLabel = "DAYS",
+      description =
+          "The longest 'early' of any namespace created after the backup; 0 if none had one"
+              + " (default: 400, or 0 for a backup below feature level 6). Namespaces that the"
+              + " backup lacks skip values in the periods of that many days.")
+  private @Nullable Long earlyDaysMax;
+
+  @Option(
       names = "--root-key-hash",
       paramLabel = "ID:SHA256",
       description =
@@ -263,6 +273,10 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       throw usage(
           "--clock-error-at-most: %d is not within 0..86400".formatted(clockErrorSecondsMax));
     }
+    long daysAllowed = Duration.ofMillis(SequenceRule.LATE_MILLIS_MAX).toDays();
+    if (earlyDaysMax != null && (earlyDaysMax < 0 || earlyDaysMax > daysAllowed)) {
+      throw usage("--early-at-most: %d is not within 0..%d".formatted(earlyDaysMax, daysAllowed));
+    }
     if (!oldClusterStopped) {
       throw usage(
           "does the old cluster still run? Stop all its nodes for good, then give"
@@ -321,6 +335,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
                 reservedPerSecondMax == null ? 0 : reservedPerSecondMax,
                 restoredMillis,
                 clockErrorMillis);
+    if (earlyDaysMax != null) {
+      plan = plan.withEarly(Duration.ofDays(earlyDaysMax).toMillis());
+    }
     return incarnationsMax == null ? plan : plan.withIncarnations(incarnationsMax);
   }
 

@@ -42,6 +42,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -267,6 +269,38 @@ final class SnapshotRestoreCommandTest {
                 : word.replace(home.resolve("n2").toString(), home.resolve("other").toString()));
     JsonNode other = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
     assertNotEquals(first.path("cluster_id"), other.path("cluster_id"));
+  }
+
+  @Test
+  void everyNodeGetsTheSameBoundOnEarly() throws Exception {
+    JsonNode first = json(restore(backup(false), "--early-at-most", "10"));
+    assertEquals(Duration.ofDays(10), assumedEarly(first));
+
+    List<String> words =
+        new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));
+    words.replaceAll(word -> word.equals("DIR") ? home.resolve("n2").toString() : word);
+    words.addAll(List.of("-o", "json"));
+    JsonNode second = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
+    assertEquals(first.path("sha256"), second.path("sha256"));
+
+    words.set(words.indexOf("--data-dir") + 1, home.resolve("other").toString());
+    words.set(words.indexOf("--early-at-most") + 1, "0");
+    JsonNode other = json(CommandRun.run(words.subList(1, words.size()).toArray(String[]::new)));
+    assertNotEquals(first.path("cluster_id"), other.path("cluster_id"));
+  }
+
+  @Test
+  void theBoundOnEarlyIsTheLongestAllowedByDefault() throws Exception {
+    Path backup = backup(false);
+    assertEquals(2, restore(backup, "--early-at-most", "401").exit());
+    assertEquals(2, restore(backup, "--early-at-most", "-1").exit());
+    assertEquals(Duration.ofDays(400), assumedEarly(json(restore(backup))));
+  }
+
+  private static Duration assumedEarly(JsonNode restored) {
+    return Duration.between(
+        Instant.parse(restored.path("periods_from").asText()),
+        Instant.parse(restored.path("new_namespace_periods_from").asText()));
   }
 
   @Test

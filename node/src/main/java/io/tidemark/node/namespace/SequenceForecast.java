@@ -306,7 +306,9 @@ public final class SequenceForecast {
         "%d values were passed over, because the cluster that this one was restored from may have issued them; %s%s"
             .formatted(
                 passed,
-                rule.reset() == Reset.NONE ? "" : "later periods begin at the start; ",
+                rule.reset() == Reset.NONE
+                    ? ""
+                    : "periods that it could not have opened begin at the start; ",
                 remedy));
   }
 

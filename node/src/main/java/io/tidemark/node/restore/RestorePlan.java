@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param rootKey see {@link Restoration}
  * @param bounds the bounds of single namespaces; their order does not matter
  * @param holds the namespaces to put on hold; their order does not matter
+ * @param earlyMillisMax see {@link Restoration}
  */
 public record RestorePlan(
     SnapshotContent backup,
@@ -44,7 +45,8 @@ public record RestorePlan(
     long clockErrorMillisMax,
     @Nullable RootKey rootKey,
     List<RestoreHistory.Bound> bounds,
-    List<NamespacePattern> holds) {
+    List<NamespacePattern> holds,
+    long earlyMillisMax) {
 
   /** An upper bound on registrations per second; more than 7 nodes can start in that time. */
   public static final long INCARNATIONS_PER_SECOND_MAX = 10;
@@ -107,13 +109,38 @@ public record RestorePlan(
         clockErrorMillisMax,
         null,
         List.of(),
-        List.of());
+        List.of(),
+        Restoration.earlyMillisAllowed(backup.cluster()));
   }
 
   /** Returns a copy with a different bound on incarnations. */
   public RestorePlan withIncarnations(long max) {
     return new RestorePlan(
-        backup, peers, valuesMax, max, restoredMillis, clockErrorMillisMax, rootKey, bounds, holds);
+        backup,
+        peers,
+        valuesMax,
+        max,
+        restoredMillis,
+        clockErrorMillisMax,
+        rootKey,
+        bounds,
+        holds,
+        earlyMillisMax);
+  }
+
+  /** Returns a copy with a different bound on {@code early}. */
+  public RestorePlan withEarly(long millisMax) {
+    return new RestorePlan(
+        backup,
+        peers,
+        valuesMax,
+        incarnationsMax,
+        restoredMillis,
+        clockErrorMillisMax,
+        rootKey,
+        bounds,
+        holds,
+        millisMax);
   }
 
   /** Returns a copy for a cluster that starts with a root key. */
@@ -127,7 +154,8 @@ public record RestorePlan(
         clockErrorMillisMax,
         root,
         bounds,
-        holds);
+        holds,
+        earlyMillisMax);
   }
 
   /** Returns a copy with bounds and holds for single namespaces. */
@@ -142,7 +170,8 @@ public record RestorePlan(
         clockErrorMillisMax,
         rootKey,
         ownBounds,
-        held);
+        held,
+        earlyMillisMax);
   }
 
   /** Returns a bound as {@code PATTERN=N}. */
@@ -166,6 +195,7 @@ public record RestorePlan(
                     restoredMillis,
                     clockErrorMillisMax)
             + (rootKey == null ? "" : rootKey.text() + "\n")
+            + (earlyMillisMax == 0 ? "" : "early " + earlyMillisMax + "\n")
             + bounds.stream()
                 .map(bound -> "bound " + text(bound) + "\n")
                 .collect(Collectors.joining())
@@ -180,7 +210,8 @@ public record RestorePlan(
   public Restoration restoration() {
     return new Restoration(
             clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey)
-        .withNamespaceBounds(bounds, holds);
+        .withNamespaceBounds(bounds, holds)
+        .withEarly(earlyMillisMax);
   }
 
   /** Returns the time by which the old cluster had stopped. */
@@ -198,6 +229,11 @@ public record RestorePlan(
    */
   public Instant periodsFrom() {
     return Instant.ofEpochMilli(restoration().floorMillis(backup.cluster()));
+  }
+
+  /** Like {@link #periodsFrom}, for a namespace that the backup lacks. */
+  public Instant newNamespacePeriodsFrom() {
+    return periodsFrom().plusMillis(earlyMillisMax);
   }
 
   private static long ageSeconds(

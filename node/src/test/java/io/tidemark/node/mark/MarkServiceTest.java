@@ -54,7 +54,7 @@ final class MarkServiceTest {
   private void hold() {
     RestoreHistory.Restore restore =
         new RestoreHistory.Restore(
-            1, 0, 0, List.of(), List.of(NamespacePattern.parse("invoices").orElseThrow()));
+            1, 0, 0, 0, 0, List.of(), List.of(NamespacePattern.parse("invoices").orElseThrow()));
     node.log
         .store()
         .writeOnly(

@@ -27,13 +27,24 @@ public final class LineStarts {
    */
   public static long firstValueOf(
       EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
-    return rule.skip(rule.start(), skipped(floor, rule, label, period));
+    return rule.skip(rule.start(), skipped(floor, 0, rule, label, period));
   }
 
-  /** Returns how many values such a line skips. */
-  static long skipped(EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
+  /**
+   * Returns how many values such a line skips.
+   *
+   * @param lostEarlyMillis the longest {@code early} of a rule that the old cluster may have had
+   *     instead of this one
+   */
+  static long skipped(
+      EpochFloor floor,
+      long lostEarlyMillis,
+      SequenceRule rule,
+      PeriodLabel label,
+      TimeWindow period) {
     // The old cluster could open a period this long before its start.
-    long openedMillis = floor.timeMillis() + rule.numbering().earlyMillis();
+    long openedMillis =
+        floor.timeMillis() + Math.max(rule.numbering().earlyMillis(), lostEarlyMillis);
     return floor.values() == 0
             || isClear(new EpochFloor(0, openedMillis, floor.exact()), rule, label, period)
         ? 0

@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The restores of a cluster, from the first one that had bounds or holds for single namespaces. It
- * keeps their patterns, because they also cover namespaces that no backup contained.
+ * The restores of a cluster, from the first one that had a bound on {@code early}, or bounds or
+ * holds for single namespaces. It keeps them, because they also cover namespaces that no backup
+ * contained.
  *
  * <ol>
  *   <li>The bounds of successive restores add up. Within one, the largest matching bound applies.
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  *       many restores follow.
  *   <li>A restore skips no values of a namespace that is held after it. Resuming states them
  *       instead.
+ *   <li>A namespace that a backup lacks may have had a longer {@code early} than it has now, so it
+ *       skips values in every period that the restore's bound on {@code early} could have opened.
  * </ol>
  *
  * @param base the cluster's floor before these restores
@@ -39,9 +42,17 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
    * @param epoch the epoch of the cluster that it created
    * @param values the bound for namespaces that no other bound matches
    * @param floorMillis as in {@link EpochFloor#timeMillis}
+   * @param nextNamespaceNumber the backup has exactly the namespaces with lower numbers
+   * @param earlyMillisMax the longest {@code early} of a namespace that the backup lacks
    */
   public record Restore(
-      long epoch, long values, long floorMillis, List<Bound> bounds, List<NamespacePattern> holds) {
+      long epoch,
+      long values,
+      long floorMillis,
+      long nextNamespaceNumber,
+      long earlyMillisMax,
+      List<Bound> bounds,
+      List<NamespacePattern> holds) {
     public Restore {
       bounds = List.copyOf(bounds);
       holds = List.copyOf(holds);
@@ -95,7 +106,9 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
     for (Restore restore : restores) {
       EpochFloor floor =
           new EpochFloor(skippedBy(restore, view, namespace), restore.floorMillis(), true);
-      first = rule.skip(first, LineStarts.skipped(floor, rule, label, period));
+      long lostEarlyMillis =
+          namespace.number() < restore.nextNamespaceNumber() ? 0 : restore.earlyMillisMax();
+      first = rule.skip(first, LineStarts.skipped(floor, lostEarlyMillis, rule, label, period));
     }
     return first;
   }

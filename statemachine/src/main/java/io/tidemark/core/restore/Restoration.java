@@ -5,6 +5,7 @@ import io.tidemark.core.event.EventRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.EventHead;
@@ -55,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param rootKey the new cluster's only key; null for none
  * @param bounds replace {@code valuesMax} for the namespaces that they match
  * @param holds the gapless sequences that skip nothing, and issue nothing until they are resumed
+ * @param earlyMillisMax the longest {@code early} of a namespace that was created after the backup
  */
 public record Restoration(
     String clusterId,
@@ -64,7 +66,8 @@ public record Restoration(
     long clockErrorMillisMax,
     @Nullable RootKey rootKey,
     List<RestoreHistory.Bound> bounds,
-    List<NamespacePattern> holds) {
+    List<NamespacePattern> holds,
+    long earlyMillisMax) {
 
   /** The initial log position of the new cluster. No real entry has it. */
   public static final LogPosition BEGIN = new LogPosition(0, 0);
@@ -80,6 +83,7 @@ public record Restoration(
         || incarnationsMax < 0
         || restoredMillis < 0
         || clockErrorMillisMax < 0
+        || earlyMillisMax < 0
         || bounds.stream().anyMatch(bound -> bound.values() < 0)) {
       throw new IllegalArgumentException("a bound is negative");
     }
@@ -103,7 +107,8 @@ public record Restoration(
         clockErrorMillisMax,
         rootKey,
         List.of(),
-        List.of());
+        List.of(),
+        0);
   }
 
   /** Creates the restore of a cluster without access control. */
@@ -130,7 +135,29 @@ public record Restoration(
         clockErrorMillisMax,
         rootKey,
         otherBounds,
-        otherHolds);
+        otherHolds,
+        earlyMillisMax);
+  }
+
+  /**
+   * Returns a copy with a bound on {@code early}. Above 0, the new cluster is at feature level 6.
+   */
+  public Restoration withEarly(long millisMax) {
+    return new Restoration(
+        clusterId,
+        valuesMax,
+        incarnationsMax,
+        restoredMillis,
+        clockErrorMillisMax,
+        rootKey,
+        bounds,
+        holds,
+        millisMax);
+  }
+
+  /** Returns the longest {@code early} that a rule can have at the backup's feature level. */
+  public static long earlyMillisAllowed(ClusterRecord backup) {
+    return backup.featureLevel() >= FeatureLevel.REGISTRY ? SequenceRule.LATE_MILLIS_MAX : 0;
   }
 
   /** Returns the backup's history of restores, followed by this one. */
@@ -139,7 +166,13 @@ public record Restoration(
     return RestoreHistory.of(backup)
         .then(
             new RestoreHistory.Restore(
-                cluster.epoch() + 1, valuesMax, floorMillis(cluster), bounds, holds));
+                cluster.epoch() + 1,
+                valuesMax,
+                floorMillis(cluster),
+                cluster.nextNamespaceNumber(),
+                earlyMillisMax,
+                bounds,
+                holds));
   }
 
   /**
@@ -202,7 +235,11 @@ public record Restoration(
     TransactionRestoration.applyTo(tables);
     EpochFloor floor = backup.floor().raised(valuesMax, floorMillis(backup));
     RestoreHistory history = history(tables);
-    boolean byNamespace = !bounds.isEmpty() || !holds.isEmpty() || history.restores().size() > 1;
+    boolean byNamespace =
+        earlyMillisMax > 0
+            || !bounds.isEmpty()
+            || !holds.isEmpty()
+            || history.restores().size() > 1;
     if (byNamespace) {
       tables.table(RestoreHistory.TABLE).put(OneRow.KEY, history);
     }

@@ -194,10 +194,16 @@ final class RegistryCluster {
 
   /** Replaces the cluster with one that is restored from the last backup. */
   void restore(long valuesMax, List<RestoreHistory.Bound> bounds, String... holds) {
+    restore(valuesMax, SequenceRule.LATE_MILLIS_MAX, bounds, holds);
+  }
+
+  void restore(
+      long valuesMax, long earlyMillisMax, List<RestoreHistory.Bound> bounds, String... holds) {
     store = new MemoryStore();
     SnapshotFile.load(backup, store);
     Restoration restoration =
         new Restoration(new UUID(0, index).toString(), valuesMax, 10, nowMillis, 0)
+            .withEarly(earlyMillisMax)
             .withNamespaceBounds(bounds, Stream.of(holds).map(RegistryCluster::pattern).toList());
     store.writeOnly(restoration::applyTo);
     start();
