@@ -100,6 +100,7 @@ final class DocumentsImportCommand implements Callable<Integer> {
     } else if (documents.isEncodingAssumed()) {
       notice(file + " is not UTF-8 and is read as Windows-1252; pass --encoding if that is wrong");
     }
+    documents.warnings().forEach(warning -> notice(file + " " + warning));
     ImportClient requests =
         new ImportClient(
             call -> api.call(client.addressed(call)), NamespacePath.of(name), this::notice);

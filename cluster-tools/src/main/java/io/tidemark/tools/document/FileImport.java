@@ -171,7 +171,7 @@ final class FileImport {
         }
         imported += result.imported();
         done += batch.size();
-        progress("imported", done, checked.size());
+        progress("processed", done, checked.size());
       }
     } catch (ImportFailedException e) {
       List<String> lines = new ArrayList<>(e.failure().lines());

@@ -107,6 +107,9 @@ final class ClientCommandsTest {
         "'tidemark cluster status -o json' tells it; GET /v1/clusters does not",
         CommandHints.forCommands("GET /v1/cluster tells it; GET /v1/clusters does not"));
     assertEquals(
+        "a new namespace ('tidemark namespace continue NAME --after ID')",
+        CommandHints.forCommands("a new namespace (POST /v1/namespaces/{name}/continue)"));
+    assertEquals(
         "put the rule with --never-issued",
         CommandHints.forCommands("put the rule with \"never_issued\": true"));
   }

@@ -46,7 +46,7 @@ class FileImportTest {
 
   private ImportReport run(boolean dryRun) throws Exception {
     return new FileImport(new ImportClient(this::respond, "", notices::add), notices::add)
-        .run(new DocumentFile(rows, List.of(), false), dryRun);
+        .run(new DocumentFile(rows, List.of(), false, List.of()), dryRun);
   }
 
   private ApiResult respond(ApiCall call) {
@@ -88,7 +88,7 @@ class FileImportTest {
     assertEquals(new ImportReport(1_200, 0, false, List.of()), run(false));
     assertEquals(LongStream.rangeClosed(1, 1_200).boxed().toList(), List.copyOf(stored));
     assertTrue(
-        notices.containsAll(List.of("checked 1200 of 1200 rows", "imported 1200 of 1200 rows")));
+        notices.containsAll(List.of("checked 1200 of 1200 rows", "processed 1200 of 1200 rows")));
   }
 
   @Test

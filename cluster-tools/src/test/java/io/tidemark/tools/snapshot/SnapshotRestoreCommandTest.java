@@ -253,6 +253,7 @@ final class SnapshotRestoreCommandTest {
     assertEquals(2, first.path("warnings").size(), run.err());
     assertTrue(run.err().contains("orders, which is not gapless"), run.err());
     assertTrue(run.err().contains("--hold acme/* matches no sequence"), run.err());
+    assertTrue(run.err().contains("no effect on other kinds"), run.err());
 
     List<String> words =
         new ArrayList<>(ShellLine.words(first.path("commands").path("n2").asText()));

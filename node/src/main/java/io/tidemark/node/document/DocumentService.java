@@ -179,6 +179,7 @@ public final class DocumentService implements Documents {
   private static Problem notFound(NamespaceRecord namespace, String ref) {
     return Problem.refused(
         Problem.Code.REF_NOT_FOUND,
-        "no document %s has a number in namespace %s".formatted(ref, namespace.name()));
+        "namespace %s has no document with the ref '%s'; give the ref that the ID was requested with, not the ID; the documents of a transaction are read and cancelled through that transaction"
+            .formatted(namespace.name(), ref));
   }
 }

@@ -121,7 +121,7 @@ public final class MarkService implements Marks {
       String detail =
           rule.reset() == Reset.NONE
               ? "is not for a namespace that never resets; leave it out"
-              : "must name the period whose mark is meant, as %s does"
+              : "must be the label of the period to raise, such as %s"
                   .formatted(
                       rule.recurrence()
                           .periodOf(LocalDate.ofEpochDay(wall.millis() / 86_400_000), 0)

@@ -114,7 +114,7 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
       List<String> warnings) {
     if (sequences.stream().noneMatch(namespace -> pattern.matches(namespace.key()))) {
       warnings.add(
-          "%s %s matches no sequence in the backup, so it only applies to one that you create later; check the spelling, and write TENANT/NAME for a tenant other than the default"
+          "%s %s matches no sequence in the backup, so it only applies to one that you create later; check the spelling, and write TENANT/NAME for a tenant other than the default; the option has no effect on other kinds, such as uuid7"
               .formatted(option, pattern));
     }
   }

@@ -350,6 +350,15 @@ final class DocumentServiceTest {
   }
 
   @Test
+  void cancellingByIdSaysThatTheRefIsNeeded() {
+    record(node.put("invoices", PLAIN), "", 1, "", "");
+
+    String detail = problem(get(later(() -> service.cancel(CONTEXT, NAME, "1", "")))).detail();
+
+    assertTrue(detail.contains("no document with the ref '1'; give the ref"), detail);
+  }
+
+  @Test
   void invalidRequestsAreRefused() {
     record(node.put("invoices", PLAIN), "", 1, "", "");
     Optional<String> none = Optional.empty();

@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
@@ -167,6 +169,16 @@ class ImportServiceTest {
 
     assertEquals(imported(0, new Place("1", "", 1)), send(false, row("1", "a", "")));
     assertEquals(full, problem(send(false, row("2", "b", ""))));
+  }
+
+  @Test
+  void anotherKindIsNotToldToContinue() {
+    node.put(NAME.value(), NamespaceRule.of(Kind.UUID7));
+
+    assertEquals(
+        "documents can be imported only into a gapless sequence, and namespace %s is not one; keep these IDs in your own records, and don't send their refs, which would get new IDs"
+            .formatted(NAME),
+        problem(send(true, row("1", "a", ""))).detail());
   }
 
   @Test

@@ -163,6 +163,17 @@ final class DocumentIssuingTest {
   }
 
   @Test
+  void aDateInAPeriodThatIsNotOpenNamesTheSettingThatOpensIt() {
+    node.put("n", GAPLESS.withTemplate("{date:yyyy}-{seq}", Reset.YEARLY, "UTC"));
+
+    String past = problem(dated("a", TODAY.minusYears(1))).detail();
+    String future = problem(dated("b", TODAY.plusYears(1))).detail();
+
+    assertTrue(past.contains("set \"late\""), past);
+    assertTrue(future.contains("\"early\""), future);
+  }
+
+  @Test
   void aChronologicalSequenceRefusesAnEarlierDate() {
     node.put("n", GAPLESS.withNumbering(new Numbering(0, true, false)));
     assertEquals("1", id(byRef("a")));
@@ -247,7 +258,11 @@ final class DocumentIssuingTest {
   }
 
   private Problem.Code code(IssueRequest request) {
-    return TestingNode.problem(TestingNode.get(TestingNode.later(() -> issue(request)))).code();
+    return problem(request).code();
+  }
+
+  private Problem problem(IssueRequest request) {
+    return TestingNode.problem(TestingNode.get(TestingNode.later(() -> issue(request))));
   }
 
   private static <T> T success(Supplier<Result<T>> call) {

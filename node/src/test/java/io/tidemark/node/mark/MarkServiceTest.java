@@ -86,6 +86,8 @@ final class MarkServiceTest {
     assertEquals(new Moved(1, line), value(continueAfter(year + "-347")));
     assertEquals(new Moved(348, line), value(continueAfter(year + "-0347")));
     assertEquals(Code.MARK_NOT_RAISED, problem(continueAfter(year + "-0300")).code());
+    String detail = problem(continueAfter(year + "-0300")).detail();
+    assertTrue(detail.contains("already past that ID"), detail);
   }
 
   @Test

@@ -137,9 +137,9 @@ final class PeriodRules {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
           rule.lateMillis() == 0
-              ? "period %s ended at %s, and the rule keeps none open after its end; it can, by \"late\""
+              ? "period %s ended at %s, and the rule keeps no period open after its end; to allow that, set \"late\", for example to \"5d\""
                   .formatted(label, at(endMillis))
-              : "period %s ended at %s and was kept open until %s"
+              : "period %s ended at %s and was kept open until %s; to reopen it, increase \"late\""
                   .formatted(label, at(endMillis), at(endMillis + rule.lateMillis())));
     }
     if (unbegun != null && endMillis <= unbegun.closedMillis()) {
@@ -156,14 +156,13 @@ final class PeriodRules {
     if (period.endMillis() <= time) {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          "period %s ended at %s, and replicated time is %s; a node that takes it for the present"
-                  .formatted(label, at(period.endMillis()), at(time))
-              + " one has a wrong clock or other time zone tables");
+          "period %s ended at %s, and replicated time is %s; to number a document dated in it, set \"late\" in the rule, for example to \"5d\"; if the request had no date, check the node's clock and time zone data"
+              .formatted(label, at(period.endMillis()), at(time)));
     }
     if (period.startMillis() - time > aheadMillisMax) {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          "period %s begins only at %s, and replicated time is %s"
+          "period %s begins only at %s, and replicated time is %s; to number a document dated in it before then, the rule needs a long enough \"early\", such as \"10d\""
               .formatted(label, at(period.startMillis()), at(time)));
     }
     return null;

@@ -98,8 +98,11 @@ public final class SkipRules {
     if (to <= from) {
       return Rejected.of(
           RejectionReason.MARK_NOT_RAISED,
-          "the high-water mark of %s stands at %d and only moves forward, not to %d"
-              .formatted(namespace.name(), from, command.to()));
+          command.cause() == GapRecord.Cause.RAISED
+              ? "the high-water mark of %s stands at %d and only moves forward, not to %d"
+                  .formatted(namespace.name(), from, command.to())
+              : "namespace %s is already past that ID and never goes back: its next value is %d, not %d; check the ID, and compare the numbers issued since with your books"
+                  .formatted(namespace.name(), from, to));
     }
     long promised = Lines.promised(transition.view(), namespace, series);
     if (rule.remainingFrom(to) < promised) {

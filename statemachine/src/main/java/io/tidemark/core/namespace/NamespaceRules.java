@@ -352,7 +352,7 @@ public final class NamespaceRules {
             .toList();
     return new Rejected(
         RejectionReason.RULE_FROZEN,
-        "%s of namespace %s can't change once IDs may have been issued, because an old ID could be printed again; a template can be widened, and any other change needs a new namespace that prints different IDs, or that first continues after this one's last ID (POST /v1/namespaces/{name}/continue)"
+        "%s of namespace %s can't change once IDs may have been issued, because an old ID could be printed again; a template can be widened, or replaced by one that never prints the same text; any other change needs a new namespace that prints different IDs, or that first continues after this one's last ID (POST /v1/namespaces/{name}/continue)"
             .formatted(String.join(", ", fields), name),
         faults);
   }

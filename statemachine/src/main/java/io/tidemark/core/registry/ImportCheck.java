@@ -63,8 +63,14 @@ public final class ImportCheck {
         ? null
         : Rejected.of(
             RejectionReason.WRONG_KIND,
-            "documents can be imported only into a gapless sequence, and namespace %1$s is not one; another sequence can go on after the last ID with POST /v1/namespaces/%1$s/continue"
-                .formatted(namespace.name()));
+            "documents can be imported only into a gapless sequence, and namespace %s is not one; %s"
+                .formatted(
+                    namespace.name(),
+                    namespace.rule().sequence() == null
+                        ? "keep these IDs in your own records, and don't send their refs, which"
+                            + " would get new IDs"
+                        : "it can go on after the last ID with POST /v1/namespaces/%s/continue"
+                            .formatted(namespace.name())));
   }
 
   /**

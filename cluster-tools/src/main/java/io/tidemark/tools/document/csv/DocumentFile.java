@@ -21,9 +21,13 @@ import org.jspecify.annotations.Nullable;
  * @param rows the rows that have an ID, including some with problems, so that they can be checked
  *     further
  * @param isEncodingAssumed whether it is not Unicode, and was read as Windows-1252
+ * @param warnings what may have been misread, each to follow the file's name
  */
 public record DocumentFile(
-    List<DocumentRow> rows, List<RowProblem> problems, boolean isEncodingAssumed) {
+    List<DocumentRow> rows,
+    List<RowProblem> problems,
+    boolean isEncodingAssumed,
+    List<String> warnings) {
 
   /** The limits of one file, which is held in memory. */
   public static final int ROWS_MAX = 500_000;
@@ -79,7 +83,8 @@ public record DocumentFile(
       return new DocumentFile(
           DateColumn.resolve(rows, hints.dateOrder(), problems),
           problems,
-          hints.encoding() == null && charset.equals(TextEncoding.WINDOWS));
+          hints.encoding() == null && charset.equals(TextEncoding.WINDOWS),
+          header.warnings());
     }
   }
 

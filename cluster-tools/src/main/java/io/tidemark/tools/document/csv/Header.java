@@ -10,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The header row of a file, which also determines the separator.
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
  * @param linesAbove the number of lines before it
  * @param width the number of its cells
  * @param isExport whether Tidemark wrote the file, whose documents need not have refs
+ * @param warnings about columns that may have been missed because of their headings
  */
 record Header(
     int offset,
@@ -25,7 +28,8 @@ record Header(
     char separator,
     int width,
     boolean isExport,
-    Map<Column, Integer> positions) {
+    Map<Column, Integer> positions,
+    List<String> warnings) {
 
   private static final int LINES_ABOVE_MAX = 100;
   private static final String SEPARATORS = ",;\t|";
@@ -49,13 +53,15 @@ record Header(
         List<String> cells = firstRow(start.substring(offset), separator);
         if (cells.contains(heading(Column.ID, headings))
             && cells.contains(heading(Column.REF, headings))) {
+          Map<Column, Integer> positions = positions(cells, headings);
           return new Header(
               offset,
               line,
               separator,
               cells.size(),
               cells.containsAll(List.of("issued_at", "by")),
-              positions(cells, headings));
+              positions,
+              warnings(cells, positions, headings));
         }
       }
       if (!lineEnd.find()) {
@@ -114,6 +120,24 @@ record Header(
       }
     }
     return positions;
+  }
+
+  /** A column "Status" would otherwise be dropped silently, with all its cancellations. */
+  private static List<String> warnings(
+      List<String> cells, Map<Column, Integer> positions, Map<Column, String> headings) {
+    List<String> ignored =
+        IntStream.range(0, cells.size())
+            .filter(i -> !positions.containsValue(i) && !cells.get(i).isEmpty())
+            .mapToObj(i -> "'" + cells.get(i) + "'")
+            .toList();
+    return Stream.of(Column.DATE, Column.STATE)
+        .filter(column -> !positions.containsKey(column) && !headings.containsKey(column))
+        .filter(_ -> !ignored.isEmpty())
+        .map(
+            column ->
+                "has no column '%s'; if it is among the ignored columns (%s), pass --column %s=HEADING"
+                    .formatted(column, String.join(", ", ignored), column))
+        .toList();
   }
 
   private static String heading(Column column, Map<Column, String> headings) {

@@ -75,7 +75,10 @@ class DocumentFileTest {
 
     assertEquals(
         new DocumentFile(
-            List.of(new DocumentRow(2, "ΤΠΥ-1", "a", "2026-01-02", "", "")), List.of(), false),
+            List.of(new DocumentRow(2, "ΤΠΥ-1", "a", "2026-01-02", "", "")),
+            List.of(),
+            false,
+            List.of()),
         read("no.,ref,date,state\nΤΠΥ-1,a,01/02/2026,TX".getBytes(greek), hints));
   }
 
@@ -166,6 +169,21 @@ class DocumentFileTest {
 
     Exception refusal = assertThrows(UnreadableFileException.class, () -> read(bytes, NONE));
     assertTrue(refusal.toString().contains("only partly UTF-8"));
+  }
+
+  @Test
+  void warnsIfAnIgnoredColumnCouldBeTheDateOrTheState() throws Exception {
+    String text = "id,ref,date,Status\n1,a,2026-01-05,cancelled";
+    Hints withoutState = new Hints(null, null, Map.of(Column.STATE, ""), false);
+
+    assertEquals(
+        List.of(
+            "has no column 'state'; if it is among the ignored columns ('status'), pass --column"
+                + " state=HEADING"),
+        read(text).warnings());
+    assertEquals(List.of(), read(text.getBytes(UTF_8), withoutState).warnings());
+    assertEquals(List.of(), read("id,ref,\n1,a,").warnings());
+    assertEquals(List.of(), read("id,ref,date,state,net\n1,a,,,5").warnings());
   }
 
   @Test
