@@ -30,6 +30,11 @@ public final class ExchangeClient implements AutoCloseable {
   private static final long KEEP_ALIVE_MILLIS = 5_000;
   private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
 
+  static {
+    // A node creates its first client before its Raft server, so this covers Ratis' channels too.
+    GuardedPickFirst.install();
+  }
+
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /** The latest probe of each address where an older version runs. */
