@@ -44,6 +44,7 @@ final class CommandEvents {
 
   /** Records the events of a successful command that changed the state. */
   static void recordEvents(Transition transition, Envelope envelope, Outcome outcome) {
+    IdEvents.endMinutesOccasionally(transition, envelope);
     Actor actor = EventRules.actor(transition, envelope);
     switch (outcome) {
       case NamespaceOutcome.NamespacePut o -> {

@@ -23,6 +23,7 @@ import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -42,7 +43,27 @@ final class IdEvents {
   /** How many summaries a clock report may emit. */
   static final int MINUTES_BY_CLOCK_MAX = 100;
 
+  /** From this many summaries on, they are emitted in batches. */
+  private static final int MANY_SUMMARIES = 1_000;
+
+  private static final int COMMANDS_PER_BATCH = 16;
+
   private IdEvents() {}
+
+  /**
+   * Emits a batch of summaries if there are many and it is this command's turn. Each series has a
+   * summary, and finding the oldest one costs as much as emitting it.
+   */
+  static void endMinutesOccasionally(Transition transition, Envelope envelope) {
+    if (envelope.nonce() % COMMANDS_PER_BATCH == 0 && hasManySummaries(transition)) {
+      endMinutes(transition, COMMANDS_PER_BATCH * MINUTES_BY_COMMAND_MAX);
+    }
+  }
+
+  private static boolean hasManySummaries(Transition transition) {
+    return transition.featureLevel() >= FeatureLevel.REGISTRY
+        && transition.view().table(ReservedRecord.TABLE).rows() >= MANY_SUMMARIES;
+  }
 
   /** Emits one event for each reservation summary whose minute has passed. */
   static void endMinutes(Transition transition, int countMax) {
@@ -109,7 +130,9 @@ final class IdEvents {
     if (transition.featureLevel() < ReservedRecord.TABLE.featureLevel()) {
       return;
     }
-    endMinutes(transition, MINUTES_BY_COMMAND_MAX);
+    if (!hasManySummaries(transition)) {
+      endMinutes(transition, MINUTES_BY_COMMAND_MAX);
+    }
     ReservedKey key = new ReservedKey(transition.replicatedTimeMillis() / MINUTE_MILLIS, line, by);
     ReservedRecord known = transition.view().table(ReservedRecord.TABLE).get(key);
     transition.put(
