@@ -179,6 +179,7 @@ final class DocumentIssuingTest {
     assertEquals("1", id(byRef("a")));
 
     assertEquals(Problem.Code.DATE_OUT_OF_ORDER, code(dated("b", TODAY.minusDays(1))));
+    assertEquals(Problem.Code.DATE_OUT_OF_ORDER, code(dated("b", TODAY.plusYears(36))));
     assertEquals("2", id(dated("b", TODAY)));
   }
 

@@ -1,9 +1,9 @@
 package io.tidemark.core.event;
 
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.tidemark.core.TestCluster;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Envelope;
@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class EventRulesTest {
@@ -136,18 +137,23 @@ final class EventRulesTest {
   }
 
   @Test
-void aLongBacklogOfSummariesIsReportedWhileNewOnesAreAdded() {
-  List<NamespaceRecord> many = IntStream.range(0, 1_500).mapToObj(i -> n1.put("n" + i, SequenceRule.DEFAULT)).toList();
-  many.forEach(namespace -> n1.reserve(namespace, 1));
-  cluster.passMillis(60_000);
+  void aLongBacklogOfSummariesIsReportedWhileNewOnesAreAdded() {
+    List<NamespaceRecord> many =
+        IntStream.range(0, 1_500).mapToObj(i -> n1.put("n" + i, SequenceRule.DEFAULT)).toList();
+    many.forEach(namespace -> n1.reserve(namespace, 1));
+    cluster.passMillis(60_000);
 
-  many.forEach(namespace -> n1.reserve(namespace, 1));
+    many.forEach(namespace -> n1.reserve(namespace, 1));
 
-  assertEquals(many.stream().map(namespace -> "ids.reserved " + namespace.name()).toList(),
-    events().stream().map(EventRulesTest::actionAndObject).filter(text -> text.startsWith("ids.")).toList());
-}
+    assertEquals(
+        many.stream().map(namespace -> "ids.reserved " + namespace.name()).toList(),
+        events().stream()
+            .map(EventRulesTest::actionAndObject)
+            .filter(text -> text.startsWith("ids."))
+            .toList());
+  }
 
-@Test
+  @Test
   void aPersonIsRecordedUnderAnErasablePseudonym() {
     Envelope put =
         n1.envelope(

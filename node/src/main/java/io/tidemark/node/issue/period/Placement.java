@@ -11,6 +11,7 @@ import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param dated whether the caller gave the date
  */
 public record Placement(PeriodSpan span, DocumentDetails details, boolean dated) {
+  /** How far ahead a chronological sequence without periods accepts dates. */
+  private static final long FUTURE_MILLIS_MAX = Duration.ofDays(31).toMillis();
 
   /**
    * Places a request for a sequence.
@@ -52,12 +55,26 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
     if (rule.reset() == Reset.NONE && !kept) {
       return Result.failure(withoutPeriods(namespace.name()));
     }
+    if (rule.reset() == Reset.NONE && rule.numbering().chronological()) {
+      // No period limits the date, and a mistyped year would block all later documents.
+      String latest = calendar.get().dateAt(nowMillis + FUTURE_MILLIS_MAX, null, rule);
+      if (date.day().isAfter(DocumentDate.parse(latest).orElseThrow().day())) {
+        return Result.failure(tooFarAhead(namespace.name(), date));
+      }
+    }
     PeriodSpan span =
         rule.reset() == Reset.NONE
             ? PeriodSpan.ENDLESS
             : calendar.get().spanOf(rule.recurrence().periodOf(date.day(), date.hour().orElse(0)));
     return Result.of(
         new Placement(span, new DocumentDetails(series, kept ? date.toString() : ""), true));
+  }
+
+  private static Problem tooFarAhead(NamespaceName name, DocumentDate date) {
+    return Problem.refused(
+        Problem.Code.DATE_OUT_OF_ORDER,
+        "%s is more than 31 days ahead, and namespace %s is chronological, so it would refuse all earlier dates afterwards; check the date"
+            .formatted(date, name));
   }
 
   /** Returns the problem for a date that has no meaning in a namespace. */
