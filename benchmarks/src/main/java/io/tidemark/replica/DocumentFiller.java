@@ -26,6 +26,7 @@ import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.store.HybridStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -100,8 +101,8 @@ public final class DocumentFiller {
         .link(
             SnapshotFile.claimedManifest(snapshot).orElseThrow(),
             HybridStore.historyIn(home.live()));
-    try (HybridStore store = HybridStore.openCheckpoint(home.live(), MAP_BYTES)) {
-      SnapshotFile.loadOntoCheckpoint(snapshot, store);
+    try (HybridStore store = HybridStore.openCheckpoint(home.live(), MAP_BYTES, null)) {
+      SnapshotFile.loadOntoCheckpoint(SnapshotSource.of(snapshot), store);
       DocumentFiller filler =
           new DocumentFiller(home, snapshots, store, new NamespaceName(arguments[1]));
       for (int i = 3; i < arguments.length; i++) {
@@ -190,7 +191,8 @@ public final class DocumentFiller {
   private void snapshot() throws IOException {
     apply(List.of(new IncarnationCommand.ReportClock()));
     Path file = home.outgoing().resolve("snapshot");
-    LogPosition position = SnapshotWriter.write(store, file, snapshots.checkpoints()).applied();
+    LogPosition position =
+        SnapshotWriter.write(store, null, file, snapshots.checkpoints()).applied();
     snapshots.publish(file, position);
     DurabilityMarkerFile.open(home.durabilityMarker()).update(last -> last.withSnapshot(position));
     snapshots.deleteUnusedCheckpointFiles();

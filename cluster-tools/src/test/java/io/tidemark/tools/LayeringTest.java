@@ -64,6 +64,7 @@ final class LayeringTest {
           "lease",
           "tenant",
           "limit",
+          "encryption",
           "restore");
 
   private static final int FILES_MAX = 30;

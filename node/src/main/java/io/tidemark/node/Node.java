@@ -7,6 +7,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.UpgradeMode;
@@ -158,6 +159,7 @@ public final class Node implements NodeServices {
     MemberPorts ports =
         new MemberPorts(
             stores,
+            MasterKeys.NONE,
             faults,
             sampler,
             new RaftEventMeters(registry),

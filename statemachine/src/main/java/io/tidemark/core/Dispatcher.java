@@ -14,6 +14,8 @@ import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.compensation.DestinationRules;
 import io.tidemark.core.document.IdempotencyRules;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.encryption.EncryptionCommand;
+import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventRules;
@@ -92,6 +94,7 @@ final class Dispatcher {
       case EventCommand c -> EventRules.decide(transition, envelope, c);
       case CompensationCommand c -> compensation(transition, envelope, c);
       case LimitCommand.SetLimits c -> LimitRules.set(transition, c);
+      case EncryptionCommand c -> EncryptionRules.decide(transition, envelope, c);
       default ->
           throw new BrokenInvariantException(
               "no rule decides " + envelope.command().getClass().getName());

@@ -4,6 +4,7 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
@@ -109,6 +110,7 @@ final class CommandEncoding {
       case TransactionCommand c -> TransactionEncoding.writeCommand(out, c);
       case LeaseCommand c -> LeaseEncoding.writeCommand(out, c);
       case LimitCommand.SetLimits c -> LimitEncoding.writeCommand(out, c);
+      case EncryptionCommand c -> EncryptionEncoding.writeCommand(out, c);
       case EventCommand c -> EventEncoding.writeCommand(out, c);
       case CompensationCommand c -> CompensationEncoding.writeCommand(out, c);
       case Command.Unrecognized c ->
@@ -202,6 +204,8 @@ final class CommandEncoding {
               TransactionEncoding.readCommand(type, in);
           case "lease", "lease_release", "pool_claim" -> LeaseEncoding.readCommand(type, in);
           case "limits_set" -> LimitEncoding.readCommand(in);
+          case "encryption_key" -> EncryptionEncoding.readChangeKey(in);
+          case "pad" -> EncryptionEncoding.readPadLog(in);
           case "tell_backup", "tell_refusals", "erase_person" ->
               EventEncoding.readCommand(type, in);
           case "saga_register",

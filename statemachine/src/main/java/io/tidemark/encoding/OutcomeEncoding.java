@@ -4,6 +4,7 @@ import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
@@ -52,6 +53,7 @@ final class OutcomeEncoding {
       case IdempotentOutcome o -> IdempotencyEncoding.writeOutcome(out, o);
       case TransactionOutcome o -> TransactionEncoding.writeOutcome(out, o);
       case LimitOutcome.LimitsSet o -> LimitEncoding.writeOutcome(out, o);
+      case EncryptionOutcome o -> EncryptionEncoding.writeOutcome(out, o);
       case LeaseOutcome o -> LeaseEncoding.writeOutcome(out, o);
       case CompensationOutcome o -> CompensationEncoding.writeOutcome(out, o);
       case Outcome.Rejected o ->
@@ -118,6 +120,8 @@ final class OutcomeEncoding {
                   EnumEncoding.REASON.read(in), in.text(), in.list(ValueEncoding::readFault));
           case "answered", "ids_kept", "ref_bound" -> IdempotencyEncoding.readOutcome(type, in);
           case "limits_set" -> LimitEncoding.readOutcome(in);
+          case "encryption_key" -> EncryptionEncoding.readKeyChanged(in);
+          case "padded" -> new EncryptionOutcome.LogPadded();
           case "tx_stands" -> TransactionEncoding.readOutcome(type, in);
           case "leased", "lease_released", "pool_claimed" -> LeaseEncoding.readOutcome(type, in);
           case "saga_stands", "destination_put", "destination_deleted" ->

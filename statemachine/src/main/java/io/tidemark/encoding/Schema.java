@@ -59,7 +59,8 @@ public final class Schema {
               RegistryEncoding.SERIALS,
               RegistryEncoding.SWEEPS,
               RegistryEncoding.SERIES_PROMISED,
-              RegistryEncoding.SWEPT));
+              RegistryEncoding.SWEPT,
+              EncryptionEncoding.ENCRYPTION));
 
   private static final int ABSENT = -1;
 

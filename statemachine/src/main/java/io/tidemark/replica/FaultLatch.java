@@ -5,6 +5,8 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.fault.LaterLevelException;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.DecryptionException;
+import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.store.StoreFailedException;
@@ -87,6 +89,8 @@ final class FaultLatch {
       case StoreFailedException e ->
           e.isCorruptHistory() ? Fault.Cause.SNAPSHOT_BROKEN : Fault.Cause.STORE_FAILED;
       case BrokenSnapshotException ignored -> Fault.Cause.SNAPSHOT_BROKEN;
+      case DecryptionException ignored -> Fault.Cause.LOG_FAILED;
+      case MissingKeyException ignored -> Fault.Cause.KEY_MISSING;
       default -> Fault.Cause.UNEXPECTED;
     };
   }
@@ -100,11 +104,12 @@ final class FaultLatch {
     requireHealthy();
     try {
       step.run();
-    } catch (StoreFailedException e) {
+    } catch (StoreFailedException | MissingKeyException e) {
       throw notLoaded(causeOf(e), e);
     } catch (IOException
         | UncheckedIOException
         | BrokenSnapshotException
+        | DecryptionException
         | EncodingException
         | BrokenInvariantException e) {
       throw notLoaded(Fault.Cause.SNAPSHOT_BROKEN, e);

@@ -3,12 +3,17 @@ package io.tidemark.replica;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.crypto.DataKey;
 import io.tidemark.replica.disk.CheckpointStorage;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.store.HybridStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -35,6 +40,9 @@ final class LiveStore {
   private volatile @Nullable Lease current;
   private int opened;
 
+  /** The stores whose files are not deleted yet. */
+  private final Set<Lease> open = ConcurrentHashMap.newKeySet();
+
   LiveStore(Path directory, StoreFactory stores) {
     this.directory = directory;
     this.stores = stores;
@@ -52,12 +60,62 @@ final class LiveStore {
     replace(home, stores.openEmpty(home), fill);
   }
 
+  /** Opens an empty encrypted store beside the current one. */
+  Candidate prepare(DataKey key) throws IOException {
+    Path home = newHome();
+    return new Candidate(new Lease(stores.openEncrypted(home, key), home));
+  }
+
+  /** A store that may replace the current one. Call either of its two last methods, once. */
+  final class Candidate {
+    private final Lease lease;
+
+    private Candidate(Lease lease) {
+      this.lease = lease;
+    }
+
+    Store store() {
+      return lease.store;
+    }
+
+    Path home() {
+      return lease.home;
+    }
+
+    /** Makes it current. The old store is deleted in the background. */
+    void activate() {
+      Lease old = makeCurrent(lease);
+      if (old != null) {
+        old.leave();
+      }
+    }
+
+    void discard() {
+      lease.leave();
+    }
+  }
+
+  /** Returns the key of the current store, or null. */
+  @Nullable DataKey key() {
+    Lease lease = current;
+    return lease == null ? null : HybridStore.keyOf(lease.store);
+  }
+
+  /** Returns the keys of all stores that still have files; empty for one without encryption. */
+  List<Optional<DataKey>> openKeys() {
+    return open.stream().map(lease -> Optional.ofNullable(HybridStore.keyOf(lease.store))).toList();
+  }
+
   /** Like {@link #replace}, with a store whose history starts as a checkpoint. */
-  void replace(CheckpointStorage checkpoints, String manifestId, Consumer<? super HybridStore> fill)
+  void replace(
+      CheckpointStorage checkpoints,
+      String manifestId,
+      @Nullable DataKey key,
+      Consumer<? super HybridStore> fill)
       throws IOException {
     Path home = newHome();
     checkpoints.link(manifestId, HybridStore.historyIn(home));
-    replace(home, stores.openCheckpoint(home), fill);
+    replace(home, stores.openCheckpoint(home, key), fill);
   }
 
   private Path newHome() throws IOException {
@@ -74,11 +132,17 @@ final class LiveStore {
         store.close();
       }
     }
-    Lease old = current;
-    current = new Lease(store, home);
+    Lease old = makeCurrent(new Lease(store, home));
     if (old != null) {
       old.release();
     }
+  }
+
+  private @Nullable Lease makeCurrent(Lease next) {
+    Lease old = current;
+    stores.activated(next.store);
+    current = next;
+    return old;
   }
 
   /**
@@ -137,7 +201,7 @@ final class LiveStore {
   }
 
   /** A reference-counted store. Being the current store counts as one reference. */
-  private static final class Lease {
+  private final class Lease {
 
     private final Store store;
     private final Path home;
@@ -146,6 +210,7 @@ final class LiveStore {
     Lease(Store store, Path home) {
       this.store = store;
       this.home = home;
+      open.add(this);
     }
 
     boolean tryAcquire() {
@@ -172,6 +237,7 @@ final class LiveStore {
       store.close();
       try {
         DurableFiles.deleteTree(home);
+        open.remove(this);
       } catch (IOException e) {
         LOG.warn("{} can't be deleted; the next start deletes it", home, e);
       }

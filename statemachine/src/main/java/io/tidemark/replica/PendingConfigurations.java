@@ -2,7 +2,13 @@ package io.tidemark.replica;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NodeName;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +22,21 @@ final class PendingConfigurations {
   private final ConcurrentSkipListMap<Long, Seen> byIndex = new ConcurrentSkipListMap<>();
 
   private record Seen(LogPosition position, Membership members) {}
+
+  static Membership membersOf(RaftConfigurationProto configuration) {
+    SortedMap<NodeName, String> voters = addresses(configuration.getPeersList());
+    SortedMap<NodeName, String> listeners = addresses(configuration.getListenersList());
+    SortedMap<NodeName, String> all = new TreeMap<>(voters);
+    all.putAll(listeners);
+    return Membership.of(voters.keySet(), listeners.keySet(), all);
+  }
+
+  private static SortedMap<NodeName, String> addresses(List<RaftPeerProto> peers) {
+    SortedMap<NodeName, String> addresses = new TreeMap<>();
+    peers.forEach(
+        peer -> addresses.put(new NodeName(peer.getId().toStringUtf8()), peer.getAddress()));
+    return addresses;
+  }
 
   void add(LogPosition position, Membership members) {
     byIndex.put(position.index(), new Seen(position, members));

@@ -52,7 +52,8 @@ final class PinnedBackup implements LogicalBackup {
       }
       file = new RandomAccessFile(pin.file().toFile(), "r");
       OpenSnapshot snapshot = new OpenSnapshot(pin, file);
-      SnapshotExport export = SnapshotExport.of(snapshot.workingIn(work));
+      SnapshotExport export =
+          SnapshotExport.of(snapshot.workingIn(work).withKeys(replica.keys().masters()));
       opened = true;
       return new PinnedBackup(snapshot, export, faults);
     } catch (BrokenSnapshotException e) {

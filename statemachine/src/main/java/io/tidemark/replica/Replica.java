@@ -3,6 +3,7 @@ package io.tidemark.replica;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.LaterLevelException;
 import io.tidemark.core.state.ClusterRecord;
@@ -11,6 +12,9 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
+import io.tidemark.crypto.DecryptionException;
+import io.tidemark.crypto.MasterKeys;
+import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.encoding.UnsupportedVersionException;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DivergenceMarker;
@@ -63,6 +67,7 @@ final class Replica {
   private final FaultLatch faults;
   private final AppliedListener listener;
   private final RaftEvents events;
+  private final ReplicaKeys keys;
   private final LiveStore live;
   private final SnapshotStorage snapshots;
   private final SnapshotSchedule schedule;
@@ -82,11 +87,16 @@ final class Replica {
 
   /** The state that is available once Ratis has opened its storage. */
   private record Opened(
-      String clusterId, RaftFiles raft, DurabilityMarkerFile markerFile, SkippedEntries skips) {}
+      String clusterId,
+      RaftFiles raft,
+      DurabilityMarkerFile markerFile,
+      SkippedEntries skips,
+      KeyChange keyChange) {}
 
   Replica(
       ReplicaDirectory directory,
       StoreFactory stores,
+      MasterKeys masters,
       SnapshotBounds bounds,
       FaultLatch faults,
       AppliedListener listener,
@@ -95,6 +105,7 @@ final class Replica {
     this.faults = faults;
     this.listener = listener;
     this.events = events;
+    this.keys = new ReplicaKeys(masters);
     this.live = new LiveStore(directory.live(), stores);
     this.snapshots = new SnapshotStorage(directory);
     this.sender =
@@ -105,8 +116,8 @@ final class Replica {
             System::nanoTime);
     this.schedule =
         new SnapshotSchedule(bounds, snapshots, sender, () -> applied.index(), faults, events);
-    this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule);
-    this.loader = new SnapshotLoader(directory, snapshots, live, schedule);
+    this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule, keys);
+    this.loader = new SnapshotLoader(directory, snapshots, live, schedule, masters);
     this.receiver =
         new CheckpointReceiver(
             snapshots.checkpoints(), writer::deleteUnusedFilesSoon, events, System::nanoTime);
@@ -127,7 +138,14 @@ final class Replica {
           receiver.open();
           DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
           new StartCheck(raft, snapshots.position()).require(markerFile.marker(), clusterId);
-          opened = new Opened(clusterId, raft, markerFile, SkippedEntries.open(directory.root()));
+          SkippedEntries skips = SkippedEntries.open(directory.root());
+          opened =
+              new Opened(
+                  clusterId,
+                  raft,
+                  markerFile,
+                  skips,
+                  new KeyChange(this, directory, live, schedule, raft, skips));
           live.clear();
           rebuild();
           scrubber.verifyIfSuspect();
@@ -186,8 +204,10 @@ final class Replica {
    * Applies the commands of an entry.
    *
    * @param entryBytes the entry's size in the log
+   * @param key what the entry is encrypted with; null for none
    */
-  List<Reply> apply(LogPosition position, int entryBytes, Supplier<Entry> decoded) {
+  List<Reply> apply(
+      LogPosition position, int entryBytes, @Nullable WrappedKey key, Supplier<Entry> decoded) {
     if (opened().skips().skipped().contains(position)) {
       LOG.warn(
           "entry {} is skipped, as all members have agreed: none of its commands are applied",
@@ -195,23 +215,28 @@ final class Replica {
       advance(position);
       return List.of();
     }
-    return faults.apply(position, () -> applyAndNotify(position, entryBytes, decoded));
+    return faults.apply(position, () -> applyAndNotify(position, entryBytes, key, decoded));
   }
 
   private List<Reply> applyAndNotify(
-      LogPosition position, int entryBytes, Supplier<Entry> decoded) {
+      LogPosition position, int entryBytes, @Nullable WrappedKey key, Supplier<Entry> decoded) {
     Entry entry;
     List<Reply> replies;
     try {
       entry = decoded.get();
       opened().skips().retry(position);
-      replies = live.write(tables -> ReplicatedState.apply(tables, position, entry));
+      if (key != null && keys.current() == null && live.key() == null) {
+        loader.encrypt(keys.unwrap(key));
+      }
+      replies = live.write(tables -> LogReplay.apply(tables, position, key, entry));
     } catch (RuntimeException e) {
       recordFailure(position, e);
       throw e;
     } catch (IOException e) {
-      throw new UncheckedIOException("can't record the retry of a previously failed entry", e);
+      throw new UncheckedIOException("the replica's files can't be written", e);
     }
+    keys.applied(key, replies);
+    keyChange().applied(key);
     listener.applied(position, entry, replies);
     schedule.executed(entry.envelopes().size());
     afterApply(position, entryBytes);
@@ -219,12 +244,15 @@ final class Replica {
   }
 
   /**
-   * Records the failure, so that an entry which fails on every member can be skipped. Store
-   * failures don't qualify. Neither do entries from a later version, which may have applied them
-   * and responded.
+   * Records the failure, so that an entry which fails on every member can be skipped. Failures of
+   * the store and of decryption don't qualify. Neither do entries from a later version, which may
+   * have applied them and responded.
    */
   private void recordFailure(LogPosition position, RuntimeException thrown) {
     if (thrown instanceof StoreFailedException
+        || thrown instanceof DecryptionException
+        || thrown instanceof MissingKeyException
+        || thrown instanceof UncheckedIOException
         || thrown instanceof LaterLevelException
         || thrown instanceof UnsupportedVersionException) {
       return;
@@ -342,6 +370,11 @@ final class Replica {
       }
     }
     receiver.discardIfIdle();
+    try {
+      keyChange().poll();
+    } catch (RuntimeException e) {
+      throw faults.halt(FaultLatch.causeOf(e), "rewriting the store failed: " + e.getMessage(), e);
+    }
     return schedule.poll(applied.index(), () -> writer.begin(opened().markerFile()));
   }
 
@@ -373,6 +406,14 @@ final class Replica {
     scrubber.scrub();
   }
 
+  ReplicaKeys keys() {
+    return keys;
+  }
+
+  KeyChange keyChange() {
+    return opened().keyChange();
+  }
+
   CheckpointSender sender() {
     return sender;
   }
@@ -393,8 +434,11 @@ final class Replica {
     receiver.close();
     scrubber.close();
     writer.close();
-    live.close();
     Opened files = opened;
+    if (files != null) {
+      files.keyChange().reset();
+    }
+    live.close();
     if (files != null && faults.isHealthy() && applied.index() >= 0) {
       files.markerFile().update(last -> last.withApplied(applied));
     }
@@ -404,7 +448,13 @@ final class Replica {
   private void rebuild() throws IOException {
     String clusterId = opened().clusterId();
     LogPosition position = snapshots.position();
+    keyChange().reset();
     loader.load(clusterId);
+    live.use(
+        store -> {
+          keys.loaded(store);
+          return store;
+        });
     migrationChecked = false;
     ClusterRecord cluster = live.read(View::cluster);
     if (!cluster.applied().equals(position) || !cluster.clusterId().equals(clusterId)) {

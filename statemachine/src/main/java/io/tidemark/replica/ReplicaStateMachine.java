@@ -8,9 +8,11 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
+import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.transfer.CheckpointReceiver;
@@ -22,14 +24,11 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -78,12 +77,15 @@ public final class ReplicaStateMachine extends BaseStateMachine {
    * @param directory the replica's own directory, on one file system and outside Ratis' storage
    *     directory
    * @param stores opens the live store; called at startup and for each installed snapshot
+   * @param masters the node's master keys. With one, a new cluster that this node leads is
+   *     encrypted
    * @param bounds when snapshots are taken; vary them between members, so that they don't all write
    *     at the same time
    */
   public ReplicaStateMachine(
       Path directory,
       StoreFactory stores,
+      MasterKeys masters,
       SnapshotBounds bounds,
       FaultHandler faults,
       AppliedListener listener,
@@ -91,7 +93,14 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     this.faults = new FaultLatch(faults);
     this.events = events;
     this.replica =
-        new Replica(new ReplicaDirectory(directory), stores, bounds, this.faults, listener, events);
+        new Replica(
+            new ReplicaDirectory(directory),
+            stores,
+            masters,
+            bounds,
+            this.faults,
+            listener,
+            events);
   }
 
   // Called by the node.
@@ -127,6 +136,19 @@ public final class ReplicaStateMachine extends BaseStateMachine {
    */
   public LogicalBackup openBackup(Path work) throws IOException {
     return PinnedBackup.open(replica, work, faults);
+  }
+
+  /** Reports which keys this member's files use. It may read the whole log. */
+  public KeyStatus keyStatus() {
+    return replica.keyChange().status();
+  }
+
+  /**
+   * Takes the next step of replacing the files that don't use the current key. Call it about once a
+   * second. It may read the whole log.
+   */
+  public KeyStatus.Need advanceKeyChange() {
+    return replica.keyChange().advance();
   }
 
   /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
@@ -277,13 +299,18 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   // Applying.
 
   /**
-   * Decodes a request before it reaches the log. Reports a bad one in the result, without throwing.
+   * Decodes and encrypts a request before it reaches the log. Reports a bad one in the result,
+   * without throwing.
    */
   @Override
   public TransactionContext startTransaction(RaftClientRequest request) {
-    TransactionContext transaction =
-        TransactionContext.newBuilder().setStateMachine(this).setClientRequest(request).build();
     ByteString content = request.getMessage().getContent();
+    TransactionContext transaction =
+        TransactionContext.newBuilder()
+            .setStateMachine(this)
+            .setClientRequest(request)
+            .setLogData(replica.keys().encrypt(content))
+            .build();
     if (content.size() > ENTRY_BYTES_MAX) {
       return transaction.setException(
           new EntryRefusedException(
@@ -302,7 +329,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     LogEntryProto logEntry = Objects.requireNonNull(transaction.getLogEntry());
     LogPosition position = new LogPosition(logEntry.getTerm(), logEntry.getIndex());
     List<Reply> replies =
-        replica.apply(position, logEntry.getSerializedSize(), () -> entryOf(transaction, logEntry));
+        replica.apply(
+            position,
+            logEntry.getSerializedSize(),
+            LogSegment.keyOf(logEntry),
+            () -> entryOf(transaction, logEntry));
     updateLastAppliedTermIndex(termIndex(position));
     // Ratis caches every response for a while, even on members with no client waiting for it.
     return CompletableFuture.completedFuture(
@@ -310,10 +341,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /** Returns the entry, reusing the one that the leader already decoded if possible. */
-  private static Entry entryOf(TransactionContext transaction, LogEntryProto logEntry) {
+  private Entry entryOf(TransactionContext transaction, LogEntryProto logEntry) {
     return transaction.getStateMachineContext() instanceof Entry decoded
         ? decoded
-        : EntryEncoding.decode(logEntry.getStateMachineLogEntry().getLogData().toByteArray());
+        : replica.keys().decode(logEntry);
   }
 
   /**
@@ -324,19 +355,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   @Override
   public void notifyConfigurationChanged(
       long term, long index, RaftConfigurationProto configuration) {
-    SortedMap<NodeName, String> voters = addresses(configuration.getPeersList());
-    SortedMap<NodeName, String> listeners = addresses(configuration.getListenersList());
-    SortedMap<NodeName, String> all = new TreeMap<>(voters);
-    all.putAll(listeners);
     configurations.add(
-        new LogPosition(term, index), Membership.of(voters.keySet(), listeners.keySet(), all));
-  }
-
-  private static SortedMap<NodeName, String> addresses(List<RaftPeerProto> peers) {
-    SortedMap<NodeName, String> addresses = new TreeMap<>();
-    peers.forEach(
-        peer -> addresses.put(nodeOf(RaftPeerId.valueOf(peer.getId())), peer.getAddress()));
-    return addresses;
+        new LogPosition(term, index), PendingConfigurations.membersOf(configuration));
   }
 
   /** Applies an entry without commands: a configuration, or Ratis metadata. */

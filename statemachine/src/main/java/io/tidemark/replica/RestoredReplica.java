@@ -2,6 +2,9 @@ package io.tidemark.replica;
 
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Store;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.replica.disk.CheckpointStorage;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
@@ -17,6 +20,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the files of a replica that starts from a backup: a snapshot, after which the log begins,
@@ -33,6 +38,7 @@ public final class RestoredReplica {
    * @param checksum the checksum of the backup that the restoration was prepared for
    * @param directory the replica's own directory, which must be empty
    * @param stores opens a temporary store in which the state is modified
+   * @param master encrypts the files; null to leave them in clear
    * @return the summary of those rows as a logical snapshot, which is the same on every node
    * @throws io.tidemark.snapshot.BrokenSnapshotException if the backup is invalid
    * @throws IOException if the disk fails, or the backup has changed in the meantime
@@ -42,24 +48,31 @@ public final class RestoredReplica {
       String checksum,
       Restoration restoration,
       Path directory,
-      StoreFactory stores)
+      StoreFactory stores,
+      @Nullable MasterKey master)
       throws IOException {
     ReplicaDirectory home = new ReplicaDirectory(directory);
     Files.createDirectories(home.snapshots());
     Files.createDirectories(home.live());
     Path file = home.snapshots().resolve(SnapshotStorage.nameOf(Restoration.BEGIN));
     Progress progress = backup.progress();
-    try (Store store = stores.openEmpty(home.live())) {
+    DataKey key = master == null ? null : DataKey.generate(master);
+    try (Store store =
+        key == null ? stores.openEmpty(home.live()) : stores.openEncrypted(home.live(), key)) {
       if (!SnapshotFile.load(backup.workingIn(home.live()), store).checksum().equals(checksum)) {
         throw new IOException("%s was changed while it was restored".formatted(backup.file()));
       }
       progress.begin("raising the sequences", Progress.UNKNOWN);
       store.writeOnly(restoration::applyTo);
       progress.begin("writing the snapshot", Progress.UNKNOWN);
-      SnapshotWriter.write(store, file, new CheckpointStorage(home.checkpoints()));
+      SnapshotWriter.write(store, key, file, new CheckpointStorage(home.checkpoints()));
     }
     // Reading the files back verifies that the node can start from them.
-    SnapshotSource written = SnapshotSource.of(file).workingIn(home.live()).reportingTo(progress);
+    SnapshotSource written =
+        SnapshotSource.of(file)
+            .withKeys(master == null ? MasterKeys.NONE : () -> List.of(master))
+            .workingIn(home.live())
+            .reportingTo(progress);
     SnapshotSummary state = SnapshotExport.of(written).writeTo(OutputStream.nullOutputStream());
     DurableFiles.deleteTree(home.live());
     DurabilityMarkerFile.open(home.durabilityMarker())

@@ -1,6 +1,8 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.Manifest;
@@ -27,12 +29,15 @@ final class SnapshotLoader {
   private final SnapshotStorage snapshots;
   private final LiveStore live;
   private final SnapshotSchedule schedule;
+  private final MasterKeys masters;
 
   SnapshotLoader(
       ReplicaDirectory directory,
       SnapshotStorage snapshots,
       LiveStore live,
-      SnapshotSchedule schedule) {
+      SnapshotSchedule schedule,
+      MasterKeys masters) {
+    this.masters = masters;
     this.directory = directory;
     this.snapshots = snapshots;
     this.live = live;
@@ -56,13 +61,29 @@ final class SnapshotLoader {
       }
     } else {
       if (!Files.exists(directory.checkpoints().resolve(Manifest.storedName(manifestId.get())))) {
-        SnapshotFile.verify(snapshot); // The damage may be in the snapshot's header instead.
+        SnapshotFile.verifyWithoutKey(
+            snapshot); // The damage may be in the snapshot's header instead.
       }
+      SnapshotSource source = SnapshotSource.of(snapshot).withKeys(masters);
       live.replace(
           snapshots.checkpoints(),
           manifestId.get(),
-          store -> schedule.found(SnapshotFile.loadOntoCheckpoint(snapshot, store)));
+          SnapshotFile.keyOf(source),
+          store -> schedule.found(SnapshotFile.loadOntoCheckpoint(source, store)));
     }
+  }
+
+  /**
+   * Replaces the live store with an encrypted copy at once. A new cluster does this before its
+   * first entry, while the state is tiny and has no secrets.
+   */
+  void encrypt(DataKey key) throws IOException {
+    LiveStore.Candidate copy = live.prepare(key);
+    Path file = copy.home().resolve("initial");
+    live.read(view -> SnapshotFile.write(view, file));
+    SnapshotFile.load(file, copy.store());
+    Files.delete(file);
+    copy.activate();
   }
 
   /** Returns whether the next start would load the history row by row, although it needn't. */

@@ -20,7 +20,7 @@ final class SnapshotPace {
   private long totalBytes;
   private long totalBytesAtSnapshot;
   private long commandsSinceSnapshot;
-  private boolean due;
+  private volatile boolean due;
 
   /** How many bytes had been applied up to an entry. */
   private record Mark(long index, long totalBytes) {}
@@ -41,6 +41,7 @@ final class SnapshotPace {
     commandsSinceSnapshot += commands;
   }
 
+  /** Any thread may call it. */
   void makeDue() {
     due = true;
   }

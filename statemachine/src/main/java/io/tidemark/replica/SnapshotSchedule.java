@@ -33,6 +33,8 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
   private volatile @Nullable SnapshotSummary newest;
   private volatile boolean failed;
   private volatile long notBefore;
+  private volatile long keptAfter = Long.MAX_VALUE;
+  private volatile long unwantedUpTo = NO_SNAPSHOT;
 
   // Only used by the apply thread.
   private long reported = NO_SNAPSHOT;
@@ -72,6 +74,16 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
     pace.makeDue();
   }
 
+  /** Keeps the entries after this index, whatever snapshots are taken. */
+  void keepLogAfter(long index) {
+    keptAfter = index;
+  }
+
+  /** Makes the next snapshots purge up to this index, even entries that are kept for followers. */
+  void purgeAtLeast(long index) {
+    unwantedUpTo = index;
+  }
+
   /** Records an existing snapshot. */
   void found(SnapshotSummary snapshot) {
     newest = snapshot;
@@ -109,7 +121,17 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
 
   /** Returns the index to purge up to. Ratis does not accept one below an earlier one. */
   private long purgeable(long covered) {
-    long upTo = Math.min(pace.purgeable(covered), sender.purgeLimit(covered));
+    long unwanted = unwantedUpTo;
+    // A restart assumes that the log was purged up to the snapshot, so only a later index takes
+    // effect.
+    long forced =
+        unwanted == NO_SNAPSHOT
+            ? NO_SNAPSHOT
+            : Math.min(covered, Math.max(unwanted, purgeReported + 1));
+    long upTo =
+        Math.min(
+            Math.max(pace.purgeable(covered), forced),
+            Math.min(sender.purgeLimit(covered), keptAfter));
     if (upTo <= purgeReported) {
       return NO_SNAPSHOT;
     }

@@ -5,6 +5,7 @@ import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import io.tidemark.replica.disk.CheckpointStorage;
@@ -14,6 +15,7 @@ import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
 import io.tidemark.store.HybridStore;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,11 +61,14 @@ final class SnapshotWriter {
   private final SnapshotStorage storage;
   private final Path work;
   private final Report report;
+  private final ReplicaKeys keys;
 
   /**
    * @param work the directory that holds a snapshot until it is verified
    */
-  SnapshotWriter(LiveStore live, SnapshotStorage storage, Path work, Report report) {
+  SnapshotWriter(
+      LiveStore live, SnapshotStorage storage, Path work, Report report, ReplicaKeys keys) {
+    this.keys = keys;
     this.thread =
         Executors.newSingleThreadExecutor(
             Thread.ofPlatform().daemon().name("tidemark-snapshot").factory());
@@ -141,8 +147,9 @@ final class SnapshotWriter {
   private void take(DurabilityMarkerFile marker) throws IOException {
     Path file = work.resolve("snapshot");
     try {
-      SnapshotSummary snapshot = live.use(store -> write(store, file, storage.checkpoints()));
-      SnapshotFile.verify(file);
+      SnapshotSummary snapshot =
+          live.use(store -> write(store, keyFor(store), file, storage.checkpoints()));
+      SnapshotFile.verify(SnapshotSource.of(file).withKeys(keys.masters()));
       if (storage.publish(file, snapshot.applied())) {
         marker.update(last -> last.withSnapshot(snapshot.applied()));
         report.taken(snapshot);
@@ -150,6 +157,13 @@ final class SnapshotWriter {
     } finally {
       deleteUnusedFiles();
     }
+  }
+
+  /** Returns the store's key, wrapped by the current master key if it is the current data key. */
+  private @Nullable DataKey keyFor(Store store) {
+    DataKey stored = HybridStore.keyOf(store);
+    DataKey current = keys.current();
+    return stored != null && current != null && stored.id().equals(current.id()) ? current : stored;
   }
 
   private void deleteUnusedFiles() {
@@ -162,13 +176,15 @@ final class SnapshotWriter {
 
   /**
    * Writes a snapshot of a store. Below feature level 6 it is a logical one, which nodes of the
-   * previous release can read.
+   * previous release can read, unless it is encrypted.
    *
+   * @param key the store's key; null if it has none
    * @throws UncheckedIOException if the disk fails
    */
-  static SnapshotSummary write(Store store, Path file, CheckpointStorage checkpoints) {
+  static SnapshotSummary write(
+      Store store, @Nullable DataKey key, Path file, CheckpointStorage checkpoints) {
     if (!(store instanceof HybridStore hybrid)
-        || store.read(View::cluster).featureLevel() < FeatureLevel.REGISTRY) {
+        || (key == null && store.read(View::cluster).featureLevel() < FeatureLevel.REGISTRY)) {
       return store.read(view -> write(view, file));
     }
     Path checkpoint = file.resolveSibling("checkpoint");
@@ -178,7 +194,8 @@ final class SnapshotWriter {
         view -> {
           try {
             return requireAllRows(
-                view, SnapshotFile.writeWithCheckpoint(view, checkpoints.add(checkpoint), file));
+                view,
+                SnapshotFile.writeWithCheckpoint(view, checkpoints.add(checkpoint), key, file));
           } catch (IOException e) {
             throw new UncheckedIOException("the checkpoint can't be stored: " + e.getMessage(), e);
           }

@@ -1,11 +1,13 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.crypto.MasterKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 
-/** Reads another source's bytes, with its own work directory and receiver of progress. */
-record ConfiguredSource(SnapshotSource bytes, Path workDirectory, Progress progress)
+/** Reads another source's bytes, with its own work directory, receiver of progress and keys. */
+record ConfiguredSource(
+    SnapshotSource bytes, Path workDirectory, Progress progress, MasterKeys masterKeys)
     implements SnapshotSource {
 
   @Override

@@ -2,6 +2,7 @@ package io.tidemark.snapshot;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Sha256;
+import io.tidemark.crypto.Chunks;
 import io.tidemark.encoding.Schema;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -34,10 +35,17 @@ public final class SnapshotExport implements LogicalBackup {
       return new SnapshotExport(source, header, source.sizeBytes());
     }
     try (SnapshotHistory history =
-        SnapshotHistory.open(source, manifest, header.applied().index())) {
-      // The logical header lacks the manifest's id.
+        SnapshotHistory.open(
+            source, manifest, header.applied().index(), SnapshotInput.keyOf(source, header))) {
+      long storedBytes = source.sizeBytes() - header.toBytes().length - Sha256.BYTES;
+      long rowBytes = header.encryption() == null ? storedBytes : Chunks.plainBytes(storedBytes);
       return new SnapshotExport(
-          source, header, source.sizeBytes() - Sha256.BYTES + history.sizeBytes(Schema.CURRENT));
+          source,
+          header,
+          header.logical().toBytes().length
+              + rowBytes
+              + history.sizeBytes(Schema.CURRENT)
+              + Sha256.BYTES);
     }
   }
 
@@ -58,15 +66,14 @@ public final class SnapshotExport implements LogicalBackup {
 
   @Override
   public SnapshotSummary writeTo(OutputStream out) throws IOException {
-    SnapshotHeader logical = new SnapshotHeader(clusterId(), header.epoch(), applied(), null);
-    return SnapshotOutput.write(logical, this::copyRows, out, Schema.CURRENT);
+    return SnapshotOutput.write(header.logical(), null, this::copyRows, out, Schema.CURRENT);
   }
 
   private long copyRows(RowOutput out) throws IOException {
     SnapshotInput.Rows copy = (section, key, record) -> out.writeRow(section.tag(), key, record);
     try {
       return out.finish(
-          SnapshotInput.read(source, SnapshotInput.Extent.WITH_HISTORY, copy, Schema.CURRENT)
+          SnapshotInput.read(source, SnapshotInput.Extent.WITH_SORTED_HISTORY, copy, Schema.CURRENT)
               .cluster());
     } catch (UncheckedIOException e) {
       throw e.getCause();

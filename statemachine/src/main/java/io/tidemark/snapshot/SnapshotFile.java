@@ -1,9 +1,12 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.encoding.Schema;
 import io.tidemark.snapshot.SnapshotInput.Extent;
 import io.tidemark.store.HybridStore;
@@ -56,12 +59,7 @@ public final class SnapshotFile {
   }
 
   static SnapshotSummary write(View view, Path file, Sealing sealing, Schema schema) {
-    return write(view, null, file, sealing, schema);
-  }
-
-  private static SnapshotSummary write(
-      View view, @Nullable String manifest, Path file, Sealing sealing, Schema schema) {
-    return writeDurably(out -> SnapshotOutput.write(view, manifest, out, schema), file, sealing);
+    return writeDurably(out -> SnapshotOutput.write(view, null, null, out, schema), file, sealing);
   }
 
   /** Writes a backup like {@link #write(View, Path, Sealing)}. */
@@ -88,9 +86,14 @@ public final class SnapshotFile {
    * Writes a snapshot whose history is in a checkpoint, like {@link #write(View, Path)}.
    *
    * @param view the rows that are not history
+   * @param key the key of the checkpoint, which then encrypts the file too; null for none
    */
-  public static SnapshotSummary writeWithCheckpoint(View view, Manifest manifest, Path file) {
-    return write(view, manifest.id(), file, Sealing.NONE, Schema.CURRENT);
+  public static SnapshotSummary writeWithCheckpoint(
+      View view, Manifest manifest, @Nullable DataKey key, Path file) {
+    return writeDurably(
+        out -> SnapshotOutput.write(view, manifest.id(), key, out, Schema.CURRENT),
+        file,
+        Sealing.NONE);
   }
 
   /**
@@ -100,7 +103,21 @@ public final class SnapshotFile {
    * @throws UncheckedIOException if the disk fails
    */
   public static SnapshotSummary verify(Path file) {
-    return read(SnapshotSource.of(file), Extent.FILE_ONLY, Section::put, Schema.CURRENT).summary();
+    return verify(SnapshotSource.of(file));
+  }
+
+  /** Like {@link #verify(Path)}, for a snapshot that may be encrypted. */
+  public static SnapshotSummary verify(SnapshotSource source) {
+    return read(source, Extent.FILE_ONLY, Section::put, Schema.CURRENT).summary();
+  }
+
+  /** Like {@link #verify(Path)}, but only verifies the checksum of an encrypted snapshot. */
+  public static void verifyWithoutKey(Path file) throws IOException {
+    if (Files.exists(file) && claimedKey(file).isPresent()) {
+      SnapshotInput.requireIntact(SnapshotSource.of(file));
+    } else {
+      verify(file);
+    }
   }
 
   /**
@@ -155,6 +172,24 @@ public final class SnapshotFile {
     return header(file).map(SnapshotHeader::manifest);
   }
 
+  /** Returns the key in the header of an encrypted snapshot, without verifying the file. */
+  public static Optional<WrappedKey> claimedKey(Path file) throws IOException {
+    return header(file).map(SnapshotHeader::encryption).map(SnapshotHeader.Encryption::key);
+  }
+
+  /**
+   * Unwraps the key of a snapshot; returns null if it is not encrypted.
+   *
+   * @throws MissingKeyException if the file is intact, and the source lacks its master key
+   */
+  public static @Nullable DataKey keyOf(SnapshotSource source) throws IOException {
+    if (claimedKey(source.file()).isEmpty()) {
+      return null;
+    }
+    SnapshotInput.requireIntact(source);
+    return SnapshotInput.keyOf(source, SnapshotInput.header(source));
+  }
+
   private static Optional<SnapshotHeader> header(Path file) throws IOException {
     try (DataInputStream in = new DataInputStream(Files.newInputStream(file))) {
       int version = SnapshotHeader.skipMagic(in) ? in.readInt() : 0;
@@ -198,15 +233,15 @@ public final class SnapshotFile {
    *
    * @throws BrokenSnapshotException also if the checkpoint is at another log index than the file
    */
-  public static SnapshotSummary loadOntoCheckpoint(Path file, HybridStore store) {
+  public static SnapshotSummary loadOntoCheckpoint(SnapshotSource source, HybridStore store) {
     long checkpointIndex = store.historyTotals().index();
     try (SnapshotLoad load = new SnapshotLoad(store, Schema.CURRENT)) {
-      SnapshotContent content =
-          read(SnapshotSource.of(file), Extent.FILE_ONLY, load, Schema.CURRENT);
+      SnapshotContent content = read(source, Extent.FILE_ONLY, load, Schema.CURRENT);
       long index = content.cluster().applied().index();
       if (checkpointIndex != index) {
         throw BrokenSnapshotException.of(
-            file, "is at log index %d, but its checkpoint at %d".formatted(index, checkpointIndex));
+            source.file(),
+            "is at log index %d, but its checkpoint at %d".formatted(index, checkpointIndex));
       }
       load.finish(content.cluster());
       return content.summary();

@@ -1,8 +1,12 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Sha256;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.RandomBytes;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -17,20 +21,51 @@ import org.jspecify.annotations.Nullable;
  *
  * @param manifest the id of the {@link Manifest} of the checkpoint that holds the history; null if
  *     the file has all rows
+ * @param encryption null unless the rows and the checkpoint are encrypted
  */
 record SnapshotHeader(
-    String clusterId, long epoch, LogPosition applied, @Nullable String manifest) {
-
+    String clusterId,
+    long epoch,
+    LogPosition applied,
+    @Nullable String manifest,
+    @Nullable Encryption encryption) {
   /** The format version of a file with all rows: a backup, or a snapshot below feature level 6. */
   static final int LOGICAL = 1;
 
-  /** The format version of a snapshot with a checkpoint, and the highest that this node reads. */
-  static final int VERSION = 2;
+  /** The format version of a snapshot with a checkpoint. */
+  static final int WITH_CHECKPOINT = 2;
+
+  /** The format version of an encrypted snapshot, and the highest that this node reads. */
+  static final int VERSION = 3;
+
+  private static final int SALT_BYTES = 32;
 
   private static final byte[] MAGIC = "TIDEMARK".getBytes(StandardCharsets.US_ASCII);
 
-  static SnapshotHeader of(ClusterRecord cluster, @Nullable String manifest) {
-    return new SnapshotHeader(cluster.clusterId(), cluster.epoch(), cluster.applied(), manifest);
+  /**
+   * @param salt random, in hex; it gives each file a key of its own
+   */
+  record Encryption(WrappedKey key, String salt) {
+    static Encryption of(DataKey key) {
+      return new Encryption(key.wrapped(), HexFormat.of().formatHex(RandomBytes.next(SALT_BYTES)));
+    }
+  }
+
+  static SnapshotHeader of(
+      ClusterRecord cluster, @Nullable String manifest, @Nullable Encryption encryption) {
+    return new SnapshotHeader(
+        cluster.clusterId(), cluster.epoch(), cluster.applied(), manifest, encryption);
+  }
+
+  /** Returns the header of a logical snapshot of the same state. */
+  SnapshotHeader logical() {
+    return new SnapshotHeader(clusterId, epoch, applied, null, null);
+  }
+
+  byte[] toBytes() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    write(new DataOutputStream(bytes));
+    return bytes.toByteArray();
   }
 
   /** Reads the magic bytes, and returns whether they are those of a snapshot of any version. */
@@ -38,15 +73,19 @@ record SnapshotHeader(
     return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
   }
 
-  void write(DataOutputStream out) throws IOException {
+  private void write(DataOutputStream out) throws IOException {
     out.write(MAGIC);
-    out.writeInt(manifest == null ? LOGICAL : VERSION);
+    out.writeInt(manifest == null ? LOGICAL : encryption == null ? WITH_CHECKPOINT : VERSION);
     out.writeUTF(clusterId);
     out.writeLong(epoch);
     out.writeLong(applied.term());
     out.writeLong(applied.index());
     if (manifest != null) {
       out.write(HexFormat.of().parseHex(manifest));
+    }
+    if (encryption != null) {
+      out.write(encryption.key().toBytes());
+      out.write(HexFormat.of().parseHex(encryption.salt()));
     }
   }
 
@@ -56,12 +95,17 @@ record SnapshotHeader(
         in.readUTF(),
         in.readLong(),
         new LogPosition(in.readLong(), in.readLong()),
-        version == LOGICAL ? null : readManifestId(in));
+        version == LOGICAL ? null : HexFormat.of().formatHex(read(in, Sha256.BYTES)),
+        version < VERSION
+            ? null
+            : new Encryption(
+                WrappedKey.of(read(in, WrappedKey.BYTES)),
+                HexFormat.of().formatHex(read(in, SALT_BYTES))));
   }
 
-  private static String readManifestId(DataInputStream in) throws IOException {
-    byte[] id = new byte[Sha256.BYTES];
-    in.readFully(id);
-    return HexFormat.of().formatHex(id);
+  private static byte[] read(DataInputStream in, int count) throws IOException {
+    byte[] bytes = new byte[count];
+    in.readFully(bytes);
+    return bytes;
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.snapshot;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
 import io.tidemark.store.CheckpointReader;
 import io.tidemark.store.HistoryTotals;
@@ -9,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The history of a snapshot, read from the checkpoint that the snapshot names. Not thread-safe. */
 final class SnapshotHistory implements AutoCloseable {
@@ -20,7 +23,8 @@ final class SnapshotHistory implements AutoCloseable {
   private final Path work;
   private final CheckpointReader reader;
 
-  private SnapshotHistory(SnapshotSource source, Path checkpoints, Manifest manifest, Path work)
+  private SnapshotHistory(
+      SnapshotSource source, Path checkpoints, Manifest manifest, Path work, @Nullable DataKey key)
       throws IOException {
     this.source = source;
     this.checkpoints = checkpoints;
@@ -31,7 +35,7 @@ final class SnapshotHistory implements AutoCloseable {
       Files.createSymbolicLink(links.resolve(file.name()), checkpoints.resolve(file.storedName()));
     }
     try {
-      this.reader = CheckpointReader.open(links);
+      this.reader = CheckpointReader.open(links, key);
     } catch (StoreFailedException e) {
       if (e.isCorruptHistory()) {
         throw corrupt(e);
@@ -46,7 +50,8 @@ final class SnapshotHistory implements AutoCloseable {
    *
    * @throws BrokenSnapshotException if it is missing, corrupt or at another log index
    */
-  static SnapshotHistory open(SnapshotSource source, String manifestId, long index)
+  static SnapshotHistory open(
+      SnapshotSource source, String manifestId, long index, @Nullable DataKey key)
       throws IOException {
     Path snapshot = source.file();
     Path checkpoints = find(snapshot, manifestId);
@@ -60,7 +65,7 @@ final class SnapshotHistory implements AutoCloseable {
     Path work = createWorkDirectory(source.workDirectory());
     boolean opened = false;
     try {
-      SnapshotHistory history = new SnapshotHistory(source, checkpoints, manifest, work);
+      SnapshotHistory history = new SnapshotHistory(source, checkpoints, manifest, work, key);
       long found = history.totals().index();
       if (found != index) {
         history.reader.close();
@@ -116,16 +121,20 @@ final class SnapshotHistory implements AutoCloseable {
   }
 
   /** Passes on the history rows of a table, and returns their number. */
-  long read(Section<?, ?> section, SnapshotInput.Rows rows) throws IOException {
+  long read(Section<?, ?> section, SnapshotInput.Rows rows, boolean sorted) throws IOException {
     TableId<?, ?> table = section.encoding().id();
     Progress progress = source.progress();
+    BiConsumer<byte[], byte[]> visitor =
+        (key, record) -> {
+          rows.add(section, key, record);
+          progress.advance((long) RowOutput.FRAME_BYTES + key.length + record.length);
+        };
     try {
-      reader.forEach(
-          table,
-          (key, record) -> {
-            rows.add(section, key, record);
-            progress.advance((long) RowOutput.FRAME_BYTES + key.length + record.length);
-          });
+      if (sorted) {
+        reader.forEachInOrder(table, work, visitor);
+      } else {
+        reader.forEach(table, visitor);
+      }
     } catch (StoreFailedException e) {
       if (e.isCorruptHistory()) {
         throw corrupt(e);

@@ -2,6 +2,9 @@ package io.tidemark.snapshot;
 
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.DecryptingInput;
+import io.tidemark.crypto.DecryptionException;
 import io.tidemark.encoding.MalformedEncodingException;
 import io.tidemark.encoding.RecordEncoding;
 import io.tidemark.encoding.Schema;
@@ -11,9 +14,11 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UTFDataFormatException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link SnapshotOutput} writes. An instance reads one file and is not thread-safe. */
@@ -36,14 +41,17 @@ final class SnapshotInput {
   /** Whether to read the checkpoint of a snapshot that has one. */
   enum Extent {
     FILE_ONLY,
-    WITH_HISTORY
+    /** The history rows of a table with hidden keys come in any order. */
+    WITH_HISTORY,
+    WITH_SORTED_HISTORY
   }
 
   private final Path file;
   private final SnapshotBody body;
-  private final DataInputStream in;
+
   private final Rows rows;
   private final Schema schema;
+  private DataInputStream in;
 
   private SnapshotInput(Path file, SnapshotBody body, Rows rows, Schema schema) {
     this.file = file;
@@ -78,15 +86,19 @@ final class SnapshotInput {
     try (SnapshotBody body = new SnapshotBody(source)) {
       SnapshotInput input = new SnapshotInput(file, body, rows, schema);
       SnapshotHeader header = input.readHeader();
+      DataKey key = keyOf(source, header);
+      if (key != null) {
+        input.decryptWith(key.snapshotKey(header.toBytes()));
+      }
       String manifest = header.manifest();
       if (manifest == null || extent == Extent.FILE_ONLY) {
         source.progress().begin(rows.step(), body.leftBytes());
-        return input.read(header, null);
+        return input.read(header, null, false);
       }
       try (SnapshotHistory history =
-          SnapshotHistory.open(source, manifest, header.applied().index())) {
+          SnapshotHistory.open(source, manifest, header.applied().index(), key)) {
         source.progress().begin(rows.step(), body.leftBytes() + history.sizeBytes(schema));
-        return input.read(header, history);
+        return input.read(header, history, extent == Extent.WITH_SORTED_HISTORY);
       }
     } catch (EOFException e) {
       throw BrokenSnapshotException.of(file, "ends too soon", e);
@@ -99,8 +111,23 @@ final class SnapshotInput {
     }
   }
 
-  private SnapshotContent read(SnapshotHeader header, @Nullable SnapshotHistory history)
-      throws IOException {
+  /** Returns the key of an encrypted snapshot, or null for another. */
+  static @Nullable DataKey keyOf(SnapshotSource source, SnapshotHeader header) {
+    SnapshotHeader.Encryption encryption = header.encryption();
+    try {
+      return encryption == null ? null : source.masterKeys().unwrap(encryption.key());
+    } catch (DecryptionException e) {
+      throw BrokenSnapshotException.of(source.file(), "has a modified key", e);
+    }
+  }
+
+  private void decryptWith(SecretKeySpec key) {
+    InputStream plain = new DecryptingInput(in, key, found -> broken(file, found));
+    in = new DataInputStream(new BufferedInputStream(plain, BUFFER_BYTES));
+  }
+
+  private SnapshotContent read(
+      SnapshotHeader header, @Nullable SnapshotHistory history, boolean sorted) throws IOException {
     long count = 0;
     long historyCount = 0;
     AccessRecord access = null;
@@ -123,7 +150,7 @@ final class SnapshotInput {
         tag = in.readByte();
       }
       if (history != null) {
-        historyCount += history.read(section, rows);
+        historyCount += history.read(section, rows, sorted);
       }
     }
     ClusterRecord cluster = readCluster(tag, header);
@@ -172,7 +199,7 @@ final class SnapshotInput {
     byte[] record = readBytes(in.readInt(), Integer.MAX_VALUE);
     ClusterRecord cluster = RecordEncoding.decodeCluster(record);
     if (!Arrays.equals(key, RecordEncoding.clusterKey())
-        || !SnapshotHeader.of(cluster, header.manifest()).equals(header)) {
+        || !SnapshotHeader.of(cluster, header.manifest(), header.encryption()).equals(header)) {
       throw broken(file, "has a header that does not match its content");
     }
     return cluster;

@@ -2,6 +2,8 @@ package io.tidemark.snapshot;
 
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.Sha256;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.EncryptingOutput;
 import io.tidemark.encoding.Schema;
 import io.tidemark.files.PrivateFiles;
 import java.io.BufferedOutputStream;
@@ -17,7 +19,11 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the bytes of a snapshot: header, rows, count of rows, SHA-256 over all of these. */
+/**
+ * Writes the bytes of a snapshot: header, rows, count of rows, SHA-256 over all of these. In an
+ * encrypted snapshot, the rows and their count are ciphertext, so the checksum can be verified
+ * without a key.
+ */
 final class SnapshotOutput {
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -56,23 +62,41 @@ final class SnapshotOutput {
 
   /** Writes the bytes to a stream, and leaves it open. */
   static SnapshotSummary write(
-      View view, @Nullable String manifest, OutputStream target, Schema schema) throws IOException {
+      View view,
+      @Nullable String manifest,
+      @Nullable DataKey key,
+      OutputStream target,
+      Schema schema)
+      throws IOException {
     return write(
-        SnapshotHeader.of(view.cluster(), manifest), out -> out.write(view), target, schema);
+        SnapshotHeader.of(
+            view.cluster(), manifest, key == null ? null : SnapshotHeader.Encryption.of(key)),
+        key,
+        out -> out.write(view),
+        target,
+        schema);
   }
 
   static SnapshotSummary write(
-      SnapshotHeader header, Rows content, OutputStream target, Schema schema) throws IOException {
+      SnapshotHeader header,
+      @Nullable DataKey key,
+      Rows content,
+      OutputStream target,
+      Schema schema)
+      throws IOException {
     MessageDigest digest = Sha256.begin();
     Unclosed counted = new Unclosed(target);
+    OutputStream body = new DigestOutputStream(counted, digest);
+    body.write(header.toBytes());
     DataOutputStream out =
         new DataOutputStream(
-            new BufferedOutputStream(new DigestOutputStream(counted, digest), BUFFER_BYTES));
-    header.write(out);
+            new BufferedOutputStream(
+                key == null ? body : new EncryptingOutput(body, key.snapshotKey(header.toBytes())),
+                BUFFER_BYTES));
     long rows = content.writeTo(new RowOutput(out, schema));
     out.writeByte(Section.END_TAG);
     out.writeLong(rows);
-    out.flush();
+    out.close(); // Only after success, because it marks the ciphertext as complete.
     byte[] checksum = digest.digest();
     counted.write(checksum);
     return new SnapshotSummary(

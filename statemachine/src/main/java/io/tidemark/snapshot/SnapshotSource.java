@@ -1,5 +1,6 @@
 package io.tidemark.snapshot;
 
+import io.tidemark.crypto.MasterKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,17 +32,27 @@ public interface SnapshotSource {
     return Progress.NONE;
   }
 
+  /** Returns the keys for a node's encrypted snapshot. Encrypted backups don't need them. */
+  default MasterKeys masterKeys() {
+    return MasterKeys.NONE;
+  }
+
+  /** Returns the same source with other {@link #masterKeys}. */
+  default SnapshotSource withKeys(MasterKeys keys) {
+    return new ConfiguredSource(this, workDirectory(), progress(), keys);
+  }
+
   /** Returns the same source with another {@link #workDirectory}. */
   default SnapshotSource workingIn(Path directory) {
-    return new ConfiguredSource(this, directory, progress());
+    return new ConfiguredSource(this, directory, progress(), masterKeys());
   }
 
   /** Returns the same source with another {@link #progress}. */
   default SnapshotSource reportingTo(Progress progress) {
-    return new ConfiguredSource(this, workDirectory(), progress);
+    return new ConfiguredSource(this, workDirectory(), progress, masterKeys());
   }
 
-  /** Returns a source for an unencrypted file. */
+  /** Returns a source for a file that is not an encrypted backup. */
   static SnapshotSource of(Path file) {
     return new SnapshotSource() {
       @Override

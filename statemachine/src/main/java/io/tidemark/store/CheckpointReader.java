@@ -1,10 +1,12 @@
 package io.tidemark.store;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.crypto.DataKey;
 import java.io.Reader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the rows of a checkpoint without changing its files. Not thread-safe. */
 public final class CheckpointReader implements AutoCloseable {
@@ -20,10 +22,11 @@ public final class CheckpointReader implements AutoCloseable {
   /**
    * Opens the checkpoint in a directory, whose parent must be writable.
    *
+   * @param dataKey null unless the checkpoint is encrypted
    * @throws StoreFailedException if it is invalid
    */
-  public static CheckpointReader open(Path directory) {
-    RocksDatabase database = RocksDatabase.open(directory, RocksDatabase.Mode.READ_ONLY);
+  public static CheckpointReader open(Path directory, @Nullable DataKey dataKey) {
+    RocksDatabase database = RocksDatabase.open(directory, RocksDatabase.Mode.READ_ONLY, dataKey);
     try {
       return new CheckpointReader(database);
     } catch (RuntimeException e) {
@@ -38,15 +41,40 @@ public final class CheckpointReader implements AutoCloseable {
   }
 
   /**
-   * Visits the encoded history rows of a table in key order. They sort after the table's other
-   * rows.
+   * Visits the encoded history rows of a table. They sort after the table's other rows, and are in
+   * key order unless the keys are hidden.
    *
    * @throws StoreFailedException if a block is corrupt or, at the end, if the rows don't match the
    *     totals
    */
   public void forEach(TableId<?, ?> table, BiConsumer<byte[], byte[]> visitor) {
     if (HistoryTables.contains(table)) {
-      version.scanAndVerify(table, visitor, () -> true);
+      version.scanAndVerify(
+          table,
+          database.cipherOf(table.tag()),
+          row -> visitor.accept(row.key(), row.record()),
+          () -> true);
+    }
+  }
+
+  /**
+   * Like {@link #forEach}, always in key order.
+   *
+   * @param work a directory for temporary files, as large as the table if its keys are hidden
+   */
+  public void forEachInOrder(TableId<?, ?> table, Path work, BiConsumer<byte[], byte[]> visitor) {
+    RowCipher cipher = database.cipherOf(table.tag());
+    if (cipher == null || cipher.keepsOrder()) {
+      forEach(table, visitor);
+      return;
+    }
+    try (RowSorter sorter = new RowSorter(work)) {
+      forEach(table, (key, record) -> sorter.add(new Row(key, record)));
+      sorter.drain(
+          (key, record) -> {
+            visitor.accept(key, record);
+            return true;
+          });
     }
   }
 

@@ -5,6 +5,7 @@ import io.tidemark.encoding.EncodedRows;
 import io.tidemark.encoding.TableEncoding;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A table of records on top of its encoded rows, inside one transaction. */
@@ -36,6 +37,26 @@ final class EncodedTable<K extends Comparable<? super K>, V> implements Table<K,
   @Override
   public void scanAll(BiPredicate<? super K, ? super V> visitor) {
     rows.scanAll((key, record) -> visitor.test(encoding.decodeKey(key), encoding.decode(record)));
+  }
+
+  @Override
+  public void scanUnordered(
+      K first,
+      @Nullable K from,
+      Predicate<? super K> group,
+      BiPredicate<? super K, ? super V> visitor) {
+    rows.scanUnordered(
+        encoding.encodeKey(first),
+        from == null ? null : encoding.encodeKey(from),
+        (key, record) -> {
+          K decoded = encoding.decodeKey(key);
+          return group.test(decoded) && visitor.test(decoded, encoding.decode(record));
+        });
+  }
+
+  @Override
+  public String scanOrder() {
+    return rows.scanOrder();
   }
 
   @Override

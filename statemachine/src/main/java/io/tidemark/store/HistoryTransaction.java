@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HistoryTransaction {
 
+  private final RocksDatabase database;
   private final HistoryVersion base;
   private final Scope scope;
   private final NavigableMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
@@ -27,14 +28,15 @@ final class HistoryTransaction {
    */
   private final @Nullable Map<ByteBuffer, byte[]> read;
 
-  HistoryTransaction(HistoryVersion base, boolean writable) {
+  HistoryTransaction(RocksDatabase database, HistoryVersion base, boolean writable) {
+    this.database = database;
     this.base = base;
     this.scope = new Scope(writable);
     this.read = writable ? new HashMap<>() : null;
   }
 
   Rows rows(TableId<?, ?> table) {
-    return new TableRows(table);
+    return new CountedRows(table, database.encrypted(new StoredRows(table), table.tag()));
   }
 
   Map<byte[], byte[]> changes() {
@@ -67,10 +69,79 @@ final class HistoryTransaction {
     return value.length == 0 ? null : value;
   }
 
-  private final class TableRows implements Rows {
+  private TableTotals totalsOf(TableId<?, ?> table) {
+    return changedTotals.getOrDefault(table.tag(), base.totals().of(table));
+  }
+
+  /** Maintains the totals. They are over plaintext, so they are equal with any key or none. */
+  private final class CountedRows implements Rows {
+    private final TableId<?, ?> table;
+    private final Rows rows;
+
+    CountedRows(TableId<?, ?> table, Rows rows) {
+      this.table = table;
+      this.rows = rows;
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) {
+      return rows.get(key);
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) {
+      TableTotals totals = totalsWithout(key).plus(HistoryTables.key(table.tag(), key), value);
+      rows.put(key, value);
+      changedTotals.put(table.tag(), totals);
+    }
+
+    @Override
+    public void delete(byte[] key) {
+      TableTotals totals = totalsWithout(key);
+      rows.delete(key);
+      changedTotals.put(table.tag(), totals);
+    }
+
+    private TableTotals totalsWithout(byte[] key) {
+      scope.checkWritable();
+      byte[] replaced = rows.get(key);
+      return replaced == null
+          ? totalsOf(table)
+          : totalsOf(table).minus(HistoryTables.key(table.tag(), key), replaced);
+    }
+
+    @Override
+    public long count() {
+      return rows.count();
+    }
+
+    @Override
+    public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
+      rows.scan(from, visitor);
+    }
+
+    @Override
+    public void scanAll(BiPredicate<byte[], byte[]> visitor) {
+      rows.scanAll(visitor);
+    }
+
+    @Override
+    public void scanUnordered(
+        byte[] first, byte @Nullable [] from, BiPredicate<byte[], byte[]> visitor) {
+      rows.scanUnordered(first, from, visitor);
+    }
+
+    @Override
+    public String scanOrder() {
+      return rows.scanOrder();
+    }
+  }
+
+  /** A table's rows as RocksDB stores them, with this transaction's changes. */
+  private final class StoredRows implements Rows {
     private final TableId<?, ?> table;
 
-    TableRows(TableId<?, ?> table) {
+    StoredRows(TableId<?, ?> table) {
       this.table = table;
     }
 
@@ -82,41 +153,23 @@ final class HistoryTransaction {
 
     @Override
     public void put(byte[] key, byte[] value) {
-      byte[] tagged = HistoryTables.key(table.tag(), key);
-      change(tagged, value, totalsWithout(tagged).plus(tagged, value));
+      changes.put(HistoryTables.key(table.tag(), key), value);
     }
 
     @Override
     public void delete(byte[] key) {
-      byte[] tagged = HistoryTables.key(table.tag(), key);
-      change(tagged, RocksDatabase.DELETED, totalsWithout(tagged));
-    }
-
-    private TableTotals totalsWithout(byte[] key) {
-      scope.checkWritable();
-      byte[] replaced = value(key);
-      return replaced == null ? totals() : totals().minus(key, replaced);
-    }
-
-    private void change(byte[] key, byte[] value, TableTotals totals) {
-      changes.put(key, value);
-      changedTotals.put(table.tag(), totals);
-    }
-
-    private TableTotals totals() {
-      return changedTotals.getOrDefault(table.tag(), base.totals().of(table));
+      put(key, RocksDatabase.DELETED);
     }
 
     @Override
     public long count() {
       scope.checkReadable();
-      return totals().rows();
+      return totalsOf(table).rows();
     }
 
     @Override
     public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
-      scope.checkReadable();
-      if (totals().rows() > 0) {
+      if (count() > 0) {
         base.scan(
             HistoryTables.key(table.tag(), from),
             changes,

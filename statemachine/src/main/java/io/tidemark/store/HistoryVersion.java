@@ -10,9 +10,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,12 +109,17 @@ final class HistoryVersion {
   /**
    * Visits all rows of a table, and then compares them with its totals.
    *
+   * @param cipher null unless the rows are encrypted
+   * @param visitor receives the rows in the order in which they are stored
    * @param proceed is called between chunks of rows, and returns false to give up
    * @return whether the scan was completed
    * @throws StoreFailedException if the rows don't match
    */
   boolean scanAndVerify(
-      TableId<?, ?> table, BiConsumer<byte[], byte[]> visitor, BooleanSupplier proceed) {
+      TableId<?, ?> table,
+      @Nullable RowCipher cipher,
+      Consumer<Row> visitor,
+      BooleanSupplier proceed) {
     NavigableMap<byte[], byte[]> nothingPending = new TreeMap<>(Arrays::compareUnsigned);
     TableTotals[] found = {TableTotals.EMPTY};
     Deque<byte[]> chunks = new ArrayDeque<>(List.of(HistoryTables.start(table.tag())));
@@ -133,8 +138,10 @@ final class HistoryVersion {
               chunks.add(key);
               return false;
             }
-            found[0] = found[0].plus(key, value);
-            visitor.accept(HistoryTables.withoutTag(key), value);
+            byte[] storedKey = HistoryTables.withoutTag(key);
+            Row row = cipher == null ? new Row(storedKey, value) : cipher.decrypt(storedKey, value);
+            found[0] = found[0].plus(HistoryTables.key(table.tag(), row.key()), row.record());
+            visitor.accept(row);
             return true;
           });
     }

@@ -4,6 +4,8 @@ import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.encoding.Schema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The live store: marks and rules in LMDB, and the {@linkplain HistoryTables history} in RocksDB.
@@ -36,6 +39,7 @@ public final class HybridStore implements Store {
   private final LmdbStore lmdb;
   private final RocksDatabase rocks;
   private final History history;
+  private final @Nullable DataKey dataKey;
   private final StoreLock lock = new StoreLock();
 
   /** Held for every change of {@link #history}. */
@@ -47,7 +51,12 @@ public final class HybridStore implements Store {
   /** Whether the two parts may disagree. Guarded by {@link #changing}. */
   private boolean torn;
 
-  private HybridStore(LmdbStore lmdb, RocksDatabase rocks, Predicate<TableId<?, ?>> isHistory) {
+  private HybridStore(
+      LmdbStore lmdb,
+      RocksDatabase rocks,
+      Predicate<TableId<?, ?>> isHistory,
+      @Nullable DataKey dataKey) {
+    this.dataKey = dataKey;
     this.isHistory = isHistory;
     this.lmdb = lmdb;
     this.rocks = rocks;
@@ -62,17 +71,27 @@ public final class HybridStore implements Store {
    * @throws StoreFailedException if the directory can't be used
    */
   public static HybridStore openEmpty(Path directory, long mapSizeBytes) {
-    return open(directory, mapSizeBytes, RocksDatabase.Mode.CREATE, HistoryTables::contains);
+    return openEmpty(directory, mapSizeBytes, null);
+  }
+
+  /** Like {@link #openEmpty(Path, long)}. With a key, all rows are encrypted. */
+  public static HybridStore openEmpty(
+      Path directory, long mapSizeBytes, @Nullable DataKey dataKey) {
+    return open(
+        directory, mapSizeBytes, RocksDatabase.Mode.CREATE, HistoryTables::contains, dataKey);
   }
 
   /**
    * Opens a store whose history is the checkpoint in {@link #historyIn}, and whose LMDB part is
    * empty.
    *
+   * @param dataKey the key of the store that wrote the checkpoint; null if it had none
    * @throws StoreFailedException if there is no valid checkpoint
    */
-  public static HybridStore openCheckpoint(Path directory, long mapSizeBytes) {
-    return open(directory, mapSizeBytes, RocksDatabase.Mode.EXISTING, HistoryTables::contains);
+  public static HybridStore openCheckpoint(
+      Path directory, long mapSizeBytes, @Nullable DataKey dataKey) {
+    return open(
+        directory, mapSizeBytes, RocksDatabase.Mode.EXISTING, HistoryTables::contains, dataKey);
   }
 
   /** Returns the directory of the history's files within a store's directory. */
@@ -85,15 +104,16 @@ public final class HybridStore implements Store {
       Path directory,
       long mapSizeBytes,
       RocksDatabase.Mode mode,
-      Predicate<TableId<?, ?>> isHistory) {
-    LmdbStore lmdb = LmdbStore.openEmpty(directory, mapSizeBytes);
+      Predicate<TableId<?, ?>> isHistory,
+      @Nullable DataKey dataKey) {
+    LmdbStore lmdb = LmdbStore.openEmpty(directory, mapSizeBytes, Schema.CURRENT, dataKey);
     RocksDatabase rocks = null;
     try {
-      rocks = RocksDatabase.open(historyIn(directory), mode);
+      rocks = RocksDatabase.open(historyIn(directory), mode, dataKey);
       if (mode == RocksDatabase.Mode.CREATE) {
         rocks.write(Map.of(), HistoryTotals.EMPTY);
       }
-      return new HybridStore(lmdb, rocks, isHistory);
+      return new HybridStore(lmdb, rocks, isHistory, dataKey);
     } catch (RuntimeException e) {
       if (rocks != null) {
         rocks.close();
@@ -122,7 +142,7 @@ public final class HybridStore implements Store {
     if (version == null) {
       return false;
     }
-    HistoryTransaction transaction = new HistoryTransaction(version, false);
+    HistoryTransaction transaction = new HistoryTransaction(rocks, version, false);
     try {
       return query.test(new HybridTables(isHistory, tables, transaction, version.totals().index()));
     } finally {
@@ -153,7 +173,7 @@ public final class HybridStore implements Store {
 
   private <R> R change(LmdbTables lmdbTables, Function<? super Tables, R> change) {
     HistoryVersion base = history.current();
-    HistoryTransaction transaction = new HistoryTransaction(base, true);
+    HistoryTransaction transaction = new HistoryTransaction(rocks, base, true);
     try {
       HybridTables tables =
           new HybridTables(isHistory, lmdbTables, transaction, base.totals().index());
@@ -226,6 +246,11 @@ public final class HybridStore implements Store {
     }
   }
 
+  /** Returns the key that a store encrypts with, or null. */
+  public static @Nullable DataKey keyOf(Store store) {
+    return store instanceof HybridStore hybrid ? hybrid.dataKey : null;
+  }
+
   /** Returns the totals of the history after the latest commit. */
   public HistoryTotals historyTotals() {
     return history.current().totals();
@@ -244,7 +269,10 @@ public final class HybridStore implements Store {
           HistoryVersion version = history.acquireCurrent();
           try {
             return HistoryTables.ALL.stream()
-                .allMatch(table -> version.scanAndVerify(table, (_, _) -> {}, proceed));
+                .allMatch(
+                    table ->
+                        version.scanAndVerify(
+                            table, rocks.cipherOf(table.tag()), _ -> {}, proceed));
           } finally {
             version.release();
           }

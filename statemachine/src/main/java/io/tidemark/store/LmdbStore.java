@@ -3,6 +3,7 @@ package io.tidemark.store;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.lmdbjava.Env;
 import org.lmdbjava.EnvFlags;
 import org.lmdbjava.LmdbException;
@@ -51,12 +53,19 @@ public final class LmdbStore implements Store {
   private final Env<ByteBuffer> env;
   private final LmdbDatabases databases;
   private final int pageBytes;
+  private final @Nullable DataKey dataKey;
   private final StoreLock lock = new StoreLock();
   private final LmdbReaders readers;
 
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
 
-  private LmdbStore(Path directory, long mapSizeBytes, Env<ByteBuffer> env, Schema schema) {
+  private LmdbStore(
+      Path directory,
+      long mapSizeBytes,
+      Env<ByteBuffer> env,
+      Schema schema,
+      @Nullable DataKey dataKey) {
+    this.dataKey = dataKey;
     this.directory = directory;
     this.mapSizeBytes = mapSizeBytes;
     this.env = env;
@@ -79,6 +88,11 @@ public final class LmdbStore implements Store {
 
   /** Opens an empty store with these tables, as {@link #openEmpty(Path, long)} does. */
   public static LmdbStore openEmpty(Path directory, long mapSizeBytes, Schema schema) {
+    return openEmpty(directory, mapSizeBytes, schema, null);
+  }
+
+  static LmdbStore openEmpty(
+      Path directory, long mapSizeBytes, Schema schema, @Nullable DataKey dataKey) {
     try {
       Files.createDirectories(directory);
       for (String file : FILES) {
@@ -106,7 +120,7 @@ public final class LmdbStore implements Store {
                   // Ties a reader to its transaction, not to its thread, which may be a virtual
                   // one.
                   EnvFlags.MDB_NOTLS);
-      return new LmdbStore(directory, mapSizeBytes, env, schema);
+      return new LmdbStore(directory, mapSizeBytes, env, schema, dataKey);
     } catch (LmdbException e) {
       throw failed(directory, mapSizeBytes, e);
     } catch (ExceptionInInitializerError e) {
@@ -185,6 +199,13 @@ public final class LmdbStore implements Store {
       scope.end();
       keyBuffers.add(key);
     }
+  }
+
+  /** Adds encryption to a table's rows, if this store has a key. */
+  Rows encrypted(Rows rows, int tag) {
+    return dataKey == null
+        ? rows
+        : new EncryptedRows(rows, new RowCipher(dataKey, tag, false), directory);
   }
 
   /** Runs one LMDB call, and translates its exceptions to {@link StoreFailedException}. */

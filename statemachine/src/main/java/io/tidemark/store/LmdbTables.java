@@ -6,6 +6,7 @@ import io.tidemark.core.state.Table;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.encoding.RecordEncoding;
+import io.tidemark.encoding.Schema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ final class LmdbTables implements Tables {
   private final Scope scope;
   private final ByteBuffer keyBuffer;
   private final LmdbRows meta;
+  private final Rows cluster;
 
   /** In schema order; each table is opened lazily. */
   private final @Nullable EncodedTable<?, ?>[] tables;
@@ -39,12 +41,13 @@ final class LmdbTables implements Tables {
     this.scope = scope;
     this.keyBuffer = keyBuffer;
     this.meta = rows(databases.meta());
+    this.cluster = store.encrypted(meta, Schema.CLUSTER_TAG);
     this.tables = new EncodedTable<?, ?>[databases.tables().size()];
   }
 
   @Override
   public ClusterRecord cluster() {
-    byte[] record = meta.get(RecordEncoding.clusterKey());
+    byte[] record = cluster.get(RecordEncoding.clusterKey());
     if (record == null) {
       throw new BrokenInvariantException("the live store holds no cluster");
     }
@@ -55,7 +58,7 @@ final class LmdbTables implements Tables {
   public void putCluster(ClusterRecord cluster) {
     byte[] bytes = RecordEncoding.encode(cluster);
     databases.cluster().expect(bytes, cluster);
-    meta.put(RecordEncoding.clusterKey(), bytes);
+    this.cluster.put(RecordEncoding.clusterKey(), bytes);
   }
 
   @Override
@@ -72,12 +75,13 @@ final class LmdbTables implements Tables {
 
   private <K extends Comparable<? super K>, V> EncodedTable<K, V> open(
       LmdbDatabases.OfTable<K, V> table) {
-    return new EncodedTable<>(rows(table.rows()), table.encoding(), table.records());
+    return new EncodedTable<>(rows(table.encoding().id()), table.encoding(), table.records());
   }
 
   /** Returns a table's encoded rows. */
   Rows rows(TableId<?, ?> id) {
-    return rows(databases.tables().get(databases.schema().indexOf(id)).rows());
+    return store.encrypted(
+        rows(databases.tables().get(databases.schema().indexOf(id)).rows()), id.tag());
   }
 
   /** Returns the generation of the history that belongs to these tables; see {@link History}. */

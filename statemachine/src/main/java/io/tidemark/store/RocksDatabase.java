@@ -1,5 +1,6 @@
 package io.tidemark.store;
 
+import io.tidemark.crypto.DataKey;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class RocksDatabase implements AutoCloseable {
   private final Path directory;
   private final Options options;
   private final RocksDB db;
+  private final @Nullable DataKey dataKey;
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
 
   /** How a database is opened. */
@@ -44,18 +46,19 @@ final class RocksDatabase implements AutoCloseable {
     READ_ONLY
   }
 
-  private RocksDatabase(Path directory, Options options, RocksDB db) {
+  private RocksDatabase(Path directory, Options options, RocksDB db, @Nullable DataKey dataKey) {
+    this.dataKey = dataKey;
     this.directory = directory;
     this.options = options;
     this.db = db;
   }
 
   /** Opens the database in a directory, whose parent must be writable. */
-  static RocksDatabase open(Path directory, Mode mode) {
+  static RocksDatabase open(Path directory, Mode mode, @Nullable DataKey dataKey) {
     Path absolute = directory.toAbsolutePath();
     RocksLibrary.load(Objects.requireNonNull(absolute.getParent()));
     Options options =
-        RocksOptions.create()
+        RocksOptions.create(dataKey != null)
             .setCreateIfMissing(mode == Mode.CREATE)
             .setErrorIfExists(mode == Mode.CREATE);
     try {
@@ -65,11 +68,25 @@ final class RocksDatabase implements AutoCloseable {
           options,
           mode == Mode.READ_ONLY
               ? RocksDB.openReadOnly(options, path)
-              : RocksDB.open(options, path));
+              : RocksDB.open(options, path),
+          dataKey);
     } catch (RocksDBException e) {
       options.close();
       throw failed(absolute, e);
     }
+  }
+
+  /** Returns the cipher of a table, or null if the database is not encrypted. */
+  @Nullable RowCipher cipherOf(int tag) {
+    return dataKey == null ? null : new RowCipher(dataKey, tag, true);
+  }
+
+  /** Adds encryption to a table's rows, if the database has a key. */
+  Rows encrypted(Rows rows, int tag) {
+    RowCipher cipher = cipherOf(tag);
+    return cipher == null
+        ? rows
+        : new EncryptedRows(rows, cipher, Objects.requireNonNull(directory.getParent()));
   }
 
   /** Returns the totals that were stored with the latest batch. */
@@ -79,14 +96,21 @@ final class RocksDatabase implements AutoCloseable {
       if (stored == null) {
         throw StoreFailedException.corruptHistory(directory + " has no totals", null);
       }
-      return HistoryTotals.decode(stored);
+      RowCipher cipher = cipherOf(HistoryTotals.KEY[0]);
+      return HistoryTotals.decode(
+          cipher == null ? stored : cipher.decrypt(HistoryTotals.KEY, stored).record());
     }
   }
 
   /** Writes the changes and the resulting totals atomically. */
   void write(Map<byte[], byte[]> changes, HistoryTotals totals) {
     try (WriteBatch batch = new WriteBatch()) {
-      batch.put(HistoryTotals.KEY, totals.encode());
+      // The hash of a small table would reveal its rows.
+      RowCipher cipher = cipherOf(HistoryTotals.KEY[0]);
+      byte[] encoded = totals.encode();
+      batch.put(
+          HistoryTotals.KEY,
+          cipher == null ? encoded : cipher.encrypt(HistoryTotals.KEY, HistoryTotals.KEY, encoded));
       for (Map.Entry<byte[], byte[]> change : changes.entrySet()) {
         if (change.getValue().length == 0) {
           batch.delete(change.getKey());

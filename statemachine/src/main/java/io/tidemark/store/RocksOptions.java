@@ -43,7 +43,7 @@ final class RocksOptions {
   private RocksOptions() {}
 
   /** Returns new options, which the caller closes. */
-  static Options create() {
+  static Options create(boolean encrypted) {
     BlockBasedTableConfig files =
         new BlockBasedTableConfig()
             .setBlockCache(CACHE)
@@ -58,8 +58,11 @@ final class RocksOptions {
             .setPinL0FilterAndIndexBlocksInCache(true);
     return withMemtableChecksums()
         .setTableFormatConfig(files)
-        .setCompressionType(CompressionType.LZ4_COMPRESSION)
-        .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
+        // Ciphertext does not compress.
+        .setCompressionType(
+            encrypted ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION)
+        .setBottommostCompressionType(
+            encrypted ? CompressionType.NO_COMPRESSION : CompressionType.ZSTD_COMPRESSION)
         .setWriteBufferSize(Math.clamp(MEMORY_BYTES / 32, 8 * MIB, 32 * MIB))
         .setMaxWriteBufferNumber(3)
         .setMemtableWholeKeyFiltering(true)

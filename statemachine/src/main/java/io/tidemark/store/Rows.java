@@ -19,4 +19,15 @@ interface Rows {
 
   /** Visits all rows, until the visitor returns false. */
   void scanAll(BiPredicate<byte[], byte[]> visitor);
+
+  /** See {@link io.tidemark.core.state.ReadableTable#scanUnordered}. */
+  default void scanUnordered(
+      byte[] first, byte @Nullable [] from, BiPredicate<byte[], byte[]> visitor) {
+    scan(from == null ? first : from, visitor);
+  }
+
+  /** Identifies the order of {@link #scanUnordered}. It is empty for the order of the keys. */
+  default String scanOrder() {
+    return "";
+  }
 }

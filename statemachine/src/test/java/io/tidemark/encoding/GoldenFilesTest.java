@@ -112,6 +112,8 @@ final class GoldenFilesTest {
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
     commands.add(LimitSamples.COMMAND.getClass());
+    commands.add(EncryptionSamples.CHANGE.getClass());
+    commands.add(EncryptionSamples.PAD.getClass());
     RegistrySamples.commands().values().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
@@ -125,6 +127,7 @@ final class GoldenFilesTest {
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
                 RegistrySamples.outcomes(),
+                EncryptionSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
@@ -245,6 +248,7 @@ final class GoldenFilesTest {
     addTransactions(goldens);
     addLeases(goldens);
     addLimits(goldens);
+    addEncryption(goldens);
     addRegistry(goldens);
     addEvents(goldens);
     addCompensations(goldens);
@@ -437,6 +441,13 @@ final class GoldenFilesTest {
     goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
     addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
     addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
+  }
+
+  private static void addEncryption(List<Golden<?>> goldens) throws IOException {
+    goldens.add(entry("entry-encryption-key", 6, EncryptionSamples.CHANGE));
+    goldens.add(entry("entry-pad", 6, EncryptionSamples.PAD));
+    goldens.add(replies("reply-encryption", EncryptionSamples.OUTCOMES));
+    addRow(goldens, EncryptionEncoding.ENCRYPTION, OneRow.KEY, EncryptionSamples.RECORD);
   }
 
   private static void addRegistry(List<Golden<?>> goldens) throws IOException {

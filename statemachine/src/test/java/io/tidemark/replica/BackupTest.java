@@ -23,7 +23,6 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.IdempotencyIndex;
-import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -40,6 +39,7 @@ import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.Sha256;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
@@ -53,7 +53,6 @@ import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
-import io.tidemark.store.HybridStore;
 import io.tidemark.store.MemoryStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -88,18 +87,7 @@ class BackupTest {
   private static final Restoration RESTORATION =
       new Restoration("restored", 500, 65_536, NOW_MILLIS + 60_000, 1_000);
 
-  private static final StoreFactory STORES =
-      new StoreFactory() {
-        @Override
-        public Store openEmpty(Path directory) {
-          return HybridStore.openEmpty(directory, 1 << 28);
-        }
-
-        @Override
-        public HybridStore openCheckpoint(Path directory) {
-          return HybridStore.openCheckpoint(directory, 1 << 28);
-        }
-      };
+  private static final StoreFactory STORES = StoreFactory.hybrid(1 << 28);
 
   @TempDir Path home;
 
@@ -138,7 +126,7 @@ class BackupTest {
         .begin(DurabilityMarker.empty(CLUSTER).withSnapshot(first));
     RecordingListener listener = new RecordingListener();
     SnapshotBounds never = new SnapshotBounds(1_000_000, Long.MAX_VALUE, 0, 0);
-    replica = new Replica(directory, STORES, never, latch, listener, listener);
+    replica = new Replica(directory, STORES, MasterKeys.NONE, never, latch, listener, listener);
     replica.start(CLUSTER, new RaftFiles(storage, _ -> {}));
   }
 
@@ -280,7 +268,8 @@ class BackupTest {
         SnapshotFile.verify(snapshot()).checksum(),
         RESTORATION,
         home.resolve("one"),
-        STORES);
+        STORES,
+        null);
     progress.begin("end", 0);
 
     assertTrue(
@@ -296,7 +285,8 @@ class BackupTest {
 
   private static SnapshotSummary restore(Path file, Path target) throws IOException {
     String checksum = SnapshotFile.verify(file).checksum();
-    return RestoredReplica.write(SnapshotSource.of(file), checksum, RESTORATION, target, STORES);
+    return RestoredReplica.write(
+        SnapshotSource.of(file), checksum, RESTORATION, target, STORES, null);
   }
 
   private Path snapshot() {
@@ -398,7 +388,7 @@ class BackupTest {
             new Envelope(
                 NODE, incarnation, NOW_MILLIS, ++index, TenantId.DEFAULT, "", "", 1, command));
       }
-      replica.apply(new LogPosition(0, index), 0, () -> new Entry(envelopes));
+      replica.apply(new LogPosition(0, index), 0, null, () -> new Entry(envelopes));
     }
   }
 }

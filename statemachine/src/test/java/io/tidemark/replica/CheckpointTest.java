@@ -24,7 +24,6 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -36,6 +35,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
@@ -48,7 +48,6 @@ import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.StateHash;
-import io.tidemark.store.HybridStore;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,18 +74,7 @@ class CheckpointTest {
   private static final NodeName NODE = new NodeName("n1");
   private static final Path GOLDEN = Path.of("src/test/resources/golden-checkpoint");
 
-  private static final StoreFactory STORES =
-      new StoreFactory() {
-        @Override
-        public Store openEmpty(Path directory) {
-          return HybridStore.openEmpty(directory, 1 << 28);
-        }
-
-        @Override
-        public HybridStore openCheckpoint(Path directory) {
-          return HybridStore.openCheckpoint(directory, 1 << 28);
-        }
-      };
+  private static final StoreFactory STORES = StoreFactory.hybrid(1 << 28);
 
   @TempDir Path home;
 
@@ -220,7 +208,7 @@ class CheckpointTest {
     Path snapshot = replica.snapshots().latestFile();
     try (MemoryStore rows = new MemoryStore()) {
       rows.writeOnly(tables -> tables.putCluster(replica.read(View::cluster)));
-      rows.read(view -> SnapshotFile.writeWithCheckpoint(view, earlier, snapshot));
+      rows.read(view -> SnapshotFile.writeWithCheckpoint(view, earlier, null, snapshot));
     }
     replica.close();
 
@@ -312,6 +300,7 @@ class CheckpointTest {
         new Replica(
             directory,
             STORES,
+            MasterKeys.NONE,
             new SnapshotBounds(1_000_000, Long.MAX_VALUE, 0, 0),
             new FaultLatch(faults),
             listener,
@@ -387,7 +376,7 @@ class CheckpointTest {
         new Envelope(
             NODE, incarnation, 1_800_000_000_000L, ++index, TenantId.DEFAULT, "", "", 1, command);
     return replica
-        .apply(new LogPosition(0, index), 0, () -> new Entry(List.of(envelope)))
+        .apply(new LogPosition(0, index), 0, null, () -> new Entry(List.of(envelope)))
         .getFirst()
         .outcome();
   }

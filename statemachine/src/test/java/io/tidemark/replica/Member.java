@@ -6,6 +6,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.snapshot.StateHash;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
@@ -82,7 +83,8 @@ final class Member implements AutoCloseable {
     faults = new RecordingFaults();
     listener = new RecordingListener();
     machine =
-        new ReplicaStateMachine(replicaDirectory(), stores, bounds, faults, listener, listener);
+        new ReplicaStateMachine(
+            replicaDirectory(), stores, MasterKeys.NONE, bounds, faults, listener, listener);
     RaftProperties properties = settings(group.getPeers().size()).toProperties();
     changes.accept(properties);
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");

@@ -10,6 +10,7 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
@@ -65,6 +66,7 @@ class ReplicaTest {
         new Replica(
             directory,
             home -> new MemoryStore(),
+            MasterKeys.NONE,
             new SnapshotBounds(1, Long.MAX_VALUE, 0, 0),
             new FaultLatch(faults),
             listener,
@@ -84,7 +86,7 @@ class ReplicaTest {
     listener.whileReported(() -> seen.add(replica.applied()));
     LogPosition position = new LogPosition(1, 0);
 
-    replica.apply(position, 0, () -> Proposal.registration(1));
+    replica.apply(position, 0, null, () -> Proposal.registration(1));
 
     assertEquals(List.of(LogPosition.NOTHING), seen);
     assertEquals(position, replica.applied());
@@ -99,7 +101,7 @@ class ReplicaTest {
           reported.add(position);
         });
 
-    replica.apply(new LogPosition(1, 0), 0, () -> Proposal.registration(1));
+    replica.apply(new LogPosition(1, 0), 0, null, () -> Proposal.registration(1));
     replica.advance(new LogPosition(1, 1));
 
     assertEquals(List.of(new LogPosition(1, 0), new LogPosition(1, 1)), reported);
@@ -112,7 +114,7 @@ class ReplicaTest {
 
     assertThrows(
         IllegalStateException.class,
-        () -> replica.apply(next(), 0, () -> EntryEncoding.decode(later)));
+        () -> replica.apply(next(), 0, null, () -> EntryEncoding.decode(later)));
 
     assertTrue(faults.all().getFirst().detail().endsWith("upgrade this node"));
     assertEquals(Optional.empty(), SkippedEntries.open(directory.root()).failed());

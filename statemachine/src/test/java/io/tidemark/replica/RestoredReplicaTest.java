@@ -77,7 +77,12 @@ class RestoredReplicaTest {
 
   private void restore(Path replica) throws IOException {
     RestoredReplica.write(
-        SnapshotSource.of(backup), checksum, RESTORATION, replica, directory -> new MemoryStore());
+        SnapshotSource.of(backup),
+        checksum,
+        RESTORATION,
+        replica,
+        directory -> new MemoryStore(),
+        null);
   }
 
   @Test
@@ -145,6 +150,7 @@ class RestoredReplicaTest {
                 other,
                 RESTORATION,
                 home.resolve("one"),
-                directory -> new MemoryStore()));
+                directory -> new MemoryStore(),
+                null));
   }
 }

@@ -52,7 +52,7 @@ final class HybridStoreTest extends StoreConformance {
   @Override
   Store open() {
     return HybridStore.open(
-        directory.resolve("conformance"), MAP_BYTES, RocksDatabase.Mode.CREATE, _ -> true);
+        directory.resolve("conformance"), MAP_BYTES, RocksDatabase.Mode.CREATE, _ -> true, null);
   }
 
   @Test
@@ -135,7 +135,7 @@ final class HybridStoreTest extends StoreConformance {
         for (int i = 0; i < 10; i++) {
           Path target = directory.resolve("checkpoint-" + i);
           long index = store.checkpoint(target, view -> view.cluster().applied().index());
-          try (CheckpointReader checkpoint = CheckpointReader.open(target)) {
+          try (CheckpointReader checkpoint = CheckpointReader.open(target, null)) {
             AtomicLong events = new AtomicLong();
             checkpoint.forEach(EventRecord.TABLE, (_, _) -> events.incrementAndGet());
             assertEquals(index, checkpoint.totals().index());
@@ -172,7 +172,7 @@ final class HybridStoreTest extends StoreConformance {
       bytes[bytes.length / 2] ^= 1;
       Files.write(table, bytes);
     }
-    try (HybridStore store = HybridStore.openCheckpoint(reopened, MAP_BYTES)) {
+    try (HybridStore store = HybridStore.openCheckpoint(reopened, MAP_BYTES, null)) {
       assertCorrupt(
           () ->
               store.read(
@@ -197,7 +197,7 @@ final class HybridStoreTest extends StoreConformance {
       store.checkpoint(directory.resolve("history"), view -> true);
     }
     try (RocksDatabase database =
-        RocksDatabase.open(directory.resolve("history"), RocksDatabase.Mode.EXISTING)) {
+        RocksDatabase.open(directory.resolve("history"), RocksDatabase.Mode.EXISTING, null)) {
       byte[] key =
           HistoryTables.key(
               EventRecord.TABLE.tag(), Schema.CURRENT.encodingOf(EventRecord.TABLE).encodeKey(0L));
@@ -206,7 +206,7 @@ final class HybridStoreTest extends StoreConformance {
       database.write(changes, database.totals());
       assertDoesNotThrow(() -> database.checkpoint(reopened.resolve("changed")));
     }
-    try (CheckpointReader checkpoint = CheckpointReader.open(reopened.resolve("changed"))) {
+    try (CheckpointReader checkpoint = CheckpointReader.open(reopened.resolve("changed"), null)) {
       assertCorrupt(() -> checkpoint.forEach(EventRecord.TABLE, (_, _) -> {}));
     }
   }
@@ -215,7 +215,7 @@ final class HybridStoreTest extends StoreConformance {
   void aDirectoryWithoutACheckpointDoesNotOpenAsAnEmptyHistory() {
     assertThrows(
         StoreFailedException.class,
-        () -> HybridStore.openCheckpoint(directory.resolve("none"), MAP_BYTES));
+        () -> HybridStore.openCheckpoint(directory.resolve("none"), MAP_BYTES, null));
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.limit.LimitCommand;
@@ -20,6 +21,8 @@ import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.snapshot.StateHash;
@@ -91,7 +94,12 @@ final class StoresAgreeTest {
             new Entry(
                 List.of(
                     withCommand(sender, new IncarnationCommand.FinishUpgrade(FeatureLevel.LATEST)),
-                    withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000))));
+                    withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000)),
+                    withCommand(sender, new EncryptionCommand.PadLog(1)),
+                    withCommand(
+                        sender,
+                        new EncryptionCommand.ChangeKey(
+                            0, DataKey.generate(MasterKey.generate()).wrapped()))));
         LogPosition position = traffic.nextPosition();
         store
             .write(tables -> ReplicatedState.apply(tables, position, entry))

@@ -3,7 +3,7 @@ package io.tidemark.tools.snapshot;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.encrypted.BackupKey;
-import io.tidemark.snapshot.encrypted.EncryptingOutput;
+import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +140,7 @@ final class SnapshotDownload {
 
   private OutputStream output(Path file) throws IOException {
     OutputStream out = new FileOutputStream(PrivateFiles.recreate(file).toFile());
-    return key == null ? out : new EncryptingOutput(file, out, key, new SecureRandom());
+    return key == null ? out : EncryptedBackup.to(key).over(file, out);
   }
 
   private void copy(InputStream in, OutputStream out, long sizeBytes) throws IOException {

@@ -211,7 +211,7 @@ public final class TenantShares {
   /** Counts in many short reads, so rows that change meanwhile may or may not be included. */
   private <K extends Comparable<? super K>> long count(Share<K> share, TenantId tenant) {
     long rows = 0;
-    K next = share.first().apply(tenant);
+    K next = null;
     while (true) {
       K from = next;
       List<K> keys = state.read(view -> chunk(view.table(share.id()), share, tenant, from));
@@ -225,9 +225,10 @@ public final class TenantShares {
 
   /** Returns the keys of one chunk, followed by the first key of the next one if there is any. */
   private static <K extends Comparable<? super K>> List<K> chunk(
-      ReadableTable<K, ?> table, Share<K> share, TenantId tenant, K from) {
+      ReadableTable<K, ?> table, Share<K> share, TenantId tenant, @Nullable K from) {
     List<K> keys = new ArrayList<>();
-    table.scanGroup(
+    table.scanUnordered(
+        share.first().apply(tenant),
         from,
         key -> share.tenantOf().apply(key).equals(tenant),
         (key, _) -> keys.add(key) && keys.size() <= CHUNK_ROWS);

@@ -1,6 +1,7 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.replica.AppliedListener;
@@ -13,6 +14,7 @@ import java.util.random.RandomGenerator;
  * The dependencies of a Raft member.
  *
  * @param stores opens the live store
+ * @param masterKeys the keys for encryption at rest
  * @param faults halts the node
  * @param listener is notified of applied entries
  * @param events is notified of Raft events
@@ -23,6 +25,7 @@ import java.util.random.RandomGenerator;
  */
 public record MemberPorts(
     StoreFactory stores,
+    MasterKeys masterKeys,
     FaultHandler faults,
     AppliedListener listener,
     RaftEvents events,

@@ -32,6 +32,7 @@ import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.tls.PeerTransport;
+import io.tidemark.replica.KeyStatus;
 import io.tidemark.replica.ReplicaStateMachine;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.snapshot.LogicalBackup;
@@ -208,6 +209,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
         new ReplicaStateMachine(
             setup.directory().replica(),
             setup.ports().stores(),
+            setup.ports().masterKeys(),
             RaftServers.snapshotBounds(setup.config().limits(), setup.ports().random()),
             setup.ports().faults(),
             new WakingListener(setup.ports().listener(), waits, membership),
@@ -301,6 +303,16 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   /** Returns the position of the newest durable snapshot, or {@link LogPosition#NOTHING}. */
   public LogPosition latestSnapshot() {
     return stateMachine.latestSnapshot();
+  }
+
+  /** See {@link ReplicaStateMachine#keyStatus}. */
+  public KeyStatus keyStatus() {
+    return stateMachine.keyStatus();
+  }
+
+  /** See {@link ReplicaStateMachine#advanceKeyChange}. */
+  public KeyStatus.Need advanceKeyChange() {
+    return stateMachine.advanceKeyChange();
   }
 
   /** See {@link ReplicaStateMachine#openBackup}. */

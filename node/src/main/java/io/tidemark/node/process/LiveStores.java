@@ -1,6 +1,7 @@
 package io.tidemark.node.process;
 
 import io.tidemark.core.state.Store;
+import io.tidemark.crypto.DataKey;
 import io.tidemark.replica.StoreFactory;
 import io.tidemark.store.HistoryTotals;
 import io.tidemark.store.HybridStore;
@@ -9,7 +10,7 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Opens live stores, and reports the size of the latest one. */
+/** Opens live stores, and reports the size of the current one. */
 public final class LiveStores implements StoreFactory {
 
   private final long bytesMax;
@@ -24,17 +25,22 @@ public final class LiveStores implements StoreFactory {
 
   @Override
   public Store openEmpty(Path directory) {
-    return track(HybridStore.openEmpty(directory, bytesMax));
+    return HybridStore.openEmpty(directory, bytesMax);
   }
 
   @Override
-  public HybridStore openCheckpoint(Path directory) {
-    return track(HybridStore.openCheckpoint(directory, bytesMax));
+  public HybridStore openEncrypted(Path directory, DataKey key) {
+    return HybridStore.openEmpty(directory, bytesMax, key);
   }
 
-  private HybridStore track(HybridStore opened) {
-    latest = opened;
-    return opened;
+  @Override
+  public HybridStore openCheckpoint(Path directory, @Nullable DataKey key) {
+    return HybridStore.openCheckpoint(directory, bytesMax, key);
+  }
+
+  @Override
+  public void activated(Store store) {
+    latest = (HybridStore) store;
   }
 
   long bytesMax() {

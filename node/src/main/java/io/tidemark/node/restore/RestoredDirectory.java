@@ -6,9 +6,9 @@ import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import io.tidemark.replica.RestoredReplica;
+import io.tidemark.replica.StoreFactory;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
-import io.tidemark.store.HybridStore;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,9 +41,8 @@ public final class RestoredDirectory {
               plan.backup().summary().checksum(),
               plan.restoration(),
               home.replica(),
-              store ->
-                  HybridStore.openEmpty(
-                      store, LmdbStore.mapBytesFor(plan.backup().cluster().rowsMax())));
+              StoreFactory.hybrid(LmdbStore.mapBytesFor(plan.backup().cluster().rowsMax())),
+              null);
       home.record(Identity.restored(plan.clusterId(), node, plan.peers()));
       return state;
     }

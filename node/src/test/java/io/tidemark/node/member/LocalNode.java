@@ -12,6 +12,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
@@ -107,7 +108,16 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   private void run(CompletableFuture<RaftMember> future) {
     MemberPorts ports =
-        new MemberPorts(stores, faults::add, this, events, this, this, System::nanoTime, random);
+        new MemberPorts(
+            stores,
+            MasterKeys.NONE,
+            faults::add,
+            this,
+            events,
+            this,
+            this,
+            System::nanoTime,
+            random);
     try {
       RaftMember started = new MemberStart(config, ports, reason -> waitingFor = reason).run();
       member = started;

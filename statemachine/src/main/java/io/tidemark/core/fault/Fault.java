@@ -27,6 +27,8 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
     RAFT_CLOSED(75),
     /** The node was removed from the cluster. */
     REMOVED(76),
+    /** The node lacks the master key that its data is encrypted with. */
+    KEY_MISSING(77),
     /** Anything that should not be possible. */
     UNEXPECTED(79);
 

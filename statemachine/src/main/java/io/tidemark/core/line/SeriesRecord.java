@@ -28,7 +28,7 @@ public record SeriesRecord(String name, long number) {
       new TableId<>("series_promised", 53, FeatureLevel.REGISTRY, 10_000_000);
 
   /**
-   * Visits the series of a namespace in the order of their hashes, until the visitor returns false.
+   * Visits the series of a namespace in the store's own order, until the visitor returns false.
    *
    * @param after the hash to continue after; null to start with the first
    */
@@ -38,9 +38,9 @@ public record SeriesRecord(String name, long number) {
       @Nullable RequestHash after,
       BiPredicate<RequestHash, SeriesRecord> visitor) {
     view.table(TABLE)
-        .scanGroup(
-            new SeriesKey(
-                namespace.tenant(), namespace.number(), after == null ? RequestHash.LOWEST : after),
+        .scanUnordered(
+            new SeriesKey(namespace.tenant(), namespace.number(), RequestHash.LOWEST),
+            after == null ? null : new SeriesKey(namespace.tenant(), namespace.number(), after),
             key -> key.namespaceNumber() == namespace.number(),
             (key, series) -> key.series().equals(after) || visitor.test(key.series(), series));
   }

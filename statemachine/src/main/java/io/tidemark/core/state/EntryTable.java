@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,6 +127,21 @@ final class EntryTable<K extends Comparable<? super K>, V> implements Table<K, V
   @Override
   public void scanAll(BiPredicate<? super K, ? super V> visitor) {
     visit(null, visitor);
+  }
+
+  @Override
+  public void scanUnordered(
+      K first,
+      @Nullable K from,
+      Predicate<? super K> group,
+      BiPredicate<? super K, ? super V> visitor) {
+    store();
+    stored.scanUnordered(first, from, group, visitor);
+  }
+
+  @Override
+  public String scanOrder() {
+    return stored.scanOrder();
   }
 
   private void visit(@Nullable K from, BiPredicate<? super K, ? super V> visitor) {

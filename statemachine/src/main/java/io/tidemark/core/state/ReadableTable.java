@@ -36,6 +36,28 @@ public interface ReadableTable<K extends Comparable<? super K>, V> {
     scan(first, (key, value) -> group.test(key) && visitor.test(key, value));
   }
 
+  /**
+   * Visits a group of keys in the {@linkplain #scanOrder store's own order}, which no rule may
+   * depend on. An encrypted store must sort all keys with hidden text for any other scan, so use
+   * this one on refs, transactions, series, IDs and leases.
+   *
+   * @param first a lower bound for the group's keys. A group is a tenant, a namespace, or one ID
+   * @param from a key of an earlier scan to continue at, which is visited again; null to start with
+   *     the first
+   */
+  default void scanUnordered(
+      K first,
+      @Nullable K from,
+      Predicate<? super K> group,
+      BiPredicate<? super K, ? super V> visitor) {
+    scanGroup(from == null ? first : from, group, visitor);
+  }
+
+  /** Identifies the order of {@link #scanUnordered}. It is empty for the order of the keys. */
+  default String scanOrder() {
+    return "";
+  }
+
   /** Returns the number of rows, in constant time. */
   long rows();
 }

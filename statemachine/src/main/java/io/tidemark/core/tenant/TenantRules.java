@@ -171,8 +171,9 @@ public final class TenantRules {
     transition
         .view()
         .table(TransactionRecord.TABLE)
-        .scanGroup(
+        .scanUnordered(
             new TransactionKey(tenant, TransactionKey.ID_LOWEST),
+            null,
             key -> key.tenant().equals(tenant),
             (_, transaction) -> {
               found[0] = transaction.hasDocuments() || ++rows[0] == SCANNED_TRANSACTIONS_MAX;

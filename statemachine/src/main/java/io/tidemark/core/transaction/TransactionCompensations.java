@@ -11,6 +11,8 @@ import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
@@ -68,8 +70,7 @@ public final class TransactionCompensations {
       TransactionRecord known,
       Compensation call,
       int step) {
-    String saga =
-        known.saga().isEmpty() ? sagaOf(transition.cluster(), key.tenant(), known) : known.saga();
+    String saga = known.saga().isEmpty() ? sagaOf(transition, key.tenant(), known) : known.saga();
     transition.put(
         CompensationRecord.TABLE,
         new CompensationKey(key.tenant(), saga, step),
@@ -79,13 +80,18 @@ public final class TransactionCompensations {
 
   /**
    * Derives the saga id of a transaction. A reopened transaction gets a different one, and so does
-   * the same transaction id in another cluster restored from the same backup.
+   * the same transaction id in another cluster restored from the same backup. From level 6 on it
+   * depends on the secret, because an encrypted store shows saga ids, and they must not confirm a
+   * guessed transaction id.
    */
   private static String sagaOf(
-      ClusterRecord cluster, TenantId tenant, TransactionRecord transaction) {
+      Transition transition, TenantId tenant, TransactionRecord transaction) {
+    ClusterRecord cluster = transition.cluster();
+    ClusterSecret secret =
+        transition.featureLevel() < FeatureLevel.REGISTRY ? null : cluster.secret();
     return RequestHash.of(
             List.of(
-                cluster.clusterId(),
+                cluster.clusterId() + (secret == null ? "" : secret.hex()),
                 tenant.value(),
                 transaction.id(),
                 Long.toString(transaction.openedMillis())))

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
@@ -37,7 +38,15 @@ public final class LogSegmentFile {
   private @Nullable String damage;
 
   /** An intact entry. */
-  private record Frame(int endBytes, long index, long term) {}
+  private record Frame(int endBytes, LogEntryProto entry) {
+    long index() {
+      return entry.getIndex();
+    }
+
+    long term() {
+      return entry.getTerm();
+    }
+  }
 
   private LogSegmentFile(byte[] bytes, long startIndex, long termBefore) {
     this.bytes = bytes;
@@ -50,10 +59,13 @@ public final class LogSegmentFile {
    *
    * @param startIndex the index of the first entry
    * @param termBefore the term of the preceding entry
+   * @param visitor receives the intact entries
    */
-  static LogSegmentFile read(Path file, long startIndex, long termBefore) throws IOException {
+  static LogSegmentFile read(
+      Path file, long startIndex, long termBefore, Consumer<LogEntryProto> visitor)
+      throws IOException {
     LogSegmentFile segment = new LogSegmentFile(Files.readAllBytes(file), startIndex, termBefore);
-    segment.damage = segment.readEntries();
+    segment.damage = segment.readEntries(visitor);
     return segment;
   }
 
@@ -93,7 +105,7 @@ public final class LogSegmentFile {
     return false;
   }
 
-  private @Nullable String readEntries() {
+  private @Nullable String readEntries(Consumer<LogEntryProto> visitor) {
     if (!Arrays.equals(bytes, 0, Math.min(bytes.length, HEADER.length), HEADER, 0, HEADER.length)) {
       return "it does not begin as a segment of the log";
     }
@@ -107,6 +119,7 @@ public final class LogSegmentFile {
         return "entry %d of term %d was found where entry %d of term %d or later was expected"
             .formatted(frame.index(), frame.term(), nextIndex, term);
       }
+      visitor.accept(frame.entry());
       endBytes = frame.endBytes();
       term = frame.term();
       nextIndex++;
@@ -154,7 +167,7 @@ public final class LogSegmentFile {
     try {
       LogEntryProto entry =
           LogEntryProto.parseFrom(CodedInputStream.newInstance(bytes, at, (int) length));
-      return new Frame((int) end + CHECKSUM_BYTES, entry.getIndex(), entry.getTerm());
+      return new Frame((int) end + CHECKSUM_BYTES, entry);
     } catch (IOException e) {
       // The checksum matches but the bytes don't parse, so they were never an entry of this log.
       return null;

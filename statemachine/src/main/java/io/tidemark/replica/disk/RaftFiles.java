@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -48,6 +47,11 @@ public final class RaftFiles {
     this.storage = storage;
     this.current = storage.getStorageDir().getCurrentDir().toPath();
     this.fsync = fsync;
+  }
+
+  /** Lists the log's segments in order. */
+  public List<LogSegment> segments() throws IOException {
+    return LogSegment.list(current);
   }
 
   /** Returns the term that this server last voted in or followed. */
@@ -135,7 +139,7 @@ public final class RaftFiles {
   private static @Nullable LogPosition find(LogSegmentPath segment, long index) throws IOException {
     LogPosition[] found = new LogPosition[1];
     // Damage after the entry does not matter here: Ratis rejects it when it opens the log.
-    LogSegment.readSegmentFile(
+    org.apache.ratis.server.raftlog.segmented.LogSegment.readSegmentFile(
         segment.getPath().toFile(),
         segment.getStartEnd(),
         ENTRY_BYTES_MAX,

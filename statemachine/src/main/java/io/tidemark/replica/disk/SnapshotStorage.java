@@ -265,7 +265,7 @@ public final class SnapshotStorage implements StateMachineStorage {
     for (Path file : snapshotsIn(received)) {
       // Ratis writes the MD5 file when the last chunk has come: without it, this is a leftover.
       if (Files.exists(received.resolve(file.getFileName() + ".md5"))) {
-        SnapshotFile.verify(file);
+        SnapshotFile.verifyWithoutKey(file);
         Optional<String> manifestId = SnapshotFile.claimedManifest(file);
         if (manifestId.isPresent()) {
           Manifest.read(directory.checkpoints(), manifestId.get())
@@ -309,7 +309,7 @@ public final class SnapshotStorage implements StateMachineStorage {
   }
 
   /** Lists the snapshots, oldest first. */
-  private static List<Path> snapshotsIn(Path home) throws IOException {
+  static List<Path> snapshotsIn(Path home) throws IOException {
     return DurableFiles.list(home).stream()
         .filter(path -> NAME.matcher(path.getFileName().toString()).matches())
         .sorted(Comparator.comparingLong(path -> positionOf(path).index()))

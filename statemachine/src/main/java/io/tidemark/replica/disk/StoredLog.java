@@ -1,13 +1,15 @@
 package io.tidemark.replica.disk;
 
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -33,33 +35,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StoredLog {
 
-  private static final Pattern FINISHED = Pattern.compile("log_(\\d{1,18})-(\\d{1,18})");
-  private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d{1,18})");
   private static final Pattern REWRITTEN = Pattern.compile("log_.*\\.tmp");
 
   private final List<Path> leftOver;
   private final List<Path> finished = new ArrayList<>();
   private final LogPosition last;
+  private final Set<WrappedKey> keys = new LinkedHashSet<>();
   private @Nullable Open open;
   private boolean torn;
-
-  /** A segment's file and the range in its name; {@code end} is -1 if it is open. */
-  private record Segment(Path file, long start, long end) {
-
-    boolean isOpen() {
-      return end == -1;
-    }
-  }
 
   /** The open segment. */
   private record Open(Path file, LogSegmentFile content, boolean isEmpty) {}
 
-  private StoredLog(List<Segment> segments, List<Path> rewritten, long snapshotIndex)
+  private StoredLog(List<LogSegment> segments, List<Path> rewritten, long snapshotIndex)
       throws IOException {
     leftOver = new ArrayList<>(rewritten);
     LogPosition reached = LogPosition.NOTHING;
-    for (Segment segment : withoutLeftOvers(segments, snapshotIndex)) {
-      reached = read(segment, reached);
+    for (LogSegment segment : withoutLeftOvers(segments, snapshotIndex)) {
+      reached = read(segment, reached, snapshotIndex);
     }
     last = reached;
   }
@@ -72,29 +65,22 @@ public final class StoredLog {
    * @throws DamagedLogException if an entry is damaged or missing
    */
   public static StoredLog read(Path current, long snapshotIndex) throws IOException {
-    List<Segment> segments = new ArrayList<>();
-    List<Path> rewritten = new ArrayList<>();
-    for (Path file : DurableFiles.list(current)) {
-      String name = file.getFileName().toString();
-      Matcher finished = FINISHED.matcher(name);
-      Matcher open = OPEN.matcher(name);
-      if (finished.matches()) {
-        segments.add(
-            new Segment(
-                file, Long.parseLong(finished.group(1)), Long.parseLong(finished.group(2))));
-      } else if (open.matches()) {
-        segments.add(new Segment(file, Long.parseLong(open.group(1)), -1));
-      } else if (REWRITTEN.matcher(name).matches()) {
-        rewritten.add(file);
-      }
-    }
-    segments.sort(Comparator.comparingLong(Segment::start).thenComparing(Segment::isOpen));
+    List<LogSegment> segments = LogSegment.list(current);
+    List<Path> rewritten =
+        DurableFiles.list(current).stream()
+            .filter(file -> REWRITTEN.matcher(file.getFileName().toString()).matches())
+            .toList();
     return new StoredLog(segments, rewritten, snapshotIndex);
   }
 
   /** Returns the position of the last intact entry, or {@link LogPosition#NOTHING}. */
   public LogPosition last() {
     return last;
+  }
+
+  /** Returns the keys of the entries after the snapshot, which a start must decrypt. */
+  public Set<WrappedKey> keys() {
+    return Collections.unmodifiableSet(keys);
   }
 
   /** Returns whether the log has neither leftovers nor a torn tail. */
@@ -139,12 +125,12 @@ public final class StoredLog {
     }
   }
 
-  private List<Segment> withoutLeftOvers(List<Segment> segments, long snapshotIndex)
+  private List<LogSegment> withoutLeftOvers(List<LogSegment> segments, long snapshotIndex)
       throws DamagedLogException {
     int first = 0;
     for (int i = 1; i < segments.size(); i++) {
-      Segment before = segments.get(i - 1);
-      Segment next = segments.get(i);
+      LogSegment before = segments.get(i - 1);
+      LogSegment next = segments.get(i);
       if (before.isOpen()) {
         throw new DamagedLogException(before.file(), "is open, but " + next.file() + " follows it");
       }
@@ -160,8 +146,19 @@ public final class StoredLog {
     return segments.subList(first, segments.size());
   }
 
-  private LogPosition read(Segment segment, LogPosition before) throws IOException {
-    LogSegmentFile file = LogSegmentFile.read(segment.file(), segment.start(), before.term());
+  private LogPosition read(LogSegment segment, LogPosition before, long snapshotIndex)
+      throws IOException {
+    LogSegmentFile file =
+        LogSegmentFile.read(
+            segment.file(),
+            segment.start(),
+            before.term(),
+            entry -> {
+              WrappedKey key = entry.getIndex() > snapshotIndex ? LogSegment.keyOf(entry) : null;
+              if (key != null) {
+                keys.add(key);
+              }
+            });
     String damage = file.damage();
     if (!segment.isOpen()) {
       if (damage != null || file.nextIndex() != segment.end() + 1) {

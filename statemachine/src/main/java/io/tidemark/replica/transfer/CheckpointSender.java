@@ -163,7 +163,7 @@ public final class CheckpointSender {
   /** Halts the node if the hold's snapshot file is missing or corrupt. */
   void verifySnapshot(SnapshotHold hold) throws IOException {
     try {
-      var _ = SnapshotFile.verify(hold.pin().file());
+      SnapshotFile.verifyWithoutKey(hold.pin().file());
     } catch (BrokenSnapshotException e) {
       throw broken(hold, e);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.snapshot.encrypted;
 
+import io.tidemark.crypto.Hkdf;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,11 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.HexFormat;
-import javax.crypto.KDF;
 import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -77,7 +75,7 @@ public final class BackupKey {
     byte[] salt = new byte[BackupHeader.SALT_BYTES];
     random.nextBytes(salt);
     int iterations = isPassphrase() ? ITERATIONS : 0;
-    return new BackupHeader(iterations, salt, idOf(master(iterations, salt)));
+    return new BackupHeader(iterations, salt, Hkdf.idOf(master(iterations, salt)));
   }
 
   /**
@@ -95,7 +93,7 @@ public final class BackupKey {
                   .formatted(header.keyName(), file));
     }
     byte[] master = master(header.iterations(), header.salt());
-    byte[] id = idOf(master);
+    byte[] id = Hkdf.idOf(master);
     if (!header.isOf(id)) {
       throw BrokenSnapshotException.of(
           backup,
@@ -105,7 +103,7 @@ public final class BackupKey {
                   .formatted(header.keyName(), file, HexFormat.of().formatHex(id)));
     }
     return new SecretKeySpec(
-        derived(master, header.salt(), "tidemark backup content", header.bytes(), KEY_BYTES),
+        Hkdf.derive(master, header.salt(), "tidemark backup content", header.bytes(), KEY_BYTES),
         "AES");
   }
 
@@ -120,25 +118,6 @@ public final class BackupKey {
           .getEncoded();
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every Java has PBKDF2", e);
-    }
-  }
-
-  private static byte[] idOf(byte[] master) {
-    return derived(
-        master, new byte[0], "tidemark backup key id", new byte[0], BackupHeader.KEY_ID_BYTES);
-  }
-
-  private static byte[] derived(
-      byte[] master, byte[] salt, String purpose, byte[] context, int length) {
-    byte[] words = purpose.getBytes(StandardCharsets.US_ASCII);
-    byte[] info = Arrays.copyOf(words, words.length + context.length);
-    System.arraycopy(context, 0, info, words.length, context.length);
-    try {
-      return KDF.getInstance("HKDF-SHA256")
-          .deriveData(
-              HKDFParameterSpec.ofExtract().addIKM(master).addSalt(salt).thenExpand(info, length));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has HKDF", e);
     }
   }
 

@@ -1,5 +1,9 @@
 package io.tidemark.snapshot.encrypted;
 
+import io.tidemark.crypto.Chunks;
+import io.tidemark.crypto.DecryptingInput;
+import io.tidemark.crypto.EncryptingOutput;
+import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Sealing;
 import io.tidemark.snapshot.SnapshotSource;
 import java.io.IOException;
@@ -20,14 +24,16 @@ public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSourc
 
   /** Encrypts a snapshot while it is written. */
   public static Sealing to(BackupKey key) {
-    return (file, out) -> new EncryptingOutput(file, out, key, new SecureRandom());
+    return (file, out) -> {
+      BackupHeader header = key.begin(new SecureRandom());
+      out.write(header.bytes());
+      return new EncryptingOutput(out, key.contentKey(file, header));
+    };
   }
 
   @Override
   public long sizeBytes() throws IOException {
-    long sealed = Math.max(0, Files.size(file) - BackupHeader.BYTES);
-    long chunks = (sealed + Chunks.SEALED_BYTES - 1) / Chunks.SEALED_BYTES;
-    return sealed - chunks * Chunks.TAG_BYTES;
+    return Chunks.plainBytes(Math.max(0, Files.size(file) - BackupHeader.BYTES));
   }
 
   @Override
@@ -36,7 +42,9 @@ public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSourc
     boolean begun = false;
     try {
       BackupHeader header = BackupHeader.read(file, in);
-      InputStream plain = new DecryptingInput(file, in, new Chunks(key.contentKey(file, header)));
+      InputStream plain =
+          new DecryptingInput(
+              in, key.contentKey(file, header), found -> BrokenSnapshotException.of(file, found));
       begun = true;
       return plain;
     } finally {

@@ -322,7 +322,7 @@ class CheckpointTransferTest implements TransferEvents {
     Path file = home.resolve("snapshot");
     try (MemoryStore store = new MemoryStore()) {
       store.writeOnly(tables -> ReplicatedState.begin(tables, "cluster"));
-      store.read(view -> SnapshotFile.writeWithCheckpoint(view, added, file));
+      store.read(view -> SnapshotFile.writeWithCheckpoint(view, added, null, file));
     }
     leader.publish(file, new LogPosition(1, index));
     leader.deleteUnusedCheckpointFiles();

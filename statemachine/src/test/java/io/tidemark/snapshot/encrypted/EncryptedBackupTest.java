@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.crypto.Chunks;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,8 +47,7 @@ final class EncryptedBackupTest {
   }
 
   private void encrypt(byte[] plain, BackupKey to) throws IOException {
-    try (OutputStream out =
-        new EncryptingOutput(file, Files.newOutputStream(file), to, new SecureRandom())) {
+    try (OutputStream out = EncryptedBackup.to(to).over(file, Files.newOutputStream(file))) {
       out.write(plain, 0, plain.length / 3);
       out.write(plain, plain.length / 3, plain.length - plain.length / 3);
     }

@@ -1,19 +1,19 @@
-package io.tidemark.snapshot.encrypted;
+package io.tidemark.crypto;
 
-import io.tidemark.snapshot.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.function.Function;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Decrypts what {@link EncryptingOutput} wrote, returning only authenticated bytes. Not
  * thread-safe.
  */
-final class DecryptingInput extends InputStream {
+public final class DecryptingInput extends InputStream {
 
-  private final Path file;
+  private final Function<String, RuntimeException> broken;
   private final PushbackInputStream in;
   private final Chunks chunks;
   private byte[] plain = new byte[0];
@@ -22,12 +22,13 @@ final class DecryptingInput extends InputStream {
   private boolean ended;
 
   /**
-   * @param in positioned after the header
+   * @param broken creates the exception for a stream that "was cut off" or "is torn or was changed"
    */
-  DecryptingInput(Path file, InputStream in, Chunks chunks) {
-    this.file = file;
+  public DecryptingInput(
+      InputStream in, SecretKeySpec key, Function<String, RuntimeException> broken) {
+    this.broken = broken;
     this.in = new PushbackInputStream(in);
-    this.chunks = chunks;
+    this.chunks = new Chunks(key);
   }
 
   @Override
@@ -63,8 +64,8 @@ final class DecryptingInput extends InputStream {
     try {
       plain = chunks.open(sealed, chunkIndex, ended);
     } catch (GeneralSecurityException _) {
-      throw BrokenSnapshotException.of(
-          file, ended && looksTruncated(sealed) ? "was cut off" : "is torn or was changed");
+      throw broken.apply(
+          ended && looksTruncated(sealed) ? "was cut off" : "is torn or was changed");
     }
     taken = 0;
     chunkIndex++;

@@ -1,4 +1,4 @@
-package io.tidemark.snapshot.encrypted;
+package io.tidemark.crypto;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -12,13 +12,13 @@ import javax.crypto.spec.SecretKeySpec;
  * These nonces are safe because no two files share a key. The construction is STREAM (Hoang,
  * Reyhanitabar, Rogaway and Vizár, 2015).
  */
-final class Chunks {
+public final class Chunks {
 
   /** The plaintext size of every chunk but the last. */
-  static final int PLAIN_BYTES = 1 << 16;
+  public static final int PLAIN_BYTES = 1 << 16;
 
   static final int TAG_BYTES = 16;
-  static final int SEALED_BYTES = PLAIN_BYTES + TAG_BYTES;
+  public static final int SEALED_BYTES = PLAIN_BYTES + TAG_BYTES;
 
   private static final int NONCE_BYTES = 12;
 
@@ -28,11 +28,16 @@ final class Chunks {
     this.key = key;
   }
 
+  /** Returns the size of the plaintext in an encrypted stream of this size. */
+  public static long plainBytes(long sealedBytes) {
+    return sealedBytes - Math.ceilDiv(sealedBytes, SEALED_BYTES) * TAG_BYTES;
+  }
+
   byte[] seal(byte[] plain, int length, long index, boolean last) {
     try {
       return cipher(Cipher.ENCRYPT_MODE, index, last).doFinal(plain, 0, length);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("a chunk of a backup can't be encrypted", e);
+      throw new IllegalStateException("a chunk can't be encrypted", e);
     }
   }
 

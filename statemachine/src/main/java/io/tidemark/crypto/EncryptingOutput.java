@@ -1,9 +1,8 @@
-package io.tidemark.snapshot.encrypted;
+package io.tidemark.crypto;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Path;
-import java.security.SecureRandom;
+import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Encrypts a stream. The output is only complete after {@link #close}; a reader rejects anything
@@ -19,17 +18,12 @@ public final class EncryptingOutput extends OutputStream {
   private boolean closed;
 
   /**
-   * Starts an encrypted backup.
-   *
-   * @param file the path to use in error messages
    * @param out closed when this stream is closed
+   * @param key must not encrypt any other stream
    */
-  public EncryptingOutput(Path file, OutputStream out, BackupKey key, SecureRandom random)
-      throws IOException {
-    BackupHeader header = key.begin(random);
-    this.chunks = new Chunks(key.contentKey(file, header));
+  public EncryptingOutput(OutputStream out, SecretKeySpec key) {
+    this.chunks = new Chunks(key);
     this.out = out;
-    out.write(header.bytes());
   }
 
   @Override

@@ -1,0 +1,92 @@
+package io.tidemark.replica;
+
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.encryption.EncryptionRules;
+import io.tidemark.core.encryption.WrappedKey;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.replica.disk.LogSegment;
+import io.tidemark.replica.disk.RaftFiles;
+import io.tidemark.replica.disk.SkippedEntries;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.jspecify.annotations.Nullable;
+
+/** Applies entries that the replica has already applied to a second store, from the log's files. */
+final class LogReplay {
+  private static final int ATTEMPTS_MAX = 3;
+
+  private final RaftFiles raft;
+  private final SkippedEntries skips;
+  private final ReplicaKeys keys;
+
+  LogReplay(RaftFiles raft, SkippedEntries skips, ReplicaKeys keys) {
+    this.raft = raft;
+    this.skips = skips;
+    this.keys = keys;
+  }
+
+  /**
+   * Applies an entry's commands, for the live store and for a replay alike.
+   *
+   * @param key what the entry was encrypted with; null for none
+   */
+  static List<Reply> apply(
+      Tables tables, LogPosition position, @Nullable WrappedKey key, Entry entry) {
+    if (key != null) {
+      EncryptionRules.adopt(tables, key);
+    }
+    return ReplicatedState.apply(tables, position, entry);
+  }
+
+  static long indexOf(Store store) {
+    return store.read(view -> view.cluster().applied().index());
+  }
+
+  /** Applies the next entries up to an index, but only those of one log segment. */
+  void advance(Store store, long lastIndex) throws IOException {
+    long next = indexOf(store) + 1;
+    // Ratis renames the open segment when it is full.
+    for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+      try {
+        for (LogSegment segment : raft.segments()) {
+          if (segment.start() <= next && (segment.isOpen() || next <= segment.end())) {
+            segment.forEach(
+                entry -> {
+                  if (entry.getIndex() >= next && entry.getIndex() <= lastIndex) {
+                    apply(store, entry);
+                  }
+                });
+            break;
+          }
+        }
+      } catch (NoSuchFileException e) {
+        continue;
+      }
+      if (indexOf(store) >= next) {
+        return;
+      }
+    }
+    throw new IOException("entry %d is not in the log".formatted(next));
+  }
+
+  private void apply(Store store, LogEntryProto entry) {
+    LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
+    store.writeOnly(
+        tables -> {
+          if (entry.hasConfigurationEntry()) {
+            ReplicatedState.changeMembers(
+                tables, position, PendingConfigurations.membersOf(entry.getConfigurationEntry()));
+          } else if (entry.hasStateMachineLogEntry() && !skips.skipped().contains(position)) {
+            apply(tables, position, LogSegment.keyOf(entry), keys.decode(entry));
+          } else {
+            ReplicatedState.advance(tables, position);
+          }
+        });
+  }
+}
