@@ -14,6 +14,7 @@ import io.tidemark.tools.config.ConfigCommand;
 import io.tidemark.tools.debug.DebugCommand;
 import io.tidemark.tools.demo.DemoCommand;
 import io.tidemark.tools.document.DocumentsCommand;
+import io.tidemark.tools.encryption.EncryptionCommand;
 import io.tidemark.tools.event.EventsCommand;
 import io.tidemark.tools.ids.DecodeCommand;
 import io.tidemark.tools.ids.GenerateCommand;
@@ -134,6 +135,7 @@ public final class Tidemark implements Runnable {
       case "completion" -> new CompletionCommand();
       case "config" -> ConfigCommand.commandLine(environment);
       case "certs" -> new CertsCommand();
+      case "encryption" -> new EncryptionCommand();
       case "namespace" -> new NamespaceCommand();
       case "access" -> new AccessCommand();
       case "key" -> new KeyCommand();

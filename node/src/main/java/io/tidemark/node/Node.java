@@ -7,10 +7,11 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.encryption.KeySource;
+import io.tidemark.node.encryption.KeySourceException;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.member.MemberPorts;
@@ -92,6 +93,7 @@ public final class Node implements NodeServices {
   private static final long STORE_BYTES_MAX = LmdbStore.mapBytesFor(ClusterRecord.ROWS_MAX_DEFAULT);
 
   private final NodeConfig config;
+  private final KeySource keySource;
   private final MeterRegistry registry;
   private final FaultHandler faults;
   private final InstantSource wall;
@@ -134,6 +136,7 @@ public final class Node implements NodeServices {
       InstantSource wall,
       LongSupplier nanos) {
     this.config = config;
+    this.keySource = new KeySource(config.masterKeys());
     this.registry = registry;
     this.faults = faults;
     this.wall = wall;
@@ -156,10 +159,11 @@ public final class Node implements NodeServices {
    * @throws StartRefusedException if this node must not start; the disk is then unchanged
    */
   public void run() throws StartRefusedException, InterruptedException {
+    loadMasterKeys();
     MemberPorts ports =
         new MemberPorts(
             stores,
-            MasterKeys.NONE,
+            keySource,
             faults,
             sampler,
             new RaftEventMeters(registry),
@@ -239,6 +243,15 @@ public final class Node implements NodeServices {
       return false;
     } finally {
       scheduler.shutdownNow();
+    }
+  }
+
+  private void loadMasterKeys() throws StartRefusedException {
+    try {
+      keySource.reload();
+    } catch (KeySourceException e) {
+      throw new StartRefusedException(
+          StartRefusedException.Kind.KEY_MISSING, String.valueOf(e.getMessage()), e);
     }
   }
 

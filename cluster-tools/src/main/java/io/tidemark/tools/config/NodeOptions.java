@@ -73,6 +73,20 @@ public final class NodeOptions {
   private @Nullable String rootKeyFile;
 
   @Option(
+      names = "--encryption-key-file",
+      paramLabel = "FILE",
+      description =
+          "The file with the master keys of encryption at rest; 'tidemark encryption keygen'"
+              + " creates it. A new cluster is then encrypted from the start.")
+  private @Nullable String encryptionKeyFile;
+
+  @Option(
+      names = "--encryption-key-command",
+      paramLabel = "COMMAND",
+      description = "A shell command that prints the master keys, instead of a file.")
+  private @Nullable String encryptionKeyCommand;
+
+  @Option(
       names = "--skip-entry",
       paramLabel = "TERM:INDEX",
       description =
@@ -207,6 +221,8 @@ public final class NodeOptions {
     put(flags, "peers", peers);
     put(flags, "join", join);
     put(flags, "root_key_file", rootKeyFile);
+    put(flags, "encryption_key_file", encryptionKeyFile);
+    put(flags, "encryption_key_command", encryptionKeyCommand);
     put(flags, "skip_entry", skipEntry);
     put(flags, "move", move);
     put(flags, "upgrade", upgrade);

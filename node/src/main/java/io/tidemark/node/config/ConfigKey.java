@@ -13,7 +13,8 @@ record ConfigKey(String path) {
   static final String LIMITS = "limits";
   static final String VARIABLE_PREFIX = "TIDEMARK_";
 
-  private static final List<String> SECRETS = List.of("secret", "password", "token", "_key");
+  private static final List<String> SECRETS =
+      List.of("secret", "password", "token", "_key", "_key_command");
 
   static final ConfigKey NAME = new ConfigKey("name");
   static final ConfigKey DATA_DIR = new ConfigKey("data_dir");
@@ -37,6 +38,8 @@ record ConfigKey(String path) {
   static final ConfigKey BACKUP_RETAIN = new ConfigKey(BACKUP + ".retain");
   static final ConfigKey BACKUP_ENCRYPT_TO = new ConfigKey(BACKUP + ".encrypt_to");
   static final ConfigKey ROOT_KEY_FILE = new ConfigKey("root_key_file");
+  static final ConfigKey ENCRYPTION_KEY_FILE = new ConfigKey("encryption_key_file");
+  static final ConfigKey ENCRYPTION_KEY_COMMAND = new ConfigKey("encryption_key_command");
   static final ConfigKey OUTBOUND_CA_FILE = new ConfigKey("outbound_ca_file");
   static final ConfigKey UPGRADE = new ConfigKey("upgrade");
   static final ConfigKey MOVE = new ConfigKey("move");
@@ -78,6 +81,8 @@ record ConfigKey(String path) {
                 PEERS,
                 JOIN,
                 ROOT_KEY_FILE,
+                ENCRYPTION_KEY_FILE,
+                ENCRYPTION_KEY_COMMAND,
                 SKIP_ENTRY,
                 MOVE,
                 UPGRADE,

@@ -79,6 +79,12 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     if (key.equals(ConfigKey.ROOT_KEY_FILE)) {
       return Objects.toString(config.rootKeyFile(), "");
     }
+    if (key.equals(ConfigKey.ENCRYPTION_KEY_FILE)) {
+      return Objects.toString(config.masterKeys().file(), "");
+    }
+    if (key.equals(ConfigKey.ENCRYPTION_KEY_COMMAND)) {
+      return Objects.toString(config.masterKeys().command(), "");
+    }
     if (key.equals(ConfigKey.OUTBOUND_CA_FILE)) {
       return Objects.toString(config.outboundCaFile(), "");
     }

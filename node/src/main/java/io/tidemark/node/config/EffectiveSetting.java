@@ -34,7 +34,10 @@ public record EffectiveSetting(String key, String value, Source source, String o
 
   /** Returns the value with secrets redacted. */
   static String shown(ConfigKey key, String value) {
-    return key.isSecret() && !value.isEmpty() ? HIDDEN : Redaction.apply(value);
+    boolean secret =
+        key.isSecret()
+            || (key.equals(ConfigKey.ENCRYPTION_KEY_FILE) && MasterKeyConfig.looksLikeKey(value));
+    return secret && !value.isEmpty() ? HIDDEN : Redaction.apply(value);
   }
 
   private static Source sourceOf(String origin) {

@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     when a cluster is formed
  * @param redis the listen address for the Redis protocol; null to disable it
  * @param outboundCaFile CAs that outgoing HTTPS requests trust besides the JDK's; null for none
+ * @param masterKeys the source of the master keys for encryption at rest
  */
 public record NodeConfig(
     NodeName name,
@@ -53,7 +54,8 @@ public record NodeConfig(
     UpgradeMode upgrade,
     @Nullable Path rootKeyFile,
     @Nullable HostPort redis,
-    @Nullable Path outboundCaFile) {
+    @Nullable Path outboundCaFile,
+    MasterKeyConfig masterKeys) {
 
   /** Joins the cluster that the peers belong to. */
   public static final String JOIN_EXISTING = "existing";
@@ -98,7 +100,8 @@ public record NodeConfig(
         UpgradeMode.AUTOMATIC,
         null,
         null,
-        null);
+        null,
+        MasterKeyConfig.NONE);
   }
 
   /**
@@ -129,7 +132,8 @@ public record NodeConfig(
         upgrade,
         rootKeyFile,
         redis,
-        outboundCaFile);
+        outboundCaFile,
+        masterKeys);
   }
 
   /** Returns a copy that skips the given entry. */
@@ -151,7 +155,8 @@ public record NodeConfig(
         upgrade,
         rootKeyFile,
         redis,
-        outboundCaFile);
+        outboundCaFile,
+        masterKeys);
   }
 
   /** Returns a copy that allows the given move. */
@@ -173,7 +178,31 @@ public record NodeConfig(
         upgrade,
         rootKeyFile,
         redis,
-        outboundCaFile);
+        outboundCaFile,
+        masterKeys);
+  }
+
+  /** Returns a copy with the given source of master keys. */
+  public NodeConfig withMasterKeys(MasterKeyConfig source) {
+    return new NodeConfig(
+        name,
+        dataDir,
+        http,
+        raft,
+        peers,
+        join,
+        limits,
+        backup,
+        tls,
+        peerTls,
+        corsOrigins,
+        skipEntry,
+        move,
+        upgrade,
+        rootKeyFile,
+        redis,
+        outboundCaFile,
+        source);
   }
 
   /** Returns a copy with the given root key file. */
@@ -195,6 +224,7 @@ public record NodeConfig(
         upgrade,
         file,
         redis,
-        outboundCaFile);
+        outboundCaFile,
+        masterKeys);
   }
 }

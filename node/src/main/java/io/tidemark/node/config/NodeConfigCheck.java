@@ -2,6 +2,7 @@ package io.tidemark.node.config;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.files.PrivateFiles;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -88,6 +89,7 @@ final class NodeConfigCheck {
     BackupSchedule backup = backup();
     TlsFiles tls = tls();
     Path outboundCaFile = outboundCaFile();
+    MasterKeyConfig masterKeys = masterKeys(dataDir);
     PeerTls peerTls =
         new PeerTlsCheck(
                 settings,
@@ -127,7 +129,8 @@ final class NodeConfigCheck {
               upgrade,
               rootKeyFile,
               redis,
-              outboundCaFile),
+              outboundCaFile,
+              masterKeys),
           warnings);
     }
     return new LoadedConfig.Refused(errors.texts());
@@ -254,6 +257,40 @@ final class NodeConfigCheck {
     return file != null && isUsable(ConfigKey.OUTBOUND_CA_FILE, () -> TlsFiles.certificates(file))
         ? file
         : null;
+  }
+
+  /** Neither reads the file nor runs the command: a failure of those has its own exit code. */
+  private MasterKeyConfig masterKeys(@Nullable Path dataDir) {
+    ConfigKey key = ConfigKey.ENCRYPTION_KEY_FILE;
+    Setting file = settings.get(key.path());
+    Setting command = settings.get(ConfigKey.ENCRYPTION_KEY_COMMAND.path());
+    if (file == null) {
+      return new MasterKeyConfig(null, command == null ? null : command.value());
+    }
+    if (command != null) {
+      errors.add(
+          key,
+          "is set, and so is %s (from %s); give only one of them"
+              .formatted(ConfigKey.ENCRYPTION_KEY_COMMAND, command.origin()));
+    }
+    if (MasterKeyConfig.looksLikeKey(file.value())) {
+      errors.add(
+          key, "looks like the key itself; save the key in a file, and give the name of that file");
+      return MasterKeyConfig.NONE;
+    }
+    Path path = parsed(key, NodeConfigCheck::path, "/etc/tidemark/master.key");
+    MasterKeyConfig source = new MasterKeyConfig(path, null);
+    if (dataDir != null && source.isInside(dataDir)) {
+      errors.add(
+          key,
+          "%s is inside the data directory, so every copy of the data would include its key; move it elsewhere"
+              .formatted(path));
+    } else if (path != null && PrivateFiles.isOpenToOthers(path)) {
+      warnings.add(
+          "%s (from %s): other users have access to the file; run: chmod o= %s"
+              .formatted(key, file.origin(), path));
+    }
+    return source;
   }
 
   private boolean isUsable(ConfigKey key, Supplier<?> reading) {

@@ -35,7 +35,9 @@ public final class StartRefusedException extends Exception {
     /** The configuration conflicts with what exists: another node's directory, or a port in use. */
     CONFLICT(6),
     /** The stored log has lost entries that this node acknowledged. */
-    LOG_DAMAGED(Fault.Cause.LOG_FAILED.exitCode());
+    LOG_DAMAGED(Fault.Cause.LOG_FAILED.exitCode()),
+    /** The master keys can't be loaded, or the data needs another one. */
+    KEY_MISSING(Fault.Cause.KEY_MISSING.exitCode());
 
     private final int exitCode;
 

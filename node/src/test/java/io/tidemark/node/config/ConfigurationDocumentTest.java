@@ -35,6 +35,8 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.BACKUP_ENCRYPT_TO, "none: clear text"),
           entry(ConfigKey.JOIN, "none: form a new cluster"),
           entry(ConfigKey.ROOT_KEY_FILE, "none: access is open"),
+          entry(ConfigKey.ENCRYPTION_KEY_FILE, "none"),
+          entry(ConfigKey.ENCRYPTION_KEY_COMMAND, "none"),
           entry(ConfigKey.SKIP_ENTRY, "none"),
           entry(ConfigKey.MOVE, "`none`"),
           entry(ConfigKey.UPGRADE, "`automatic`"),

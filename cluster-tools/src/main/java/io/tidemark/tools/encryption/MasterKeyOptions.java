@@ -1,0 +1,35 @@
+package io.tidemark.tools.encryption;
+
+import io.tidemark.node.encryption.KeySource;
+import io.tidemark.node.encryption.KeySourceException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The flags that give master keys to a command that works on files. */
+public final class MasterKeyOptions {
+  @Option(
+      names = "--encryption-key-file",
+      paramLabel = "FILE",
+      description = "The file with the master keys of encryption at rest.")
+  private @Nullable Path file;
+
+  @Option(
+      names = "--encryption-key-command",
+      paramLabel = "COMMAND",
+      description = "A shell command that prints the master keys, instead of a file.")
+  private @Nullable String command;
+
+  public boolean isGiven() {
+    return file != null || command != null;
+  }
+
+  /**
+   * Loads the keys; there are none if neither flag was given.
+   *
+   * @throws KeySourceException if they can't be loaded
+   */
+  public KeySource load() {
+    return KeySource.of(file, command);
+  }
+}

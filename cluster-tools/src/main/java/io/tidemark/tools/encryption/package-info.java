@@ -1,0 +1,5 @@
+/** Commands for encryption at rest. */
+@NullMarked
+package io.tidemark.tools.encryption;
+
+import org.jspecify.annotations.NullMarked;
