@@ -6,12 +6,13 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.crypto.MasterKeys;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.snapshot.StateHash;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -39,6 +40,7 @@ final class Member implements AutoCloseable {
   private int segmentBytes = SEGMENT_BYTES;
   private Consumer<RaftProperties> changes = properties -> {};
   private StoreFactory stores = directory -> new MemoryStore();
+  private volatile List<MasterKey> masterKeys = List.of();
   private RecordingFaults faults = new RecordingFaults();
   private RecordingListener listener = new RecordingListener();
   private @Nullable ReplicaStateMachine machine;
@@ -65,6 +67,10 @@ final class Member implements AutoCloseable {
     changes = changing;
   }
 
+  void useKeys(MasterKey... keys) {
+    masterKeys = List.of(keys);
+  }
+
   void useStores(StoreFactory factory) {
     stores = factory;
   }
@@ -84,7 +90,7 @@ final class Member implements AutoCloseable {
     listener = new RecordingListener();
     machine =
         new ReplicaStateMachine(
-            replicaDirectory(), stores, MasterKeys.NONE, bounds, faults, listener, listener);
+            replicaDirectory(), stores, () -> masterKeys, bounds, faults, listener, listener);
     RaftProperties properties = settings(group.getPeers().size()).toProperties();
     changes.accept(properties);
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");

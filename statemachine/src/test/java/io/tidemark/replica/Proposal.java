@@ -67,7 +67,7 @@ final class Proposal {
         new IncarnationCommand.RegisterIncarnation(process));
   }
 
-  private static Envelope envelope(
+  static Envelope envelope(
       String node, IncarnationNumber incarnation, String principal, Command command) {
     return new Envelope(
         new NodeName(node), incarnation, 1_000, 1, TenantId.DEFAULT, principal, "", 1, command);
