@@ -25,10 +25,19 @@ public interface MasterKeys {
    * @throws DecryptionException if it was modified
    */
   default DataKey unwrap(WrappedKey wrapped) {
-    MasterKey master = find(wrapped.masterKeyId());
+    return new DataKey(require(wrapped.masterKeyId()).unwrap(wrapped), wrapped);
+  }
+
+  /**
+   * Returns the key with this id.
+   *
+   * @throws MissingKeyException if there is none
+   */
+  default MasterKey require(String id) {
+    MasterKey master = find(id);
     if (master == null) {
-      throw new MissingKeyException(wrapped.masterKeyId(), all());
+      throw new MissingKeyException(id, all());
     }
-    return new DataKey(master.unwrap(wrapped), wrapped);
+    return master;
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.replica;
 
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MessageCipher;
 import io.tidemark.replica.disk.KeyInventory;
@@ -15,7 +16,9 @@ import io.tidemark.store.HybridStore;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -63,6 +66,7 @@ final class KeyChange {
   private final AtomicLong changes = new AtomicLong();
 
   // Guarded by this.
+  private final Map<LogSegment, Set<Optional<WrappedKey>>> closedSegments = new HashMap<>();
   private KeyInventory inventory = KeyInventory.EMPTY;
   private long settledAt = -1;
   private long snapshotsFor = -1;
@@ -93,6 +97,11 @@ final class KeyChange {
     if (current != null && !current.wrapped().equals(entryKey)) {
       changes.incrementAndGet();
     }
+  }
+
+  /** Notes the position of any entry that was applied. */
+  void advanced(LogPosition position) {
+    log.applied(position);
   }
 
   /** Abandons the copy, because the live store is being replaced or closed. */
@@ -211,7 +220,9 @@ final class KeyChange {
     long seen = changes.get();
     DataKey current = keys.current();
     if (current == null) {
-      return new KeyStatus(null, Set.of(), true, "", rewriteBytes());
+      DataKey restored = live.key();
+      return new KeyStatus(
+          null, restored == null ? Set.of() : Set.of(restored.wrapped()), true, "", rewriteBytes());
     }
     WrappedKey key = current.wrapped();
     if (settledAt == seen && inventory.keys().equals(Set.of(Optional.of(key)))) {
@@ -221,10 +232,7 @@ final class KeyChange {
     List<Optional<DataKey>> stores = live.openKeys();
     String pending = refresh(current, stores);
     Set<Optional<WrappedKey>> used = inventory.keys();
-    stores.forEach(
-        store ->
-            used.add(
-                store.map(stored -> stored.id().equals(current.id()) ? key : stored.wrapped())));
+    stores.forEach(store -> used.add(store.map(stored -> keys.rewrap(stored).wrapped())));
     if (pending.isEmpty()) {
       settledAt = seen;
     }
@@ -241,7 +249,7 @@ final class KeyChange {
   private String refresh(DataKey current, List<Optional<DataKey>> stores) {
     String unread = "";
     try {
-      inventory = inventory.refresh(directory, raft);
+      inventory = KeyInventory.read(directory, raft, closedSegments);
     } catch (IOException | BrokenSnapshotException e) {
       unread = "checking its files: " + e.getMessage();
     }

@@ -14,6 +14,9 @@ import io.tidemark.replica.disk.SkippedEntries;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,9 @@ final class LogReplay {
   private final RaftFiles raft;
   private final SkippedEntries skips;
   private final ReplicaKeys keys;
+
+  /** The term that was applied from each index on. It grows by one per election. */
+  private final NavigableMap<Long, Long> terms = new ConcurrentSkipListMap<>();
 
   LogReplay(RaftFiles raft, SkippedEntries skips, ReplicaKeys keys) {
     this.raft = raft;
@@ -44,6 +50,19 @@ final class LogReplay {
     return ReplicatedState.apply(tables, position, entry);
   }
 
+  /** Notes an entry that the live store has applied. */
+  void applied(LogPosition position) {
+    if (!isApplied(position.term(), position.index())) {
+      terms.put(position.index(), position.term());
+    }
+  }
+
+  /** A file may still have a deposed leader's entry, until Ratis gets to truncate it. */
+  private boolean isApplied(long term, long index) {
+    Map.Entry<Long, Long> known = terms.floorEntry(index);
+    return known != null && known.getValue() == term;
+  }
+
   static long indexOf(Store store) {
     return store.read(view -> view.cluster().applied().index());
   }
@@ -51,6 +70,7 @@ final class LogReplay {
   /** Applies the next entries up to an index, but only those of one log segment. */
   void advance(Store store, long lastIndex) throws IOException {
     long next = indexOf(store) + 1;
+    long[] wanted = {next};
     // Ratis renames the open segment when it is full.
     for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
       try {
@@ -58,8 +78,11 @@ final class LogReplay {
           if (segment.start() <= next && (segment.isOpen() || next <= segment.end())) {
             segment.forEach(
                 entry -> {
-                  if (entry.getIndex() >= next && entry.getIndex() <= lastIndex) {
+                  if (entry.getIndex() == wanted[0]
+                      && entry.getIndex() <= lastIndex
+                      && isApplied(entry.getTerm(), entry.getIndex())) {
                     apply(store, entry);
+                    wanted[0]++;
                   }
                 });
             break;
@@ -68,7 +91,7 @@ final class LogReplay {
       } catch (NoSuchFileException e) {
         continue;
       }
-      if (indexOf(store) >= next) {
+      if (wanted[0] > next) {
         return;
       }
     }

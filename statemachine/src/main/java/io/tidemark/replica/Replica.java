@@ -292,6 +292,7 @@ final class Replica {
 
   private void afterApply(LogPosition position, int entryBytes) {
     schedule.applied(position.index(), entryBytes);
+    keyChange().advanced(position);
     publishApplied(position);
     if (!appliedSinceStart) {
       appliedSinceStart = true;

@@ -16,6 +16,7 @@ import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.store.HybridStore;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -56,11 +57,27 @@ final class ReplicaKeys {
   void loaded(Store store) {
     EncryptionRecord record =
         store.read(view -> Optional.ofNullable(EncryptionRecord.of(view))).orElse(null);
-    boolean isNew = store.read(view -> view.cluster().nextIncarnation()) == 1;
+    // No process has registered yet in a new or restored cluster.
+    boolean isNew = store.read(view -> view.cluster().current().isEmpty());
     List<MasterKey> given = masters.all();
     current = record == null ? null : unwrap(record.key());
     offered =
-        isNew && !given.isEmpty() ? DataKey.generate(given.getFirst()) : HybridStore.keyOf(store);
+        isNew && !given.isEmpty()
+            ? Objects.requireNonNullElseGet(
+                HybridStore.keyOf(store), () -> DataKey.generate(given.getFirst()))
+            : null;
+  }
+
+  /**
+   * Wraps a store's key with the current master key. The one that wrapped it when the store was
+   * opened may have been destroyed since.
+   */
+  DataKey rewrap(DataKey stored) {
+    DataKey key = current;
+    if (key == null || key.wrapped().masterKeyId().equals(stored.wrapped().masterKeyId())) {
+      return stored;
+    }
+    return stored.wrappedBy(masters.require(key.wrapped().masterKeyId()));
   }
 
   /**

@@ -159,11 +159,9 @@ final class SnapshotWriter {
     }
   }
 
-  /** Returns the store's key, wrapped by the current master key if it is the current data key. */
   private @Nullable DataKey keyFor(Store store) {
     DataKey stored = HybridStore.keyOf(store);
-    DataKey current = keys.current();
-    return stored != null && current != null && stored.id().equals(current.id()) ? current : stored;
+    return stored == null ? null : keys.rewrap(stored);
   }
 
   private void deleteUnusedFiles() {

@@ -118,6 +118,9 @@ final class KeyChangeTest {
     finishKeyChange();
 
     member.useKeys(nextMaster);
+    // A snapshot during the next rewrite is still under the old data key.
+    propose(new EncryptionCommand.ChangeKey(2, DataKey.generate(nextMaster).wrapped()));
+    member.machine().takeSnapshotNow().get();
     restart(member);
     assertTrue(member.hasNamespace("filler-99"));
 

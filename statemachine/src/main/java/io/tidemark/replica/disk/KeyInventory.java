@@ -32,17 +32,25 @@ public record KeyInventory(
   public static final KeyInventory EMPTY = new KeyInventory(Map.of(), Set.of(), List.of());
 
   /**
-   * Reads the files. Closed log segments that this inventory covers are not read again.
+   * Reads the files.
    *
+   * @param closed caches the keys of closed log segments, also if the call fails
    * @throws IOException also if files were renamed meanwhile, so that some may have been missed
    */
-  public KeyInventory refresh(ReplicaDirectory directory, RaftFiles raft) throws IOException {
+  public static KeyInventory read(
+      ReplicaDirectory directory, RaftFiles raft, Map<LogSegment, Set<Optional<WrappedKey>>> closed)
+      throws IOException {
     List<LogSegment> segments = raft.segments();
+    closed.keySet().retainAll(Set.copyOf(segments));
     List<Path> files = SnapshotStorage.snapshotsIn(directory.snapshots());
     Map<LogSegment, Set<Optional<WrappedKey>>> inLog = new LinkedHashMap<>();
     for (LogSegment segment : segments) {
-      Set<Optional<WrappedKey>> known = segment.isOpen() ? null : log.get(segment);
-      inLog.put(segment, known != null ? known : keysIn(segment));
+      Set<Optional<WrappedKey>> keys =
+          closed.containsKey(segment) ? closed.get(segment) : keysIn(segment);
+      inLog.put(segment, keys);
+      if (!segment.isOpen()) {
+        closed.put(segment, keys);
+      }
     }
     Set<Optional<WrappedKey>> inSnapshots = new HashSet<>();
     for (Path file : files) {
