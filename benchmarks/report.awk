@@ -31,9 +31,15 @@ function ratio(a, b, column,   i, list, line, n) {
   return n ? (n % 2 ? line[(n + 1) / 2] : (line[n / 2] + line[n / 2 + 1]) / 2) : 0
 }
 function compare(what, a, b, column, aim) {
-  if (!count[a] || !count[b]) return
+  if (count[a] && count[b]) ratio_row(what, ratio(a, b, column), aim)
+}
+function compare_encrypted(what, figure, aim,   value) {
+  value = quotient(fact["encryption", "encrypted", figure], fact["encryption", "clear", figure])
+  if (value != "") ratio_row(what, value, aim)
+}
+function ratio_row(what, value, aim) {
   if (!compared++) print "\n## Ratios\n\nThe median over the rounds of the ratio in one round.\n\n| of | ratio | aim |\n| --- | ---: | --- |" >ratios
-  printf "| %s | %.2f | %s |\n", what, ratio(a, b, column), aim >ratios
+  printf "| %s | %.2f | %s |\n", what, value, aim >ratios
 }
 # A row of the aims for a long history. It is left out if the value was not measured.
 function aim(what, value, format, bound, limit,   met) {
@@ -80,6 +86,7 @@ function shown(column, unit, name,   m) {
   return m ? sprintf("%.2f%s", m / unit, name) : ""
 }
 function durability(name) {
+  if (group == "encryption") return name ~ /^uuid7/ ? "windows: fsync of one process, before they are issued from" : "fsync of one process"
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
   if (name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
@@ -134,8 +141,8 @@ END {
   comma = ""
   while ((getline line < facts) > 0) {
     split(line, part, "\t")
-    if (part[1] != group) {
-      group = part[1]
+    if (part[1] != fact_group) {
+      group = fact_group = part[1]
       printf "\n## %s\n\n| %s | figure | |\n| --- | --- | ---: |\n", group, group >md
     }
     printf "| %s | %s | %s |\n", part[2], part[3], part[4] >md
@@ -174,6 +181,10 @@ END {
   compare("refs for uuid7 to a plain sequence", "registry\tuuid7", "registry\tplain sequence", 3, "0.8 or more")
   compare("refs with one series to a plain sequence", "registry\tone series", "registry\tplain sequence", 3, "0.8 or more")
   compare("refs with a random one of many series to a plain sequence", "registry\ta random one of many series", "registry\tplain sequence", 3, "0.8 or more")
+  compare("uuid7, encrypted to clear", "encryption\tuuid7, encrypted", "encryption\tuuid7, clear", 3, "about 1")
+  compare("new refs, encrypted to clear", "encryption\tnew refs, encrypted", "encryption\tnew refs, clear", 3, "0.9 or more")
+  compare_encrypted("median time from kill to serving, encrypted to clear", "kill to serving, median, ms", "1.2 or less")
+  compare_encrypted("bytes per document, encrypted to clear", "snapshot and checkpoint per document, bytes", "")
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
   compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
   compare("uuid7 in the first 5 seconds to later", "warm-up\tuuid7, the first 5 seconds", "warm-up\tuuid7, later", 3, "0.5 or more")
