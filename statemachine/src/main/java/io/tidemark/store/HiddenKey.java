@@ -39,7 +39,7 @@ record HiddenKey(int numberBytes, int trailingBytes) {
           Map.entry(LeaseRecord.TABLE.tag(), AFTER_TENANT),
           Map.entry(LeaseEnd.TABLE.tag(), AFTER_NUMBER),
           Map.entry(PoolRecord.TABLE.tag(), AFTER_TENANT),
-          Map.entry(PoolNumberRecord.TABLE.tag(), AFTER_TENANT),
+          Map.entry(PoolNumberRecord.TABLE.tag(), new HiddenKey(0, Short.BYTES)),
           Map.entry(DestinationRecord.TABLE.tag(), AFTER_TENANT),
           Map.entry(TokenIssuerRecord.TABLE.tag(), AFTER_TENANT));
 

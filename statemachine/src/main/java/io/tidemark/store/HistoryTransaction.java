@@ -19,6 +19,7 @@ final class HistoryTransaction {
   private final RocksDatabase database;
   private final HistoryVersion base;
   private final Scope scope;
+  private final @Nullable SortedHeads heads;
   private final NavigableMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
   private final Map<Integer, TableTotals> changedTotals = new HashMap<>();
 
@@ -28,7 +29,12 @@ final class HistoryTransaction {
    */
   private final @Nullable Map<ByteBuffer, byte[]> read;
 
-  HistoryTransaction(RocksDatabase database, HistoryVersion base, boolean writable) {
+  /**
+   * @param heads the writer's cache; null for a read transaction
+   */
+  HistoryTransaction(RocksDatabase database, HistoryVersion base, @Nullable SortedHeads heads) {
+    boolean writable = heads != null;
+    this.heads = heads;
     this.database = database;
     this.base = base;
     this.scope = new Scope(writable);
@@ -36,7 +42,7 @@ final class HistoryTransaction {
   }
 
   Rows rows(TableId<?, ?> table) {
-    return new CountedRows(table, database.encrypted(new StoredRows(table), table.tag()));
+    return new CountedRows(table, database.encrypted(new StoredRows(table), table.tag(), heads));
   }
 
   Map<byte[], byte[]> changes() {

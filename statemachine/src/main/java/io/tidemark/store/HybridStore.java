@@ -142,7 +142,7 @@ public final class HybridStore implements Store {
     if (version == null) {
       return false;
     }
-    HistoryTransaction transaction = new HistoryTransaction(rocks, version, false);
+    HistoryTransaction transaction = new HistoryTransaction(rocks, version, null);
     try {
       return query.test(new HybridTables(isHistory, tables, transaction, version.totals().index()));
     } finally {
@@ -173,7 +173,7 @@ public final class HybridStore implements Store {
 
   private <R> R change(LmdbTables lmdbTables, Function<? super Tables, R> change) {
     HistoryVersion base = history.current();
-    HistoryTransaction transaction = new HistoryTransaction(rocks, base, true);
+    HistoryTransaction transaction = new HistoryTransaction(rocks, base, lmdb.heads());
     try {
       HybridTables tables =
           new HybridTables(isHistory, lmdbTables, transaction, base.totals().index());

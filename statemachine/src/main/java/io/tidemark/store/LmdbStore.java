@@ -56,6 +56,7 @@ public final class LmdbStore implements Store {
   private final @Nullable DataKey dataKey;
   private final StoreLock lock = new StoreLock();
   private final LmdbReaders readers;
+  private final SortedHeads heads = new SortedHeads();
 
   private final Queue<ByteBuffer> keyBuffers = new ConcurrentLinkedQueue<>();
 
@@ -161,12 +162,14 @@ public final class LmdbStore implements Store {
     return lock.writing(
         () -> {
           try (Txn<ByteBuffer> txn = storing(env::txnWrite)) {
+            heads.begin();
             R result = in(txn, change);
             storing(
                 () -> {
                   txn.commit();
                   return txn;
                 });
+            heads.committed();
             return result;
           }
         });
@@ -201,11 +204,17 @@ public final class LmdbStore implements Store {
     }
   }
 
+  /** Returns the writer's cache, which follows this store's commits. */
+  SortedHeads heads() {
+    return heads;
+  }
+
   /** Adds encryption to a table's rows, if this store has a key. */
-  Rows encrypted(Rows rows, int tag) {
+  Rows encrypted(Rows rows, int tag, boolean writable) {
     return dataKey == null
         ? rows
-        : new EncryptedRows(rows, new RowCipher(dataKey, tag, false), directory);
+        : new EncryptedRows(
+            rows, new RowCipher(dataKey, tag, false), directory, writable ? heads : null);
   }
 
   /** Runs one LMDB call, and translates its exceptions to {@link StoreFailedException}. */

@@ -41,7 +41,7 @@ final class LmdbTables implements Tables {
     this.scope = scope;
     this.keyBuffer = keyBuffer;
     this.meta = rows(databases.meta());
-    this.cluster = store.encrypted(meta, Schema.CLUSTER_TAG);
+    this.cluster = store.encrypted(meta, Schema.CLUSTER_TAG, scope.isWritable());
     this.tables = new EncodedTable<?, ?>[databases.tables().size()];
   }
 
@@ -81,7 +81,9 @@ final class LmdbTables implements Tables {
   /** Returns a table's encoded rows. */
   Rows rows(TableId<?, ?> id) {
     return store.encrypted(
-        rows(databases.tables().get(databases.schema().indexOf(id)).rows()), id.tag());
+        rows(databases.tables().get(databases.schema().indexOf(id)).rows()),
+        id.tag(),
+        scope.isWritable());
   }
 
   /** Returns the generation of the history that belongs to these tables; see {@link History}. */

@@ -82,11 +82,11 @@ final class RocksDatabase implements AutoCloseable {
   }
 
   /** Adds encryption to a table's rows, if the database has a key. */
-  Rows encrypted(Rows rows, int tag) {
+  Rows encrypted(Rows rows, int tag, @Nullable SortedHeads heads) {
     RowCipher cipher = cipherOf(tag);
     return cipher == null
         ? rows
-        : new EncryptedRows(rows, cipher, Objects.requireNonNull(directory.getParent()));
+        : new EncryptedRows(rows, cipher, Objects.requireNonNull(directory.getParent()), heads);
   }
 
   /** Returns the totals that were stored with the latest batch. */

@@ -54,9 +54,9 @@ final class RowCipher {
     return hidden == null ? key : Arrays.copyOf(key, hidden.prefixBytes(key));
   }
 
-  /** Returns where the rows of a group begin, given a lower bound of their keys. */
-  byte[] startOfGroup(byte[] first) {
-    return hidden == null || hidden.trailingBytes() > 0 ? storedKey(first) : prefix(first);
+  /** Identifies the table and the {@link #prefix} of a key, whether it is hidden already or not. */
+  ByteBuffer runOf(byte[] key) {
+    return ByteBuffer.wrap(HistoryTables.key(tag, prefix(key)));
   }
 
   byte[] encrypt(byte[] storedKey, byte[] key, byte[] record) {

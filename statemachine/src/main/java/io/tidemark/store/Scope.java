@@ -10,6 +10,10 @@ final class Scope {
     this.writable = writable;
   }
 
+  boolean isWritable() {
+    return writable;
+  }
+
   void end() {
     ended = true;
   }

@@ -43,17 +43,42 @@ final class SplitRows implements Rows {
     if (isUpper(from)) {
       upper.scan(from, visitor);
     } else {
-      scanBoth(lowerVisitor -> lower.scan(from, lowerVisitor), visitor);
+      scanBoth(rows -> lower.scan(from, rows), upper::scanAll, visitor);
     }
   }
 
   @Override
   public void scanAll(BiPredicate<byte[], byte[]> visitor) {
-    scanBoth(lower::scanAll, visitor);
+    scanBoth(lower::scanAll, upper::scanAll, visitor);
   }
 
-  private void scanBoth(
-      Consumer<BiPredicate<byte[], byte[]>> scanLower, BiPredicate<byte[], byte[]> visitor) {
+  @Override
+  public void scanUnordered(
+      byte[] first, byte @Nullable [] from, BiPredicate<byte[], byte[]> visitor) {
+    if (isUpper(from == null ? first : from)) {
+      upper.scanUnordered(first, from, visitor);
+    } else {
+      scanBoth(
+          rows -> lower.scanUnordered(first, from, rows),
+          rows -> upper.scanUnordered(lowestUpperKey(first), null, rows),
+          visitor);
+    }
+  }
+
+  /** Pads the boundary to a key's length, because an encrypted part reads a whole prefix. */
+  private byte[] lowestUpperKey(byte[] key) {
+    return Arrays.copyOf(firstUpperKey, key.length);
+  }
+
+  @Override
+  public String scanOrder() {
+    return upper.scanOrder();
+  }
+
+  private static void scanBoth(
+      Consumer<BiPredicate<byte[], byte[]>> scanLower,
+      Consumer<BiPredicate<byte[], byte[]>> scanUpper,
+      BiPredicate<byte[], byte[]> visitor) {
     boolean[] more = {true};
     scanLower.accept(
         (key, value) -> {
@@ -61,7 +86,7 @@ final class SplitRows implements Rows {
           return more[0];
         });
     if (more[0]) {
-      upper.scanAll(visitor);
+      scanUpper.accept(visitor);
     }
   }
 

@@ -269,7 +269,7 @@ public final class LeaseService implements Leases {
   private static LongSummaryStatistics windowEnds(View view, NamespaceKey pool, WorkerRange range) {
     LongSummaryStatistics ends = new LongSummaryStatistics();
     view.table(PoolNumberRecord.TABLE)
-        .scanGroup(
+        .scanNumbers(
             new PoolNumberKey(pool, 0),
             number -> number.pool().equals(pool),
             (number, record) -> {
@@ -308,7 +308,7 @@ public final class LeaseService implements Leases {
   private static boolean hasNumber(View view, NamespaceKey pool, String holder) {
     boolean[] found = new boolean[1];
     view.table(PoolNumberRecord.TABLE)
-        .scanGroup(
+        .scanNumbers(
             new PoolNumberKey(pool, 0),
             number -> number.pool().equals(pool),
             (number, record) -> {

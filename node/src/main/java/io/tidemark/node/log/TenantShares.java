@@ -30,7 +30,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -47,10 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TenantShares {
 
-  /** Sorts before the deadlines of all finished transactions. */
-  private static final TransactionDeadline ENDED_FIRST =
-      new TransactionDeadline(
-          true, 0, new TransactionKey(new TenantId("0"), TransactionKey.ID_LOWEST));
+  private static final LeaseEnd FIRST_LEASE_END =
+      new LeaseEnd(0, NamespaceKey.first(new TenantId("0")));
 
   public static final Share<RefKey> REFS =
       new Share<>(
@@ -66,14 +63,17 @@ public final class TenantShares {
           TransactionKey::tenant,
           view ->
               hasExpired(
-                  view, TransactionDeadline.TABLE, ENDED_FIRST, TransactionDeadline::endMillis));
+                  view,
+                  TransactionDeadline.TABLE,
+                  TransactionDeadline.first(true),
+                  TransactionDeadline::endMillis));
 
   public static final Share<NamespaceKey> LEASES =
       new Share<>(
           LeaseRecord.TABLE,
           NamespaceKey::first,
           NamespaceKey::tenant,
-          view -> hasExpired(view, LeaseEnd.TABLE, null, LeaseEnd::endMillis));
+          view -> hasExpired(view, LeaseEnd.TABLE, FIRST_LEASE_END, LeaseEnd::endMillis));
 
   public static final Share<NamespaceKey> POOLS =
       new Share<>(PoolRecord.TABLE, NamespaceKey::first, NamespaceKey::tenant, TenantShares::never);
@@ -170,19 +170,18 @@ public final class TenantShares {
 
   /** Returns whether the first row of an index, starting at a key, has expired. */
   private static <K extends Comparable<? super K>> boolean hasExpired(
-      View view, TableId<K, OneRow> ends, @Nullable K from, ToLongFunction<K> endMillis) {
+      View view, TableId<K, OneRow> ends, K from, ToLongFunction<K> endMillis) {
     long now = AgeRecord.servedMillis(view);
     boolean[] over = new boolean[1];
-    BiPredicate<K, OneRow> first =
-        (end, row) -> {
-          over[0] = endMillis.applyAsLong(end) <= now;
-          return false;
-        };
-    if (from == null) {
-      view.table(ends).scanAll(first);
-    } else {
-      view.table(ends).scan(from, first);
-    }
+    view.table(ends)
+        .scanUnordered(
+            from,
+            null,
+            _ -> true,
+            (end, _) -> {
+              over[0] = endMillis.applyAsLong(end) <= now;
+              return false;
+            });
     return over[0];
   }
 

@@ -115,9 +115,12 @@ public final class ExtraClockReports {
     long served = AgeRecord.servedMillis(view) + ahead;
     long[] deadline = {NOTHING_DUE};
     view.table(TransactionDeadline.TABLE)
-        .scanAll(
+        .scanUnordered(
+            TransactionDeadline.first(false),
+            null,
+            key -> !key.over(),
             (first, _) -> {
-              if (!first.over() && first.endMillis() <= served) {
+              if (first.endMillis() <= served) {
                 deadline[0] = first.endMillis();
               }
               return false;

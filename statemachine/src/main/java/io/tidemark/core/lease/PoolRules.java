@@ -138,7 +138,7 @@ final class PoolRules {
     transition
         .view()
         .table(PoolNumberRecord.TABLE)
-        .scanGroup(
+        .scanNumbers(
             new PoolNumberKey(pool, 0),
             number -> number.pool().equals(pool),
             (number, record) -> {
@@ -165,7 +165,7 @@ final class PoolRules {
     transition
         .view()
         .table(PoolNumberRecord.TABLE)
-        .scanGroup(
+        .scanNumbers(
             new PoolNumberKey(key, 0),
             number -> number.pool().equals(key),
             (number, record) -> {

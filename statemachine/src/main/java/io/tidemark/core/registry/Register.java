@@ -116,9 +116,8 @@ public final class Register {
     IdKey first = IdKey.of(tenant, id, 0);
     List<DocumentLink> links = new ArrayList<>(1);
     view.table(DocumentIndex.BY_ID)
-        .scanUnordered(
+        .scanNumbers(
             first,
-            null,
             key -> key.tenant().equals(tenant) && key.id().equals(first.id()),
             (_, link) -> links.add(link));
     List<Owner> owners = new ArrayList<>(1);

@@ -39,9 +39,11 @@ public interface ReadableTable<K extends Comparable<? super K>, V> {
   /**
    * Visits a group of keys in the {@linkplain #scanOrder store's own order}, which no rule may
    * depend on. An encrypted store must sort all keys with hidden text for any other scan, so use
-   * this one on refs, transactions, series, IDs and leases.
+   * this one on refs, transactions, series and leases. An index of deadlines is still visited by
+   * time; only the order of equal deadlines is open.
    *
-   * @param first a lower bound for the group's keys. A group is a tenant, a namespace, or one ID
+   * @param first a lower bound for the group's keys. A group is a tenant, a namespace, or a range
+   *     of deadlines
    * @param from a key of an earlier scan to continue at, which is visited again; null to start with
    *     the first
    */
@@ -51,6 +53,17 @@ public interface ReadableTable<K extends Comparable<? super K>, V> {
       Predicate<? super K> group,
       BiPredicate<? super K, ? super V> visitor) {
     scanGroup(from == null ? first : from, group, visitor);
+  }
+
+  /**
+   * Visits a group of keys that differ only in the number at their end, such as one pool's. Every
+   * store keeps these in key order, so none has to sort.
+   *
+   * @param first the group's key with the number 0
+   */
+  default void scanNumbers(
+      K first, Predicate<? super K> group, BiPredicate<? super K, ? super V> visitor) {
+    scanUnordered(first, first, group, visitor);
   }
 
   /** Identifies the order of {@link #scanUnordered}. It is empty for the order of the keys. */

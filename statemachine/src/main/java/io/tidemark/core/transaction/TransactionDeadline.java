@@ -23,6 +23,11 @@ public record TransactionDeadline(boolean over, long endMillis, TransactionKey t
           .thenComparingLong(TransactionDeadline::endMillis)
           .thenComparing(TransactionDeadline::transaction);
 
+  /** Returns a lower bound for the deadlines of either ended or undecided transactions. */
+  public static TransactionDeadline first(boolean over) {
+    return new TransactionDeadline(over, 0, TransactionKey.LOWEST);
+  }
+
   @Override
   public int compareTo(TransactionDeadline other) {
     return ORDER.compare(this, other);

@@ -65,7 +65,7 @@ public final class TransactionEnds {
         .view()
         .table(TransactionDeadline.TABLE)
         .scan(
-            new TransactionDeadline(ended, 0, TransactionKey.LOWEST),
+            TransactionDeadline.first(ended),
             (end, row) ->
                 end.over() == ended
                     && end.endMillis() <= millis
