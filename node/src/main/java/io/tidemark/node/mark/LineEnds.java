@@ -24,12 +24,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Lists where the lines of a namespace end: by the hash of the series, then by period. */
+/** Lists where the lines of a namespace end: by series in the store's own order, then by period. */
 final class LineEnds {
 
-  /** The position of a page's last line: the hash of its series, if any, and its period. */
+  /**
+   * The position of a page's last line: the hash of its series, if any, its period, and the store's
+   * order of series, unless that is the order of their hashes.
+   */
   private static final Pattern TOKEN =
-      Pattern.compile("([0-9a-f]{%d})_([0-9A-Za-z-]{0,32})".formatted(2 * RequestHash.BYTES));
+      Pattern.compile(
+          "([0-9a-f]{%d})_([0-9A-Za-z-]{0,32})(~[0-9a-f]+|)".formatted(2 * RequestHash.BYTES));
 
   private final SequencePrinting printing;
 
@@ -62,6 +66,15 @@ final class LineEnds {
               "'%s' is not a page token of this API; take next_page_token of the page before"
                   .formatted(pageToken.get())));
     }
+    String order = orderOf(view, namespace);
+    if (continues && !token.group(3).equals(order)) {
+      // The same position in another order would skip lines.
+      throw new RefusedException(
+          Problem.refused(
+              Problem.Code.PAGE_TOKEN_INVALID,
+              "the order of the lines has changed since the previous page, because the data is"
+                  + " being encrypted with a new key; list them again from the first page"));
+    }
     RequestHash lastHash = continues ? new RequestHash(token.group(1)) : null;
     PeriodLabel lastLabel = continues ? new PeriodLabel(token.group(2)) : null;
     Collector lines = new Collector(view, namespace, limit + 1, new ArrayList<>());
@@ -88,8 +101,14 @@ final class LineEnds {
             .toList(),
         found.size() > limit
             ? Optional.of(found.get(limit - 1))
-                .map(last -> last.hash().hex() + "_" + last.label().value())
+                .map(last -> last.hash().hex() + "_" + last.label().value() + order)
             : Optional.empty());
+  }
+
+  /** Returns the end of a page token, which names the order of the lines. */
+  private static String orderOf(View view, NamespaceRecord namespace) {
+    String order = Lines.areBySeries(namespace) ? view.table(SeriesRecord.TABLE).scanOrder() : "";
+    return order.isEmpty() ? "" : "~" + order;
   }
 
   private @Nullable String lastId(View view, NamespaceRecord namespace, Line line) {

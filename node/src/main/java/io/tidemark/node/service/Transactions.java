@@ -69,7 +69,7 @@ public interface Transactions {
   Result<List<NamespaceName>> namespaces(RequestContext context, String id);
 
   /**
-   * Lists transactions, ordered by id.
+   * Lists transactions, ordered by id, except for a long history in an encrypted store.
    *
    * @param state a filter; null for all
    * @param namespace a filter; null for all that the caller may read
@@ -183,7 +183,7 @@ public interface Transactions {
   }
 
   /**
-   * A page of transactions, ordered by id.
+   * A page of transactions.
    *
    * @param nextPageToken empty on the last page
    */

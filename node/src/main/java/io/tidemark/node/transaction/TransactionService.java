@@ -314,7 +314,8 @@ public final class TransactionService implements Transactions {
       @Nullable NamespaceName namespace,
       int limit,
       Optional<String> pageToken) {
-    if (pageToken.isPresent() && !TransactionKey.isId(pageToken.get())) {
+    Optional<TransactionQuery.Position> after = pageToken.flatMap(TransactionQuery.Position::parse);
+    if (pageToken.isPresent() && after.isEmpty()) {
       return Result.failure(
           Problem.refused(
               Problem.Code.PAGE_TOKEN_INVALID,
@@ -326,8 +327,8 @@ public final class TransactionService implements Transactions {
       return Result.failure(readFailure);
     }
     TransactionQuery query =
-        new TransactionQuery(context.caller(), wanted, namespace, limit, pageToken);
-    return Result.of(state.read(view -> query.page(view, printing)));
+        new TransactionQuery(context.caller(), wanted, namespace, limit, after);
+    return state.read(view -> query.page(view, printing));
   }
 
   /**

@@ -3,18 +3,24 @@ package io.tidemark.node.mark;
 import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.peer.FakePeers;
@@ -28,11 +34,17 @@ import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
+import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.store.HybridStore;
+import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -166,6 +178,56 @@ final class MarkServiceTest {
     }
     assertEquals(
         Code.PAGE_TOKEN_INVALID, problem(marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
+  }
+
+  @Test
+  void anEncryptedStoreListsEveryLineAndRefusesTokensOfAnotherOrder(@TempDir Path directory) {
+    put("{series}/{seq:3}", Reset.NONE);
+    List<String> ids = IntStream.range(10, 30).mapToObj(i -> "s" + i + "/007").toList();
+    ids.forEach(id -> value(continueAfter(id)));
+    Store clear = node.log.store();
+    try (Store encrypted = encryptedCopy(directory.resolve("one"));
+        Store rotated = encryptedCopy(directory.resolve("two"))) {
+      List<String> listed = new ArrayList<>();
+      Optional<String> token = Optional.empty();
+      do {
+        Hold page = page(encrypted, token);
+        page.lines().forEach(line -> listed.add(String.valueOf(line.lastId())));
+        token = page.nextPageToken();
+      } while (token.isPresent());
+      assertEquals(ids, listed.stream().sorted().toList());
+
+      for (List<Store> change :
+          List.of(
+              List.of(clear, encrypted), List.of(encrypted, rotated), List.of(rotated, clear))) {
+        Optional<String> former = page(change.getFirst(), Optional.empty()).nextPageToken();
+        String refusal =
+            String.valueOf(
+                assertThrows(RefusedException.class, () -> page(change.getLast(), former))
+                    .getMessage());
+        assertTrue(refusal.contains("from the first page"), refusal);
+      }
+    }
+  }
+
+  private Store encryptedCopy(Path directory) {
+    Store copy = HybridStore.openEmpty(directory, 1 << 26, DataKey.generate(MasterKey.generate()));
+    Path file = directory.resolve("snapshot");
+    node.log.store().read(view -> SnapshotFile.write(view, file));
+    SnapshotFile.load(file, copy);
+    return copy;
+  }
+
+  private Hold page(Store store, Optional<String> token) {
+    NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, NAME);
+    return store.read(
+        view ->
+            new LineEnds(node.context.printing())
+                .page(
+                    view,
+                    Objects.requireNonNull(view.table(NamespaceRecord.TABLE).get(key)),
+                    3,
+                    token));
   }
 
   @Test
