@@ -1,6 +1,7 @@
 package io.tidemark.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.ReplicatedState;
@@ -15,12 +16,25 @@ import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
+import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.limit.LimitCommand;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.EntryEncoding;
@@ -29,9 +43,12 @@ import io.tidemark.snapshot.StateHash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,12 +56,15 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Both stores produce the same rows and replies from the same log. */
+/** All stores produce the same rows and replies from the same log. */
 final class StoresAgreeTest {
 
   private static final long MAP_BYTES = 64 << 20;
   private static final int ENTRIES = 120;
+  private static final int BURST = 12;
 
   @Property(tries = 30)
   void theSameLogGivesTheSameRepliesAndTheSameRows(@ForAll long seed) throws IOException {
@@ -72,6 +92,71 @@ final class StoresAgreeTest {
     } finally {
       delete(directory);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void anEncryptedStoreAgreesWithAClearOne(long seed, @TempDir Path directory) {
+    DataKey key = DataKey.generate(MasterKey.generate());
+    try (HybridStore clear = HybridStore.openEmpty(directory.resolve("clear"), MAP_BYTES);
+        HybridStore encrypted =
+            HybridStore.openEmpty(directory.resolve("encrypted"), MAP_BYTES, key)) {
+      RandomTraffic traffic = new RandomTraffic(seed);
+      clear.writeOnly(traffic::begin);
+      encrypted.writeOnly(new RandomTraffic(seed)::begin);
+      long tiesMax = 0;
+      for (int i = 0; i < 2 * ENTRIES; i++) {
+        Entry entry = traffic.nextEntry();
+        traffic.learn(applyToBoth(clear, encrypted, traffic.nextPosition(), entry));
+        if (i % 10 == 0) {
+          Entry burst = burst(entry.envelopes().getLast(), i);
+          applyToBoth(clear, encrypted, traffic.nextPosition(), burst);
+          assertEquals(clear.read(StateHash::of), encrypted.read(StateHash::of));
+          tiesMax = Math.max(tiesMax, clear.read(StoresAgreeTest::mostEqualOpenDeadlines));
+        }
+      }
+      assertEquals(clear.read(StateHash::of), encrypted.read(StateHash::of));
+      encrypted.verifyHistory(() -> true);
+      assertTrue(tiesMax >= BURST, "equal deadlines: " + tiesMax);
+      assertTrue(clear.<Long>read(view -> view.table(PoolRecord.TABLE).rows()) >= 3);
+    }
+  }
+
+  private static List<Reply> applyToBoth(
+      HybridStore one, HybridStore other, LogPosition position, Entry entry) {
+    List<Reply> replies = one.write(tables -> ReplicatedState.apply(tables, position, entry));
+    assertEquals(replies, other.write(tables -> ReplicatedState.apply(tables, position, entry)));
+    assertEquals(one.historyTotals(), other.historyTotals());
+    return replies;
+  }
+
+  /** Returns transactions and leases with equal deadlines, and claims in several pools. */
+  private static Entry burst(Envelope sender, int round) {
+    NamespaceName sequence = new NamespaceName("burst");
+    TransactionCommand.Wanted one =
+        new TransactionCommand.Wanted(
+            sequence, 1, true, new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY));
+    List<Command> commands = new ArrayList<>();
+    commands.add(
+        new NamespaceCommand.PutNamespace(
+            sequence,
+            NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
+            Precondition.none()));
+    for (int i = 0; i < BURST; i++) {
+      String name = "b%d-%d".formatted(round, i);
+      commands.add(new TransactionCommand.Reserve(name, List.of(one), "", 10_000, List.of()));
+      commands.add(new LeaseCommand.Acquire(new NamespaceName(name), "holder", 10_000));
+      commands.add(
+          new LeaseCommand.ClaimNumber(new NamespaceName("pool-" + i % 3), name, 3, 30_000));
+    }
+    return new Entry(commands.stream().map(command -> withCommand(sender, command)).toList());
+  }
+
+  private static long mostEqualOpenDeadlines(View view) {
+    Map<Long, Long> counts = new HashMap<>();
+    view.table(TransactionDeadline.TABLE)
+        .scanAll((key, _) -> !key.over() && counts.merge(key.endMillis(), 1L, Long::sum) > 0);
+    return counts.values().stream().max(Long::compare).orElse(0L);
   }
 
   @Test
