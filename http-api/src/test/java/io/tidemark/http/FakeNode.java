@@ -30,6 +30,7 @@ import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Decoding;
 import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Documents;
+import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.IdRun;
@@ -165,6 +166,7 @@ final class FakeNode
   final FakeLeases leases = new FakeLeases(this::denial);
   final FakeEvents events = new FakeEvents(this::denial);
   final FakeTransactions transactions = new FakeTransactions(this::denial);
+  final FakeEncryption encryption = new FakeEncryption(this::denial);
   final FakeLimits limits = new FakeLimits(this::denial);
   final FakeCompensations compensations = new FakeCompensations(this::denial);
 
@@ -361,6 +363,11 @@ final class FakeNode
   @Override
   public ClusterMembership membership() {
     return this;
+  }
+
+  @Override
+  public Encryption encryption() {
+    return encryption;
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.encryption.KeySource;
 import io.tidemark.node.encryption.KeySourceException;
 import io.tidemark.node.identity.DataDirectory;
@@ -176,6 +177,9 @@ public final class Node implements NodeServices {
     RaftMember started = new MemberStart(config, ports, this::waiting).run();
     member = started;
     progress = "registering";
+    EncryptionComponents encryption =
+        new EncryptionComponents(config, keySource, started::keyStatus, started::advanceKeyChange);
+    started.reportKeysWith(encryption.reporter());
     Serving begun =
         new Serving(
             config,
@@ -184,6 +188,7 @@ public final class Node implements NodeServices {
             started.roster(),
             started::read,
             started::openBackup,
+            encryption,
             applied,
             registry,
             faults,

@@ -9,6 +9,7 @@ import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Decoding;
 import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Documents;
+import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
 import io.tidemark.node.service.Imports;
@@ -34,6 +35,7 @@ record ServiceSet(
     ClusterOperations operations,
     ClusterMembership membership,
     ClusterLimits limits,
+    Encryption encryption,
     Backups backups,
     AccessControl access,
     Tokens tokens,

@@ -25,6 +25,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
 import io.tidemark.node.imports.ImportService;
@@ -134,6 +135,7 @@ public final class Serving implements DrainService.Work {
   private final Confirmation confirmation;
   private final AccessComponents access;
   private final CompensationComponents compensations;
+  private final EncryptionComponents encryption;
   private final IdIssuing guarded;
   private final ServingNode services;
   private final @Nullable ScheduledExecutorService backupThread;
@@ -146,6 +148,7 @@ public final class Serving implements DrainService.Work {
       MembershipChanger roster,
       StateReader state,
       BackupSource backupSource,
+      EncryptionComponents encryption,
       AppliedWatch applied,
       MeterRegistry registry,
       FaultHandler faults,
@@ -163,6 +166,7 @@ public final class Serving implements DrainService.Work {
     this.scheduler = scheduler;
     this.state = state;
     this.applied = applied;
+    this.encryption = encryption;
     SecureRandom random = new SecureRandom();
     this.log = log;
     this.leaderTracker = new LeaderTracker(log, limits, nanos);
@@ -275,6 +279,8 @@ public final class Serving implements DrainService.Work {
                 new UpgradeService(commands, state, quorumRead, peers, leaderTracker)),
             new MembershipService(extraReports.around(roster), log, leaderTracker, nanos),
             new LimitService(commands, state, quorumRead, leaderTracker),
+            encryption.service(
+                commands, state, quorumRead, leaderTracker, peers, disk::reserveBytes),
             backups,
             access.accessControl(),
             access.tokens(),
@@ -385,6 +391,7 @@ public final class Serving implements DrainService.Work {
     }
     long deadline = nanos.getAsLong() + millisMax * 1_000_000;
     compensations.close();
+    encryption.close();
     issuing.close(STOPPING);
     boolean quiet = issuing.awaitIdle(millisMax);
     Issuers open = issuers;
@@ -466,6 +473,7 @@ public final class Serving implements DrainService.Work {
         () -> extraReports.poll(periodClock.majorityMillis()));
     access.start(scheduler, proposer);
     compensations.start(scheduler, registry);
+    encryption.start(proposer, registry);
     Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
     issuing.open(opened);
     issuers = opened; // // Last, so that a concurrent drain never sees a half-open node.

@@ -18,7 +18,8 @@ import picocli.CommandLine.Command;
       CheckQuorumCommand.class,
       CheckLagCommand.class,
       CheckDiskCommand.class,
-      CheckClockCommand.class
+      CheckClockCommand.class,
+      CheckEncryptionCommand.class
     },
     footer = {"", "Example:", "  tidemark check quorum --endpoints http://10.0.0.1:8080"})
 public final class CheckCommand {}

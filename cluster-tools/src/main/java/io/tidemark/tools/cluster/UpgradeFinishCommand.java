@@ -7,6 +7,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
+import io.tidemark.tools.output.NewRoute;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,9 +34,9 @@ final class UpgradeFinishCommand implements Callable<Integer> {
       return ExitCode.FAILED.code();
     }
     ApiResult result =
-        UpgradeCalls.send(client, ApiCall.idempotent("POST", UpgradeCalls.PATH + "/finish", null));
+        NewRoute.send(client, ApiCall.idempotent("POST", "/v1/cluster/upgrade/finish", null));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return UpgradeCalls.print(spec, result);
+      return NewRoute.print(spec, result);
     }
     FinishedUpgrade finished = response.as(FinishedUpgrade.class);
     CommandOutput.print(

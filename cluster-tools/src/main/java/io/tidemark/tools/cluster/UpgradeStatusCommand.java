@@ -8,6 +8,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.NewRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -33,11 +34,11 @@ final class UpgradeStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ApiResult result = UpgradeCalls.send(client, ApiCall.get(UpgradeCalls.PATH));
+    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/cluster/upgrade"));
     if (!(result instanceof ApiResult.Response response)
         || !response.succeeded()
         || client.output() == ClientOptions.Output.JSON) {
-      return UpgradeCalls.print(spec, result);
+      return NewRoute.print(spec, result);
     }
     Upgrade upgrade = response.as(Upgrade.class);
     List<List<String>> rows = upgrade.members().stream().map(UpgradeStatusCommand::row).toList();

@@ -7,6 +7,16 @@ import picocli.CommandLine.Command;
     name = "encryption",
     description = "Manage encryption at rest and its keys.",
     synopsisSubcommandLabel = "COMMAND",
-    footer = {"", "Examples:", "  tidemark encryption keygen master.key"},
-    subcommands = {EncryptionKeygenCommand.class})
+    footer = {
+      "",
+      "Examples:",
+      "  tidemark encryption keygen master.key",
+      "  tidemark encryption enable --wait"
+    },
+    subcommands = {
+      EncryptionKeygenCommand.class,
+      EncryptionEnableCommand.class,
+      EncryptionStatusCommand.class,
+      EncryptionRotateCommand.class
+    })
 public final class EncryptionCommand {}

@@ -22,6 +22,7 @@ public record ProblemType(String code, int status, String title) {
       case MEMBER_UNFIT -> named(code.name(), 409, "Member unfit");
       case MEMBER_NOT_READY -> named(code.name(), 409, "Member not ready");
       case MEMBERSHIP_CONFLICT -> named(code.name(), 409, "Membership conflict");
+      case ENCRYPTION_CONFLICT -> named(code.name(), 409, "Encryption conflict");
       case QUORUM_AT_RISK -> named(code.name(), 409, "Quorum at risk");
       case LAST_SERVING_MEMBER -> named(code.name(), 409, "Last serving member");
       case SNAPSHOT_RUNNING -> named(code.name(), 409, "Snapshot running");

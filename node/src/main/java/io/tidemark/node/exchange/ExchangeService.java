@@ -57,6 +57,7 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.PENDING, exchange);
     addMethod(builder, PeerRpc.OFFER_CHECKPOINT, exchange);
     addMethod(builder, PeerRpc.READ_CHECKPOINT, exchange);
+    addMethod(builder, PeerRpc.REPORT_KEYS, exchange);
     return builder.build();
   }
 

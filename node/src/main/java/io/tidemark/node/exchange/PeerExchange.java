@@ -32,6 +32,10 @@ public interface PeerExchange {
 
   CompletableFuture<Pending.Response> pending(Pending.Request request);
 
+  default CompletableFuture<ReportKeys.Response> reportKeys(ReportKeys.Request request) {
+    return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
+  }
+
   default CompletableFuture<OfferCheckpoint.Response> offerCheckpoint(
       OfferCheckpoint.Request request) {
     return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));

@@ -91,6 +91,13 @@ public final class PeerRpc<Q, A> {
           ReadCheckpoint.Response.class,
           PeerExchange::readCheckpoint);
 
+  public static final PeerRpc<ReportKeys.Request, ReportKeys.Response> REPORT_KEYS =
+      new PeerRpc<>(
+          "ReportKeys",
+          ReportKeys.Request.class,
+          ReportKeys.Response.class,
+          PeerExchange::reportKeys);
+
   private final MethodDescriptor<Q, A> descriptor;
   private final BiFunction<PeerExchange, Q, CompletableFuture<A>> handler;
 

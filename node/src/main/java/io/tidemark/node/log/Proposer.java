@@ -8,6 +8,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -58,6 +59,9 @@ public final class Proposer {
 
   /** The weight of one public key of a token issuer, which has up to a kilobyte. */
   private static final int JWK_WEIGHT = 3;
+
+  /** This much padding counts as one plain command. */
+  private static final int PADDING_BYTES_PER_WEIGHT = 256;
 
   private final ReplicatedLog log;
   private final NodeName self;
@@ -287,6 +291,7 @@ public final class Proposer {
       case TokenCommand.RenewIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
       case RegistryCommand.Import c -> 1 + c.rows().size();
       case RegistryCommand.Resume c -> 1 + c.marks().size();
+      case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
       default -> 1;
     };
   }

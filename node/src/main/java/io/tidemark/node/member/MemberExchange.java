@@ -17,6 +17,7 @@ import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.exchange.ReadCheckpoint;
 import io.tidemark.node.exchange.ReadIndex;
+import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
@@ -27,6 +28,7 @@ import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.KeyReporter;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.SnapshotResult;
 import java.util.concurrent.CompletableFuture;
@@ -56,7 +58,8 @@ final class MemberExchange implements PeerExchange {
       MemberChanges changes,
       MembershipWatch membership,
       OnDemandSnapshots snapshot,
-      CheckpointExchange checkpoints) {}
+      CheckpointExchange checkpoints,
+      KeyReporter keys) {}
 
   /**
    * @param directory must have an identity
@@ -251,6 +254,17 @@ final class MemberExchange implements PeerExchange {
     return now == null || !request.clusterId().equals(identity().clusterId())
         ? noTransfer(request.clusterId())
         : now.checkpoints().handle(request);
+  }
+
+  @Override
+  public CompletableFuture<ReportKeys.Response> reportKeys(ReportKeys.Request request) {
+    Running now = running;
+    return now == null || !request.clusterId().equals(identity().clusterId())
+        ? CompletableFuture.failedFuture(
+            new IllegalStateException(
+                "node %s of cluster %s can't report the keys of cluster %s now"
+                    .formatted(identity().node(), identity().clusterId(), request.clusterId())))
+        : now.keys().report(request.reload()).thenApply(ReportKeys.Response::new);
   }
 
   private <T> CompletableFuture<T> noTransfer(String clusterId) {

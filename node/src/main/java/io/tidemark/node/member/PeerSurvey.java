@@ -11,8 +11,10 @@ import io.tidemark.node.exchange.Inquiry;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Pending;
+import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -32,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends requests to members in parallel. Each request has its own deadline. */
 final class PeerSurvey implements Peers {
+
+  private static final long PENDING_MILLIS_MAX = 2_000;
 
   private final Division division;
   private final ExchangeClient client;
@@ -158,6 +163,38 @@ final class PeerSurvey implements Peers {
             timeoutMillis)
         .thenApply(Pending.Response::member)
         .exceptionally(silent -> Optional.empty());
+  }
+
+  @Override
+  public CompletableFuture<SortedMap<NodeName, Optional<KeyReport>>> keyReports(
+      boolean reload, long timeoutMillis) {
+    ReportKeys.Request request = new ReportKeys.Request(division.clusterId(), reload);
+    return pending(PENDING_MILLIS_MAX)
+        .thenCompose(
+            joining -> {
+              SortedMap<NodeName, HostPort> members = allMembers();
+              joining.ifPresent(
+                  node -> members.put(node.name(), HostPort.parse(node.raftAddress())));
+              SortedMap<NodeName, Optional<KeyReport>> reports = new ConcurrentSkipListMap<>();
+              List<CompletableFuture<Void>> received = new ArrayList<>();
+              members.forEach(
+                  (name, address) ->
+                      received.add(
+                          keyReport(name, address, request, timeoutMillis)
+                              .thenAccept(report -> reports.put(name, report))));
+              return all(received).thenApply(_ -> reports);
+            });
+  }
+
+  private CompletableFuture<Optional<KeyReport>> keyReport(
+      NodeName name, HostPort address, ReportKeys.Request request, long timeoutMillis) {
+    CompletableFuture<ReportKeys.Response> response =
+        name.equals(division.self())
+            ? local.reportKeys(request).orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
+            : client.call(name, address, PeerRpc.REPORT_KEYS, request, timeoutMillis);
+    return response
+        .thenApply(body -> Optional.of(body.report()))
+        .exceptionally(_ -> Optional.empty());
   }
 
   /**

@@ -28,6 +28,7 @@ import io.tidemark.node.member.watch.ConnectionWatch;
 import io.tidemark.node.member.watch.LeaderWatch;
 import io.tidemark.node.member.watch.MajorityWatch;
 import io.tidemark.node.member.watch.PeerProgressWatch;
+import io.tidemark.node.peer.KeyReporter;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
@@ -92,6 +93,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final PeerIdentity peerIdentity;
   private final CertificateWatch certificate;
   private final ScheduledExecutorService timer;
+  private volatile KeyReporter keyReporter = KeyReporter.STARTING;
 
   /**
    * Everything that is needed to start a member.
@@ -185,7 +187,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             membership,
             new OnDemandSnapshots(
                 new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
-            checkpoints));
+            checkpoints,
+            reload -> keyReporter.report(reload)));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
     this.certificate =
@@ -313,6 +316,11 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   /** See {@link ReplicaStateMachine#advanceKeyChange}. */
   public KeyStatus.Need advanceKeyChange() {
     return stateMachine.advanceKeyChange();
+  }
+
+  /** Sets what responds to requests for this member's encryption state. */
+  public void reportKeysWith(KeyReporter reporter) {
+    keyReporter = reporter;
   }
 
   /** See {@link ReplicaStateMachine#openBackup}. */

@@ -5,6 +5,7 @@ import io.tidemark.core.value.NodeName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -68,6 +69,16 @@ public interface Peers {
    *     respond
    */
   CompletableFuture<Optional<PendingMember>> pending(long timeoutMillis);
+
+  /**
+   * Requests the encryption state of every member, including this node and one that is being added.
+   *
+   * @param reload whether each should read its master keys again first
+   * @return completes normally; a report is empty if its member did not respond within the timeout,
+   *     or runs a release without encryption
+   */
+  CompletableFuture<SortedMap<NodeName, Optional<KeyReport>>> keyReports(
+      boolean reload, long timeoutMillis);
 
   /** Returns the names of all members that this node knows, including itself. */
   List<NodeName> members();

@@ -78,6 +78,17 @@ public final class DiskWatch implements DiskGuard {
     var _ = statuses.get().thenAccept(members -> evaluate(members, records));
   }
 
+  /** Returns the space to keep free on a disk of this size. */
+  public long reserveBytes(long diskTotalBytes) {
+    return reserveBytes(diskTotalBytes, state.read(DiskWatch::records));
+  }
+
+  private long reserveBytes(long diskTotalBytes, long records) {
+    return configuredBytes >= 0
+        ? configuredBytes
+        : Math.min(BASE_BYTES + records * BYTES_PER_RECORD, diskTotalBytes / 10);
+  }
+
   private static long records(View view) {
     return TableLimits.used(view, RefRecord.TABLE)
         + TableLimits.used(view, TransactionRecord.TABLE)
@@ -121,10 +132,7 @@ public final class DiskWatch implements DiskGuard {
     if (vitals == null || vitals.diskTotalBytes() <= 0) {
       return null;
     }
-    long reserve =
-        configuredBytes >= 0
-            ? configuredBytes
-            : Math.min(BASE_BYTES + records * BYTES_PER_RECORD, vitals.diskTotalBytes() / 10);
+    long reserve = reserveBytes(vitals.diskTotalBytes(), records);
     return vitals.diskUsableBytes() < reserve
         ? "%s has %d MiB of free disk space, less than the reserve of %d MiB"
             .formatted(

@@ -39,6 +39,9 @@ public interface ServingNode {
   /** Returns the service for the limits of the history. */
   ClusterLimits limits();
 
+  /** Returns the service for encryption at rest. */
+  Encryption encryption();
+
   /** Returns the backup service. */
   Backups backups();
 

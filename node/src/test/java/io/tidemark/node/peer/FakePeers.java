@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 
 /** Three members, some of which report every index as applied. */
 public final class FakePeers implements Peers {
@@ -37,6 +40,10 @@ public final class FakePeers implements Peers {
 
   /** The member statuses to report. */
   public volatile List<MemberStatus> statuses = List.of();
+
+  /** Returns the members' key reports; its argument says whether they should reload. */
+  public volatile Function<Boolean, SortedMap<NodeName, Optional<KeyReport>>> keyReports =
+      _ -> new TreeMap<>();
 
   private final Queue<List<MemberStatus>> first = new ConcurrentLinkedQueue<>();
 
@@ -86,6 +93,12 @@ public final class FakePeers implements Peers {
   @Override
   public CompletableFuture<Optional<PendingMember>> pending(long timeoutMillis) {
     return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  @Override
+  public CompletableFuture<SortedMap<NodeName, Optional<KeyReport>>> keyReports(
+      boolean reload, long timeoutMillis) {
+    return CompletableFuture.completedFuture(keyReports.apply(reload));
   }
 
   @Override

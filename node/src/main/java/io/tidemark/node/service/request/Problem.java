@@ -157,6 +157,8 @@ public record Problem(
     SNAPSHOT_RUNNING,
     /** The member could not write its snapshot. */
     SNAPSHOT_FAILED,
+    /** There is no key to rotate, or no new master key to rotate to. */
+    ENCRYPTION_CONFLICT,
     /** The backup could not be written. */
     BACKUP_FAILED,
     /** Too many requests are already waiting on this node. */

@@ -1,4 +1,4 @@
-package io.tidemark.tools.cluster;
+package io.tidemark.tools.output;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
@@ -7,21 +7,18 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
-import io.tidemark.tools.output.CommandOutput;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Sends requests about an upgrade, passing over nodes of releases that don't have the routes. */
-final class UpgradeCalls {
+/** Sends requests to a route that earlier releases lack, passing over the nodes that run one. */
+public final class NewRoute {
 
-  static final String PATH = "/v1/cluster/upgrade";
-
-  private UpgradeCalls() {}
+  private NewRoute() {}
 
   /** Returns the result from the first upgraded node, or else a 404 or why no node responded. */
-  static ApiResult send(ClientOptions client, ApiCall call) {
+  public static ApiResult send(ClientOptions client, ApiCall call) {
     List<Endpoint> endpoints = new ArrayList<>(client.endpoints());
     ApiResult result = new ApiClient(endpoints).call(client.addressed(call));
     while (result instanceof ApiResult.Response response
@@ -34,7 +31,7 @@ final class UpgradeCalls {
   }
 
   /** Prints a result as it is, but explains a 404. Returns the exit code. */
-  static int print(CommandSpec spec, ApiResult result) {
+  public static int print(CommandSpec spec, ApiResult result) {
     if (result instanceof ApiResult.Response response && isFromEarlierRelease(response)) {
       return CommandOutput.fail(
           spec,

@@ -1,0 +1,70 @@
+package io.tidemark.http.resource.cluster;
+
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.Post;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Permission;
+import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.cluster.EncryptionStatus;
+import io.tidemark.http.api.cluster.KeyRotationRequest;
+import io.tidemark.http.edge.EmptyBody;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.service.Encryption.KeyKind;
+import io.tidemark.node.service.request.Problem.Code;
+import java.util.Locale;
+
+/** {@code /v1/cluster/encryption}: encryption at rest. */
+@Controller(value = "/v1/cluster/encryption", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Cluster")
+final class EncryptionResource {
+
+  private final Services services;
+
+  EncryptionResource(Services services) {
+    this.services = services;
+  }
+
+  /** Show the encryption keys, and how far each member's files use them. */
+  @Get
+  @RequiresPermission(Permission.MONITOR)
+  EncryptionStatus getEncryption(Exchange exchange) throws ApiErrorException {
+    return EncryptionStatus.of(
+        valueOrThrow(services.open().encryption().status(exchange.context())));
+  }
+
+  /** Enable encryption at rest. The members then encrypt their files in the background. */
+  @Post("/enable")
+  @RequiresPermission(Permission.OPERATE)
+  @EmptyBody
+  @Errors({Code.UNKNOWN_FEATURE, Code.MEMBER_NOT_READY, Code.MEMBER_UNFIT})
+  EncryptionStatus enableEncryption(Exchange exchange) throws ApiErrorException {
+    return EncryptionStatus.of(
+        valueOrThrow(services.open().encryption().enable(exchange.context())));
+  }
+
+  /** Rotate the master key or the data key. The members then replace files in the background. */
+  @Post("/rotate")
+  @RequiresPermission(Permission.OPERATE)
+  @Errors({
+    Code.UNKNOWN_FEATURE,
+    Code.MEMBER_NOT_READY,
+    Code.MEMBER_UNFIT,
+    Code.ENCRYPTION_CONFLICT,
+    Code.PRECONDITION_FAILED
+  })
+  EncryptionStatus rotateEncryptionKey(Exchange exchange, @Body KeyRotationRequest request)
+      throws ApiErrorException {
+    KeyKind kind = KeyKind.valueOf(request.key().toUpperCase(Locale.ROOT));
+    return EncryptionStatus.of(
+        valueOrThrow(
+            services.open().encryption().rotate(exchange.context(), kind, request.replaces())));
+  }
+}
