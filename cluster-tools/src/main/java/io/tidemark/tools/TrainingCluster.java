@@ -1,7 +1,9 @@
 package io.tidemark.tools;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.tools.client.Endpoint;
@@ -10,6 +12,7 @@ import io.tidemark.tools.server.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Two members in this process, on free ports. Many of a server's classes handle peer traffic, so a
- * single member would leave them out of the AOT cache. Not thread-safe.
+ * single member would leave them out of the AOT cache. They encrypt their data, which loads the
+ * ciphers in addition to what other clusters need. Not thread-safe.
  */
 final class TrainingCluster implements AutoCloseable {
   private static final int NODES = 2;
@@ -47,18 +51,22 @@ final class TrainingCluster implements AutoCloseable {
     for (int i = 0; i < NODES; i++) {
       peers.put(new NodeName("n" + (i + 1)), addresses.get(NODES + i));
     }
+    Path keyFile =
+        Files.writeString(directory.resolve("master.key"), MasterKey.generate().reveal());
+    MasterKeyConfig keys = new MasterKeyConfig(keyFile, null);
     List<NodeConfig> all = new ArrayList<>();
     peers.forEach(
         (name, raft) ->
             all.add(
                 new NodeConfig(
-                    name,
-                    directory.resolve(name.toString()),
-                    addresses.get(all.size()),
-                    raft,
-                    peers,
-                    null,
-                    NodeLimits.DEFAULT)));
+                        name,
+                        directory.resolve(name.toString()),
+                        addresses.get(all.size()),
+                        raft,
+                        peers,
+                        null,
+                        NodeLimits.DEFAULT)
+                    .withMasterKeys(keys)));
     this.configs = all;
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.state.ClusterRecord;
@@ -88,6 +89,8 @@ public final class Node implements NodeServices {
 
   private static final long MIGRATION_MILLIS = 1_000;
 
+  private static final long UNUSED_KEY_MILLIS = 1_000;
+
   private static final long CLOCK_MILLIS = 10_000;
 
   /** Sized so that commands are rejected at the row limit long before the store is full. */
@@ -108,6 +111,7 @@ public final class Node implements NodeServices {
   private volatile String progress = "starting";
   private volatile boolean draining;
   private volatile boolean migrated;
+  private volatile boolean keyUseChecked;
   private volatile DiskSpace disk = DiskSpace.UNKNOWN;
   private volatile @Nullable RaftMember member;
   private volatile @Nullable ClockWatch clock;
@@ -216,6 +220,11 @@ public final class Node implements NodeServices {
         () -> disk = DiskSpace.of(config.dataDir(), stores));
     Recurring.run(
         drainThread, "check the migration", MIGRATION_MILLIS, () -> checkMigration(started));
+    Recurring.run(
+        drainThread,
+        "check that the master key is used",
+        UNUSED_KEY_MILLIS,
+        () -> warnOfUnusedKey(started));
     begun.start(number -> registered(started, number));
   }
 
@@ -360,6 +369,20 @@ public final class Node implements NodeServices {
       LOG.info("node {} serves as incarnation {}", config.name(), number);
     } catch (IOException e) {
       faults.halt(new Fault(Fault.Cause.LOG_FAILED, "the identity file can't be written", e));
+    }
+  }
+
+  /** Warns once, after the node has caught up: an earlier state may predate the encryption. */
+  private void warnOfUnusedKey(RaftMember running) {
+    if (keyUseChecked || keySource.all().isEmpty() || !trouble().isEmpty()) {
+      return;
+    }
+    keyUseChecked = true;
+    if (running.read(view -> EncryptionRecord.of(view) == null)) {
+      LOG.warn(
+          "node {} has a master key, but the cluster's data is not encrypted; once all nodes have"
+              + " the key, run: tidemark encryption enable",
+          config.name());
     }
   }
 

@@ -134,7 +134,7 @@ final class StartRefusalIT {
   }
 
   /** Every file below with a digest of its bytes. */
-  private static SortedMap<String, String> contents(Path root) {
+  static SortedMap<String, String> contents(Path root) {
     SortedMap<String, String> contents = new TreeMap<>();
     try (Stream<Path> files = Files.walk(root)) {
       for (Path file : files.toList()) {

@@ -34,6 +34,7 @@ public final class Probe {
    * @param skips the log entries that it skips; null from a version that can't skip entries
    * @param rootKey the root key for a cluster that it founds, as {@link RootKey#text}; null for
    *     none
+   * @param masterKeys the ids of its master keys, the primary first
    */
   public record Response(
       String node,
@@ -44,11 +45,14 @@ public final class Probe {
       long membersIndex,
       ObservedProgress seen,
       @Nullable Skips skips,
-      @Nullable String rootKey) {
+      @Nullable String rootKey,
+      List<String> masterKeys) {
 
     public Response {
       peers = new TreeMap<>(peers);
       listeners = new TreeSet<>(listeners);
+      // A version without encryption doesn't send the field.
+      masterKeys = masterKeys == null ? List.of() : List.copyOf(masterKeys);
     }
   }
 

@@ -69,6 +69,9 @@ import org.jspecify.annotations.Nullable;
  *       mismatch}. So the founders always agree on whether the cluster requires authentication.
  * </ol>
  *
+ * <p>A founder with another primary master key is a {@linkplain PeerObservation#ifSameMasterKey
+ * mismatch} too. That only delays a step, so the invariants don't depend on it.
+ *
  * <p>A second formed id requires that every disk was wiped in between. By 1, each disk has one id
  * at a time. Only the initiator generates ids, and by 4 only when all disks are empty.
  */

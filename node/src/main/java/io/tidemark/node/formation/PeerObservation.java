@@ -1,6 +1,7 @@
 package io.tidemark.node.formation;
 
 import io.tidemark.core.access.RootKey;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ public sealed interface PeerObservation {
   /** The peer responded, but has not read its disk yet. */
   record Starting() implements PeerObservation {}
 
-  /** The peer has a different name, peer list or root key than expected. */
+  /** The peer has a different name, peer list, root key or master key than expected. */
   record Mismatch(String detail) implements PeerObservation {}
 
   /**
@@ -30,6 +31,26 @@ public sealed interface PeerObservation {
         : new Mismatch(
             "was given %s, this node %s; give all nodes of a new cluster the same root_key_file, or none"
                 .formatted(named(theirs), named(own)));
+  }
+
+  /**
+   * Returns a mismatch for a peer that has not formed a cluster yet and has another primary master
+   * key. The first leader's key encrypts the cluster, and any founder may become that leader.
+   *
+   * @param theirs the ids of the peer's master keys, the primary first
+   * @param own those of this node
+   */
+  default PeerObservation ifSameMasterKey(List<String> theirs, List<String> own) {
+    boolean founder = this instanceof At(Stage stage, _) && !(stage instanceof Stage.Formed);
+    return !founder || primary(theirs).equals(primary(own))
+        ? this
+        : new Mismatch(
+            "was given %s, this node %s; give all nodes of a new cluster the same first key in encryption_key_file or encryption_key_command, or none"
+                .formatted(primary(theirs), primary(own)));
+  }
+
+  private static String primary(List<String> masterKeys) {
+    return masterKeys.isEmpty() ? "no master key" : "master key " + masterKeys.getFirst();
   }
 
   private static String named(@Nullable RootKey root) {

@@ -1,5 +1,6 @@
 package io.tidemark.node.member;
 
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -11,11 +12,16 @@ import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.replica.KeyStatus;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Queries the members and a joining node on behalf of the leader's {@link ChangePlan}. */
 final class ClusterInspector implements ChangePlan.ClusterAccess {
@@ -26,12 +32,19 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
   private final PeerSurvey survey;
   private final ExchangeClient client;
   private final List<String> agreed;
+  private final Supplier<KeyStatus> keys;
 
   /**
    * @param agreed the log entries that the members have agreed to skip
+   * @param keys the keys of this node's files
    */
   ClusterInspector(
-      Division division, PeerSurvey survey, ExchangeClient client, List<String> agreed) {
+      Division division,
+      PeerSurvey survey,
+      ExchangeClient client,
+      List<String> agreed,
+      Supplier<KeyStatus> keys) {
+    this.keys = keys;
     this.agreed = List.copyOf(agreed);
     this.division = division;
     this.survey = survey;
@@ -79,6 +92,14 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
                   moves ? ", or with --move node if it has its data directory" : ""));
     }
     boolean ours = division.clusterId().equals(response.clusterId());
+    boolean applies =
+        response.phase() == Probe.Phase.APPLICANT || response.phase() == Probe.Phase.JOINING;
+    SortedSet<String> missing = ours && applies ? missingMasterKeys(response) : new TreeSet<>();
+    if (!missing.isEmpty()) {
+      return ineligible(
+          "the cluster is encrypted, and node %s lacks master key %s; restart it with the members' keys in --encryption-key-file or --encryption-key-command"
+              .formatted(node, String.join(" and ", missing)));
+    }
     return switch (response.phase()) {
       case STARTING -> notYet("node %s is starting".formatted(node));
       case APPLICANT -> {
@@ -101,6 +122,15 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
                       .formatted(node, division.clusterId()))
               : wrongCluster(node, response);
     };
+  }
+
+  /** A new node gets the leader's files, which may still need a former key during a rotation. */
+  private SortedSet<String> missingMasterKeys(Probe.Response response) {
+    KeyStatus status = keys.get();
+    return Stream.concat(Stream.ofNullable(status.current()), status.inUse().stream())
+        .map(WrappedKey::masterKeyId)
+        .filter(id -> !response.masterKeys().contains(id))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**

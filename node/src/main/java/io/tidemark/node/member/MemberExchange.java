@@ -1,6 +1,7 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Admit;
@@ -46,6 +47,7 @@ final class MemberExchange implements PeerExchange {
   private final DrainControl drainControl;
   private final PeerProgressStore book;
   private final Probe.Skips skips;
+  private final MasterKeys masterKeys;
   private volatile @Nullable Running running;
 
   /** The components that exist once Raft is running. */
@@ -70,13 +72,15 @@ final class MemberExchange implements PeerExchange {
       SelfReport self,
       DrainControl drainControl,
       PeerProgressStore book,
-      Probe.Skips skips) {
+      Probe.Skips skips,
+      MasterKeys masterKeys) {
     this.directory = directory;
     this.httpAddress = httpAddress;
     this.self = self;
     this.drainControl = drainControl;
     this.book = book;
     this.skips = skips;
+    this.masterKeys = masterKeys;
   }
 
   void open(Running member) {
@@ -86,7 +90,8 @@ final class MemberExchange implements PeerExchange {
   @Override
   public CompletableFuture<Probe.Response> probe(Probe.Request request) {
     return CompletableFuture.completedFuture(
-        StartExchange.recorded(identity(), book.of(new NodeName(request.node())), skips));
+        StartExchange.recorded(
+            identity(), book.of(new NodeName(request.node())), skips, masterKeys));
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.tidemark.node.member.start.AddressBook;
 import io.tidemark.node.member.start.AddressCheck;
 import io.tidemark.node.member.start.ClusterMove;
 import io.tidemark.node.member.start.FirstStart;
+import io.tidemark.node.member.start.MasterKeyCheck;
 import io.tidemark.node.member.start.MembershipCheck;
 import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.ProbeRounds;
@@ -84,7 +85,7 @@ public final class MemberStart {
    */
   public RaftMember run() throws StartRefusedException, InterruptedException {
     StartExchange exchange =
-        new StartExchange(config, new TransportReport(ports.self(), transport));
+        new StartExchange(config, new TransportReport(ports.self(), transport), ports.masterKeys());
     DataDirectory directory = null;
     boolean started = false;
     try {
@@ -132,8 +133,10 @@ public final class MemberStart {
     AddressBook addresses = AddressBook.open(directory.addresses());
     ClusterMove clusterMove = new ClusterMove(config, directory, addresses, client, progress);
     Move move = Move.NONE;
+    StoredLog checkedLog = null;
     if (existing.isPresent()) {
       requireSameCluster(existing.get());
+      checkedLog = MasterKeyCheck.require(storageOf(directory, existing.get()), ports.masterKeys());
       clusterMove.updateIdentity();
       move = new AddressCheck(config, addresses, client).check(directory.identity().orElseThrow());
       if (existing.get().phase() != Identity.Phase.PREPARED) {
@@ -168,12 +171,11 @@ public final class MemberStart {
     if (existing.isEmpty() && config.join() != null) {
       first.awaitAdmission(config.join(), exchange);
     } else {
-      first.form(rootKey);
+      first.form(rootKey, MasterKeyCheck.ids(ports.masterKeys()));
     }
     Identity identity = directory.identity().orElseThrow();
     peerIdentity.setCluster(identity.clusterId());
-    RaftStorageFiles files =
-        new RaftStorageFiles(directory.raft(), directory.replica(), identity.clusterId());
+    RaftStorageFiles files = storageOf(directory, identity);
     if (existing.isPresent()
         && identity.phase() == Identity.Phase.JOINING
         && identity.processNonce().isEmpty()) {
@@ -186,7 +188,11 @@ public final class MemberStart {
           "node %s is a member of cluster %s, but %s has no Raft storage of it; restore the directory, or remove the node from the cluster and re-add it as a new peer with an empty one"
               .formatted(config.name(), identity.clusterId(), directory.raft()));
     }
-    StoredLog log = files.readLog();
+    // Forming, joining and moving may have replaced the storage since the keys were checked.
+    boolean untouched =
+        move == Move.NONE
+            && existing.filter(known -> known.phase() == Identity.Phase.FORMED).isPresent();
+    StoredLog log = untouched && checkedLog != null ? checkedLog : files.readLog();
     SkipAgreement skips =
         new SkipAgreement(
             config.name(),
@@ -216,6 +222,10 @@ public final class MemberStart {
     }
     log.repair();
     return new RaftMember.Setup(config, ports, directory, book, addresses, transport, peerIdentity);
+  }
+
+  private static RaftStorageFiles storageOf(DataDirectory directory, Identity identity) {
+    return new RaftStorageFiles(directory.raft(), directory.replica(), identity.clusterId());
   }
 
   private void requireSameCluster(Identity identity) throws StartRefusedException {

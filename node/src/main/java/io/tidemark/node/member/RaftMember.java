@@ -168,7 +168,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
                     survey,
                     client,
                     SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null)
-                        .agreed())));
+                        .agreed(),
+                    stateMachine::keyStatus)));
     this.checkpoints =
         new CheckpointExchange(
             division,
@@ -224,7 +225,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             new TransportReport(setup.ports().self(), setup.transport()),
             setup.ports().drainControl(),
             setup.book(),
-            SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null));
+            SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null),
+            setup.ports().masterKeys());
     RaftResponderCheck.register(setup.peerIdentity());
     RaftServer server = RaftServers.build(setup, stateMachine, exchange);
     setup

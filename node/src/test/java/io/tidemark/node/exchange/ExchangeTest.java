@@ -199,7 +199,8 @@ class ExchangeTest {
               -1,
               new ObservedProgress(7, "nonce", 42),
               new Probe.Skips("3:77", List.of("1:5")),
-              null));
+              null,
+              List.of("0123456789abcdef")));
     }
 
     @Override

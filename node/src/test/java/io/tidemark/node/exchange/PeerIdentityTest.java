@@ -323,7 +323,8 @@ class PeerIdentityTest {
               0,
               Probe.ObservedProgress.NOTHING,
               null,
-              null));
+              null,
+              List.of()));
     }
 
     @Override

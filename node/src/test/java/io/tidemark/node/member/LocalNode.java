@@ -49,6 +49,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
   final Map<Long, Long> appliedNanos = new ConcurrentHashMap<>();
   final Queue<Proposed> appliedHere = new ConcurrentLinkedQueue<>();
+  MasterKeys masterKeys = MasterKeys.NONE;
   RaftEvents events = RaftEvents.NONE;
   volatile String waitingFor = "";
   private volatile boolean startFailed;
@@ -109,15 +110,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   private void run(CompletableFuture<RaftMember> future) {
     MemberPorts ports =
         new MemberPorts(
-            stores,
-            MasterKeys.NONE,
-            faults::add,
-            this,
-            events,
-            this,
-            this,
-            System::nanoTime,
-            random);
+            stores, masterKeys, faults::add, this, events, this, this, System::nanoTime, random);
     try {
       RaftMember started = new MemberStart(config, ports, reason -> waitingFor = reason).run();
       member = started;

@@ -141,7 +141,8 @@ class SkippedEntryTest {
                 -1,
                 Probe.ObservedProgress.NOTHING,
                 new Probe.Skips(null, List.of("1:77")),
-                null)));
+                null,
+                List.of())));
     assertThrows(StartRefusedException.class, () -> agreement.settle(members));
     assertEquals(List.of(), none.skipped());
     new SkipAgreement(new NodeName("n4"), cluster, none, Optional.empty(), 76).settle(members);

@@ -13,6 +13,7 @@ import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
@@ -55,8 +56,9 @@ public final class FirstStart {
    * Forms a cluster with the peers, unless this node already belongs to one.
    *
    * @param rootKey the new cluster's root key; null for a cluster without authentication
+   * @param masterKeys the ids of this node's master keys, the primary first
    */
-  public void form(@Nullable RootKey rootKey)
+  public void form(@Nullable RootKey rootKey, List<String> masterKeys)
       throws IOException, StartRefusedException, InterruptedException {
     SortedMap<NodeName, HostPort> peers =
         directory.identity().map(Identity::peers).orElse(config.peers());
@@ -64,7 +66,9 @@ public final class FirstStart {
     Formation formation =
         new Formation(config.name(), peers, new DirectoryDisk(directory), uuids, rootKey);
     while (!isFormed()) {
-      Step step = formation.advance(rounds.observations(rounds.probeAll(), formation.rootKey()));
+      Step step =
+          formation.advance(
+              rounds.observations(rounds.probeAll(), formation.rootKey(), masterKeys));
       LOG.debug("forming: {}", step);
       switch (step) {
         case Step.Wait(String reason) -> {

@@ -12,6 +12,7 @@ import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.formation.PeerObservation;
 import io.tidemark.node.formation.Stage;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -68,11 +69,15 @@ public final class ProbeRounds {
    * Interprets the responses for cluster formation.
    *
    * @param rootKey this node's root key, or null
+   * @param masterKeys the ids of this node's master keys, the primary first
    */
   SortedMap<NodeName, PeerObservation> observations(
-      SortedMap<NodeName, ProbeResult> responses, @Nullable RootKey rootKey) {
+      SortedMap<NodeName, ProbeResult> responses,
+      @Nullable RootKey rootKey,
+      List<String> masterKeys) {
     SortedMap<NodeName, PeerObservation> observations = new TreeMap<>();
-    responses.forEach((name, response) -> observations.put(name, observe(response, rootKey)));
+    responses.forEach(
+        (name, response) -> observations.put(name, observe(response, rootKey, masterKeys)));
     return observations;
   }
 
@@ -89,12 +94,14 @@ public final class ProbeRounds {
         : new ProbeResult.Failed(RootCause.message(thrown));
   }
 
-  private PeerObservation observe(ProbeResult response, @Nullable RootKey rootKey) {
+  private PeerObservation observe(
+      ProbeResult response, @Nullable RootKey rootKey, List<String> masterKeys) {
     return switch (response) {
       case ProbeResult.Failed(String reason) -> new PeerObservation.Silent(reason);
       case ProbeResult.WrongNode(PeerId actual) ->
           new PeerObservation.Mismatch("responds as node " + actual.node());
-      case ProbeResult.Responded(Probe.Response probe) -> observe(probe, rootKey);
+      case ProbeResult.Responded(Probe.Response probe) ->
+          observe(probe, rootKey).ifSameMasterKey(probe.masterKeys(), masterKeys);
     };
   }
 

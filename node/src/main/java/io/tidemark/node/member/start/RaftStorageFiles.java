@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accesses Ratis' storage while Ratis is not running. Ratis silently formats an empty directory on
@@ -104,14 +105,21 @@ public final class RaftStorageFiles {
   }
 
   private long lastSnapshotIndex() throws IOException {
-    long last = -1;
-    for (Path file : list(replica.resolve("snapshots"))) {
-      Matcher matcher = SNAPSHOT.matcher(file.getFileName().toString());
-      if (matcher.matches()) {
-        last = Math.max(last, Long.parseLong(matcher.group(1)));
-      }
-    }
-    return last;
+    Path newest = newestSnapshot();
+    return newest == null ? -1 : indexOf(newest);
+  }
+
+  @Nullable Path newestSnapshot() throws IOException {
+    return list(replica.resolve("snapshots")).stream()
+        .filter(file -> indexOf(file) >= 0)
+        .max(Comparator.comparingLong(RaftStorageFiles::indexOf))
+        .orElse(null);
+  }
+
+  /** Returns the last index in a snapshot, or -1 for any other file. */
+  private static long indexOf(Path file) {
+    Matcher matcher = SNAPSHOT.matcher(file.getFileName().toString());
+    return matcher.matches() ? Long.parseLong(matcher.group(1)) : -1;
   }
 
   private Path current() {

@@ -2,6 +2,7 @@ package io.tidemark.node.member.start;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
@@ -38,6 +39,7 @@ public final class StartExchange implements PeerExchange {
 
   private final NodeConfig config;
   private final SelfReport self;
+  private final MasterKeys masterKeys;
   private volatile @Nullable Opened opened;
   private volatile @Nullable String wanted;
   private volatile Probe.Skips skips = Probe.Skips.NONE;
@@ -47,9 +49,10 @@ public final class StartExchange implements PeerExchange {
 
   private record Opened(DataDirectory directory, PeerProgressStore book) {}
 
-  public StartExchange(NodeConfig config, SelfReport self) {
+  public StartExchange(NodeConfig config, SelfReport self, MasterKeys masterKeys) {
     this.config = config;
     this.self = self;
+    this.masterKeys = masterKeys;
   }
 
   /**
@@ -118,7 +121,7 @@ public final class StartExchange implements PeerExchange {
           identity.membersIndex());
     }
     return CompletableFuture.completedFuture(
-        recorded(identity, now.book().of(new NodeName(request.node())), skips));
+        recorded(identity, now.book().of(new NodeName(request.node())), skips, masterKeys));
   }
 
   /** Builds a probe response from the node's configuration rather than its identity file. */
@@ -139,12 +142,13 @@ public final class StartExchange implements PeerExchange {
             membersIndex,
             Probe.ObservedProgress.NOTHING,
             skips,
-            text(founding)));
+            text(founding),
+            MasterKeyCheck.ids(masterKeys)));
   }
 
   /** Builds a probe response from the identity file. */
   public static Probe.Response recorded(
-      Identity identity, Probe.ObservedProgress seen, Probe.Skips skips) {
+      Identity identity, Probe.ObservedProgress seen, Probe.Skips skips, MasterKeys masterKeys) {
     return new Probe.Response(
         identity.node().value(),
         switch (identity.phase()) {
@@ -159,7 +163,8 @@ public final class StartExchange implements PeerExchange {
         identity.membersIndex(),
         seen,
         skips,
-        text(identity.rootKey()));
+        text(identity.rootKey()),
+        MasterKeyCheck.ids(masterKeys));
   }
 
   private static @Nullable String text(@Nullable RootKey rootKey) {
