@@ -391,7 +391,7 @@ final class FakeNode
   }
 
   @Override
-  public Result<Backup> backup(RequestContext context) {
+  public Result<Backup> backup(RequestContext context, boolean plaintext) {
     beforeCopy.run();
     Problem denial = denial(context);
     return denial == null

@@ -137,6 +137,11 @@ final class OperationsTest {
   }
 
   @Test
+  void plaintextMustBeTrueOrFalse() throws Exception {
+    assertProblem(server.get("/v1/cluster/snapshot?plaintext=yes"), 422, "request_invalid");
+  }
+
+  @Test
   void aSnapshotIsClosedIfTheClientDisconnects() throws Exception {
     int closed = server.node.copiesClosed.get();
     try (Socket socket = new Socket("127.0.0.1", server.server.port())) {

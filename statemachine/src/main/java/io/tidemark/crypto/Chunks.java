@@ -33,6 +33,11 @@ public final class Chunks {
     return sealedBytes - Math.ceilDiv(sealedBytes, SEALED_BYTES) * TAG_BYTES;
   }
 
+  /** Returns the size of the encrypted stream for a plaintext of this size. */
+  public static long sealedBytes(long plainBytes) {
+    return plainBytes + Math.max(1, Math.ceilDiv(plainBytes, PLAIN_BYTES)) * TAG_BYTES;
+  }
+
   byte[] seal(byte[] plain, int length, long index, boolean last) {
     try {
       return cipher(Cipher.ENCRYPT_MODE, index, last).doFinal(plain, 0, length);

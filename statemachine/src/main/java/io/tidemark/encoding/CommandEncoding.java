@@ -206,7 +206,7 @@ final class CommandEncoding {
           case "limits_set" -> LimitEncoding.readCommand(in);
           case "encryption_key" -> EncryptionEncoding.readChangeKey(in);
           case "pad" -> EncryptionEncoding.readPadLog(in);
-          case "tell_backup", "tell_refusals", "erase_person" ->
+          case "tell_backup", "plaintext_backup", "tell_refusals", "erase_person" ->
               EventEncoding.readCommand(type, in);
           case "saga_register",
               "saga_begin",

@@ -117,6 +117,7 @@ final class EventEncoding {
   static void writeCommand(CborWriter out, EventCommand command) {
     switch (command) {
       case EventCommand.RecordBackup ignored -> out.array(1).text("tell_backup");
+      case EventCommand.RecordPlaintextBackup ignored -> out.array(1).text("plaintext_backup");
       case EventCommand.ErasePerson c -> out.array(2).text("erase_person").text(c.name());
       case EventCommand.RecordDenials c ->
           out.array(2).text("tell_refusals").list(c.refusals(), EventEncoding::writeRefusal);
@@ -127,6 +128,7 @@ final class EventEncoding {
   static Command readCommand(String type, CborReader in) {
     return switch (type) {
       case "tell_backup" -> new EventCommand.RecordBackup();
+      case "plaintext_backup" -> new EventCommand.RecordPlaintextBackup();
       case "erase_person" -> new EventCommand.ErasePerson(in.text());
       default -> new EventCommand.RecordDenials(in.list(EventEncoding::readRefusal));
     };

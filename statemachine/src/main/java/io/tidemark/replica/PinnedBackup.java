@@ -1,11 +1,16 @@
 package io.tidemark.replica;
 
+import io.tidemark.core.encryption.EncryptionRecord;
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.SnapshotExport;
+import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
@@ -14,22 +19,30 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A backup from the replica's newest snapshot, whose files are kept until it is closed. It never
- * reads the live store. Corruption in those files halts the node.
+ * A backup from the replica's newest snapshot, whose files are kept until it is closed. Its rows
+ * never come from the live store. Corruption in those files halts the node.
  */
 final class PinnedBackup implements LogicalBackup {
 
   private final OpenSnapshot snapshot;
   private final SnapshotExport export;
+  private final @Nullable MasterKey masterKey;
   private final FaultLatch faults;
 
-  private PinnedBackup(OpenSnapshot snapshot, SnapshotExport export, FaultLatch faults) {
+  private PinnedBackup(
+      OpenSnapshot snapshot,
+      SnapshotExport export,
+      @Nullable MasterKey masterKey,
+      FaultLatch faults) {
     this.snapshot = snapshot;
     this.export = export;
+    this.masterKey = masterKey;
     this.faults = faults;
   }
 
@@ -54,10 +67,13 @@ final class PinnedBackup implements LogicalBackup {
       OpenSnapshot snapshot = new OpenSnapshot(pin, file);
       SnapshotExport export =
           SnapshotExport.of(snapshot.workingIn(work).withKeys(replica.keys().masters()));
+      MasterKey masterKey = masterKey(replica, pin.file());
       opened = true;
-      return new PinnedBackup(snapshot, export, faults);
+      return new PinnedBackup(snapshot, export, masterKey, faults);
     } catch (BrokenSnapshotException e) {
       throw halt(faults, e);
+    } catch (MissingKeyException e) {
+      throw new IOException(e.getMessage(), e);
     } finally {
       if (!opened && pin != null) {
         pin.close();
@@ -66,6 +82,21 @@ final class PinnedBackup implements LogicalBackup {
         file.close();
       }
     }
+  }
+
+  /**
+   * Prefers the key in the state, because snapshots follow a key change late. Only a snapshot that
+   * is being installed can be ahead of the state.
+   */
+  private static @Nullable MasterKey masterKey(Replica replica, Path snapshot) throws IOException {
+    Optional<WrappedKey> key =
+        replica
+            .read(view -> Optional.ofNullable(EncryptionRecord.of(view)))
+            .map(EncryptionRecord::key);
+    if (key.isEmpty()) {
+      key = SnapshotFile.claimedKey(snapshot);
+    }
+    return key.map(WrappedKey::masterKeyId).map(replica.keys().masters()::require).orElse(null);
   }
 
   private static void takeSnapshot(Replica replica) throws IOException {
@@ -92,6 +123,11 @@ final class PinnedBackup implements LogicalBackup {
   @Override
   public LogPosition applied() {
     return export.applied();
+  }
+
+  @Override
+  public @Nullable MasterKey masterKey() {
+    return masterKey;
   }
 
   @Override

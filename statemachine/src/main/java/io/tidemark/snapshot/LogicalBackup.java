@@ -1,9 +1,11 @@
 package io.tidemark.snapshot;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.MasterKey;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
 
 /** The state at one log position, ready to be written as a logical snapshot. Not thread-safe. */
 public interface LogicalBackup extends Closeable {
@@ -12,6 +14,14 @@ public interface LogicalBackup extends Closeable {
 
   /** Returns the last log position that the backup includes. */
   LogPosition applied();
+
+  /**
+   * Returns the cluster's current master key, or null if the cluster is not encrypted. {@link
+   * #writeTo} writes plaintext either way.
+   */
+  default @Nullable MasterKey masterKey() {
+    return null;
+  }
 
   /** Returns exactly how many bytes {@link #writeTo} writes. */
   long sizeBytes();

@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster the cluster record
  * @param access the access control settings; null if they were never set
+ * @param ofEncryptedCluster whether the state is that of a cluster with encryption at rest
  */
 public record SnapshotContent(
-    SnapshotSummary summary, ClusterRecord cluster, @Nullable AccessRecord access) {}
+    SnapshotSummary summary,
+    ClusterRecord cluster,
+    @Nullable AccessRecord access,
+    boolean ofEncryptedCluster) {}

@@ -1,6 +1,7 @@
 package io.tidemark.snapshot;
 
 import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.DecryptingInput;
@@ -131,6 +132,7 @@ final class SnapshotInput {
     long count = 0;
     long historyCount = 0;
     AccessRecord access = null;
+    boolean ofEncryptedCluster = false;
     int tag = in.readByte();
     for (Section<?, ?> section : Section.of(schema)) {
       byte[] last = new byte[0];
@@ -145,6 +147,7 @@ final class SnapshotInput {
         if (section.encoding().id().equals(AccessRecord.TABLE)) {
           access = (AccessRecord) section.encoding().decode(record);
         }
+        ofEncryptedCluster |= section.encoding().id().equals(EncryptionRecord.TABLE);
         last = key;
         count++;
         tag = in.readByte();
@@ -167,7 +170,8 @@ final class SnapshotInput {
             body.sizeBytes(),
             checksum),
         cluster,
-        access);
+        access,
+        ofEncryptedCluster);
   }
 
   private SnapshotHeader readHeader() throws IOException {

@@ -30,6 +30,7 @@ final class EventSamples {
   static List<Command> commands() {
     return List.of(
         new EventCommand.RecordBackup(),
+        new EventCommand.RecordPlaintextBackup(),
         new EventCommand.ErasePerson(PERSON_NAME),
         new EventCommand.RecordDenials(
             List.of(

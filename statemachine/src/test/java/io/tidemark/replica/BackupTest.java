@@ -3,6 +3,7 @@ package io.tidemark.replica;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,8 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.encryption.EncryptionCommand;
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
@@ -39,7 +42,10 @@ import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.Sha256;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
+import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.replica.disk.DurabilityMarker;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
@@ -50,6 +56,7 @@ import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.Progress;
+import io.tidemark.snapshot.SnapshotExport;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
@@ -63,11 +70,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Gatherers;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.SizeInBytes;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +98,10 @@ class BackupTest {
 
   private static final StoreFactory STORES = StoreFactory.hybrid(1 << 28);
 
+  private static final MasterKey MASTER = MasterKey.generate();
+  private static final MasterKey NEXT_MASTER = MasterKey.generate();
+  private static final MasterKeys KEYS = () -> List.of(NEXT_MASTER, MASTER);
+
   @TempDir Path home;
 
   private final RecordingFaults faults = new RecordingFaults();
@@ -98,6 +111,7 @@ class BackupTest {
   private RaftStorage storage;
   private Replica replica;
   private long index;
+  private @Nullable WrappedKey entryKey;
 
   @BeforeEach
   void start() throws Exception {
@@ -126,7 +140,7 @@ class BackupTest {
         .begin(DurabilityMarker.empty(CLUSTER).withSnapshot(first));
     RecordingListener listener = new RecordingListener();
     SnapshotBounds never = new SnapshotBounds(1_000_000, Long.MAX_VALUE, 0, 0);
-    replica = new Replica(directory, STORES, MasterKeys.NONE, never, latch, listener, listener);
+    replica = new Replica(directory, STORES, KEYS, never, latch, listener, listener);
     replica.start(CLUSTER, new RaftFiles(storage, _ -> {}));
   }
 
@@ -145,6 +159,64 @@ class BackupTest {
     assertEquals(
         level == FeatureLevel.REGISTRY, SnapshotFile.claimedManifest(snapshot()).isPresent());
     assertEquals(List.of(), DurableFiles.list(work));
+  }
+
+  @Test
+  void anEncryptedSnapshotExportsTheSameBytesAsAClearStore() throws IOException {
+    entryKey = DataKey.generate(MASTER).wrapped();
+    fill(FeatureLevel.REGISTRY);
+    byte[] exported = backup();
+
+    assertEquals(Optional.of(entryKey), SnapshotFile.claimedKey(snapshot()));
+    assertEquals(List.of(), DurableFiles.list(work));
+    Path clear = home.resolve("clear");
+    try (MemoryStore store = new MemoryStore()) {
+      SnapshotFile.load(SnapshotSource.of(snapshot()).withKeys(KEYS), store);
+      assertEquals(replica.read(BackupTest::historyRows), store.read(BackupTest::historyRows));
+      store.read(view -> SnapshotFile.write(view, clear));
+    }
+    assertArrayEquals(Files.readAllBytes(clear), exported);
+    assertTrue(SnapshotFile.inspect(clear).ofEncryptedCluster());
+    assertThrows(MissingKeyException.class, () -> SnapshotFile.inspect(snapshot()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
+  void anEncryptedRestoreHasTheSameRowsAsAClearOne(int level) throws IOException {
+    fill(level);
+    Path backup = Files.write(home.resolve("backup"), backup());
+    SnapshotSummary clear = restore(backup, home.resolve("one"));
+    String checksum = SnapshotFile.verify(backup).checksum();
+
+    assertEquals(
+        clear,
+        RestoredReplica.write(
+            SnapshotSource.of(backup), checksum, RESTORATION, home.resolve("two"), STORES, MASTER));
+    Path encrypted = home.resolve("two/snapshots/snapshot.0_0");
+    assertEquals(
+        Optional.of(MASTER.id()), SnapshotFile.claimedKey(encrypted).map(WrappedKey::masterKeyId));
+    assertArrayEquals(
+        bytesOf(SnapshotExport.of(SnapshotSource.of(home.resolve("one/snapshots/snapshot.0_0")))),
+        bytesOf(SnapshotExport.of(SnapshotSource.of(encrypted).withKeys(KEYS))));
+  }
+
+  @Test
+  void aBackupNamesTheCurrentMasterKeyAsSoonAsItChanges() throws IOException {
+    fill(FeatureLevel.REGISTRY);
+    assertNull(masterKeyOfBackup());
+
+    DataKey key = DataKey.generate(MASTER);
+    apply(List.of(new EncryptionCommand.ChangeKey(0, key.wrapped())));
+    assertEquals(MASTER, masterKeyOfBackup());
+
+    apply(List.of(new EncryptionCommand.ChangeKey(1, key.wrappedBy(NEXT_MASTER).wrapped())));
+    assertEquals(NEXT_MASTER, masterKeyOfBackup());
+  }
+
+  private @Nullable MasterKey masterKeyOfBackup() throws IOException {
+    try (LogicalBackup backup = PinnedBackup.open(replica, work, latch)) {
+      return backup.masterKey();
+    }
   }
 
   @Test
@@ -388,7 +460,7 @@ class BackupTest {
             new Envelope(
                 NODE, incarnation, NOW_MILLIS, ++index, TenantId.DEFAULT, "", "", 1, command));
       }
-      replica.apply(new LogPosition(0, index), 0, null, () -> new Entry(envelopes));
+      replica.apply(new LogPosition(0, index), 0, entryKey, () -> new Entry(envelopes));
     }
   }
 }

@@ -11,7 +11,9 @@ public enum ExitCode {
   UNHEALTHY(5),
   CONFLICT(6),
   /** The request may or may not have taken effect. */
-  OUTCOME_UNKNOWN(7);
+  OUTCOME_UNKNOWN(7),
+  /** A file needs a master key that was not given. A node exits with the same code. */
+  KEY_MISSING(77);
 
   private final int code;
 

@@ -25,6 +25,17 @@ public final class MasterKeyOptions {
   }
 
   /**
+   * Returns the given flag for a printed command line, after a space. A key command may contain a
+   * secret, so a placeholder stands for it.
+   */
+  public String arguments() {
+    if (file != null) {
+      return " --encryption-key-file " + file;
+    }
+    return command == null ? "" : " --encryption-key-command COMMAND";
+  }
+
+  /**
    * Loads the keys; there are none if neither flag was given.
    *
    * @throws KeySourceException if they can't be loaded

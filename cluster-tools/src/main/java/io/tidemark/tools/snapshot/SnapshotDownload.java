@@ -44,6 +44,7 @@ final class SnapshotDownload {
   private final List<Endpoint> endpoints;
   private final Progress progress;
   private final @Nullable BackupKey key;
+  private final String path;
 
   /** The result of a download. */
   sealed interface Result {
@@ -55,12 +56,15 @@ final class SnapshotDownload {
 
   /**
    * @param endpoints in the order in which they are tried
-   * @param key encrypts the backup before it reaches the disk; null for no encryption
+   * @param key encrypts the backup before it reaches the disk; null to store what the node sends
+   * @param plaintext whether an encrypted cluster is asked to omit its own encryption
    */
-  SnapshotDownload(List<Endpoint> endpoints, Progress progress, @Nullable BackupKey key) {
+  SnapshotDownload(
+      List<Endpoint> endpoints, Progress progress, @Nullable BackupKey key, boolean plaintext) {
     this.endpoints = List.copyOf(endpoints);
     this.progress = progress;
     this.key = key;
+    this.path = "/v1/cluster/snapshot" + (plaintext ? "?plaintext=true" : "");
   }
 
   Result to(Path file) throws IOException {
@@ -68,7 +72,7 @@ final class SnapshotDownload {
     Failure refused = null;
     for (Endpoint endpoint : endpoints) {
       progress.begin("waiting for %s to take a snapshot".formatted(endpoint), Progress.UNKNOWN);
-      HttpURLConnection connection = endpoint.open("/v1/cluster/snapshot");
+      HttpURLConnection connection = endpoint.open(path);
       connection.setConnectTimeout(CONNECT_MILLIS_MAX);
       connection.setReadTimeout(SILENCE_MILLIS_MAX);
       connection.setInstanceFollowRedirects(false);

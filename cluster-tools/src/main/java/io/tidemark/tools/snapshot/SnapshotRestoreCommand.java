@@ -4,10 +4,13 @@ import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Tables;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigLoader;
+import io.tidemark.node.encryption.KeySourceException;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.node.restore.RestorePlan;
@@ -79,6 +82,13 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   private Path file = Path.of("");
 
   @Mixin private Decryption decryption;
+
+  @Option(
+      names = "--plaintext",
+      description =
+          "Create a cluster without encryption at rest. Otherwise the first master key encrypts"
+              + " it, and a backup of an encrypted cluster requires one.")
+  private boolean plaintext;
 
   @Option(
       names = "--data-dir",
@@ -189,10 +199,20 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   private int restore(NodeConfig config, long restoredMillis) {
     try {
       SnapshotSource source = decryption.of(file);
+      MasterKey master =
+          plaintext ? null : decryption.masterKeys().all().stream().findFirst().orElse(null);
       SnapshotContent backup;
       List<Consumer<Tables>> rules = new ArrayList<>();
       try (ProgressReporter progress = ProgressLines.start(spec)) {
         backup = SnapshotFile.inspect(source.reportingTo(progress), RestoreForecast.TABLES, rules);
+      }
+      if (backup.ofEncryptedCluster() && master == null && !plaintext) {
+        return fail(
+            ExitCode.KEY_MISSING,
+            file
+                + " is a backup of an encrypted cluster; give a master key for the new cluster with"
+                + " --encryption-key-file or --encryption-key-command, or --plaintext to restore it"
+                + " without encryption");
       }
       KeyText newRootKey = newRootKey(backup);
       RootKey root =
@@ -212,14 +232,16 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       try (ProgressReporter progress = ProgressLines.start(spec)) {
         state =
             RestoredDirectory.write(
-                source.reportingTo(progress), plan, config.dataDir(), config.name());
+                source.reportingTo(progress), plan, config.dataDir(), config.name(), master);
       }
-      RestoreText text =
-          new RestoreText(decryption.named(file), config, plan, forecast, state, newRootKey);
+      String arguments = decryption.named(file) + (plaintext ? " --plaintext" : "");
+      RestoreText text = new RestoreText(arguments, config, plan, forecast, state, newRootKey);
       CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {
       return fail(ExitCode.FAILED, "%s %s".formatted(file, e.found()));
+    } catch (MissingKeyException | KeySourceException e) {
+      return fail(ExitCode.KEY_MISSING, String.valueOf(e.getMessage()));
     } catch (StartRefusedException e) {
       return fail(
           e.kind() == StartRefusedException.Kind.CONFLICT ? ExitCode.CONFLICT : ExitCode.FAILED,

@@ -1,5 +1,9 @@
 package io.tidemark.tools.snapshot;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.crypto.MasterKeys;
+import io.tidemark.crypto.MissingKeyException;
+import io.tidemark.node.encryption.KeySourceException;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.ProgressReporter;
@@ -11,6 +15,7 @@ import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.encryption.MasterKeyOptions;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,7 +38,9 @@ import picocli.CommandLine.Spec;
     description = {
       "Save a backup of the whole cluster to a file, from any node.",
       "The backup includes everything acknowledged before the command started. The file"
-          + " appears under its name only once it is complete and its checksum is verified."
+          + " appears under its name only once it is complete and its checksum is verified.",
+      "An encrypted cluster encrypts the backup with its master key. You only need that key here"
+          + " to verify more than the header and the length."
     },
     footer = {
       "",
@@ -58,58 +65,106 @@ final class SnapshotSaveCommand implements Callable<Integer> {
           "Encrypt the backup with the key (64 hexadecimal digits) or passphrase in this file.")
   private @Nullable Path keyFile;
 
+  @Option(
+      names = "--plaintext",
+      description = "Save an unencrypted file, even of an encrypted cluster.")
+  private boolean plaintext;
+
+  @Mixin private MasterKeyOptions masterKeyOptions;
+
   @Override
   public Integer call() throws IOException {
     if (Files.exists(file) && !force) {
       return fail(ExitCode.FAILED, "%s exists; give --force to replace it".formatted(file));
     }
+    if (plaintext && keyFile != null) {
+      return fail(ExitCode.USAGE, "give --plaintext or --encrypt-to, not both");
+    }
     BackupKey key;
+    MasterKeys masterKeys;
     try {
+      masterKeys = masterKeyOptions.load();
       key = keyFile == null ? null : BackupKey.read(keyFile);
+    } catch (KeySourceException e) {
+      return fail(ExitCode.KEY_MISSING, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {
       return fail(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
     SnapshotDownload.Result downloaded;
     try (ProgressReporter progress = ProgressLines.start(spec)) {
-      downloaded = new SnapshotDownload(client.endpoints(), progress, key).to(file);
+      downloaded =
+          new SnapshotDownload(client.endpoints(), progress, key, plaintext || key != null)
+              .to(file);
     }
     return switch (downloaded) {
-      case SnapshotDownload.Result.Saved(Path temporary) ->
-          finish(
-              temporary,
-              key == null ? SnapshotSource.of(temporary) : new EncryptedBackup(temporary, key));
+      case SnapshotDownload.Result.Saved(Path temporary) -> finish(temporary, key, masterKeys);
       case SnapshotDownload.Result.Failed(Failure failure) -> CommandOutput.fail(spec, failure);
     };
   }
 
-  private int finish(Path temporary, SnapshotSource source) throws IOException {
-    SnapshotContent content;
+  private int finish(Path temporary, @Nullable BackupKey key, MasterKeys masterKeys)
+      throws IOException {
+    String report;
     try (ProgressReporter progress = ProgressLines.start(spec)) {
-      content = SnapshotFile.inspect(source.reportingTo(progress));
+      report = verify(temporary, key, masterKeys, progress);
       progress.begin("syncing the file", Progress.UNKNOWN);
       SnapshotDownload.publish(temporary, file);
     } catch (BrokenSnapshotException e) {
       return fail(ExitCode.FAILED, "what the node sent " + e.found());
+    } catch (MissingKeyException e) {
+      return fail(ExitCode.KEY_MISSING, "nothing was saved: " + e.getMessage());
     } catch (UncheckedIOException | IOException e) {
       return fail(ExitCode.FAILED, "%s can't be written: %s".formatted(file, e.getMessage()));
     } finally {
       Files.deleteIfExists(temporary);
     }
-    SnapshotText text = new SnapshotText(file, content, InstantSource.system());
-    CommandOutput.print(
-        spec,
-        switch (client.output()) {
-          case JSON -> text.json();
-          case PLAIN -> file.toString();
-          case TABLE ->
-              "saved %s: %d bytes, cluster %s at index %d"
-                  .formatted(
-                      file,
-                      content.summary().sizeBytes(),
-                      content.summary().clusterId(),
-                      content.summary().applied().index());
-        });
+    CommandOutput.print(spec, report);
     return ExitCode.OK.code();
+  }
+
+  /** Verifies as much as the given keys allow, and returns what to print. */
+  private String verify(
+      Path temporary, @Nullable BackupKey key, MasterKeys masterKeys, Progress progress)
+      throws IOException {
+    String masterId = EncryptedBackup.claimedMasterKey(temporary).orElse(null);
+    if (masterId != null && !masterKeyOptions.isGiven()) {
+      return reportUnverified(masterId, Files.size(temporary));
+    }
+    BackupKey reading = masterId == null ? key : BackupKey.of(masterKeys.require(masterId));
+    SnapshotSource source =
+        reading == null ? SnapshotSource.of(temporary) : new EncryptedBackup(temporary, reading);
+    SnapshotContent content = SnapshotFile.inspect(source.reportingTo(progress));
+    return switch (client.output()) {
+      case JSON -> new SnapshotText(file, content, InstantSource.system()).json();
+      case PLAIN -> file.toString();
+      case TABLE ->
+          "saved %s: %d bytes, cluster %s at index %d%s"
+              .formatted(
+                  file,
+                  content.summary().sizeBytes(),
+                  content.summary().clusterId(),
+                  content.summary().applied().index(),
+                  masterId == null ? "" : ", encrypted with master key " + masterId);
+    };
+  }
+
+  private String reportUnverified(String masterId, long sizeBytes) {
+    return switch (client.output()) {
+      case JSON ->
+          new JsonMapper()
+              .createObjectNode()
+              .put("file", file.toString())
+              .put("size_bytes", sizeBytes)
+              .put("master_key_id", masterId)
+              .put("verified", false)
+              .toString();
+      case PLAIN -> file.toString();
+      case TABLE ->
+          ("saved %s: %d bytes, encrypted with master key %s\n"
+                  + "To verify its content, run: tidemark snapshot status %s --encryption-key-file"
+                  + " FILE")
+              .formatted(file, sizeBytes, masterId, file);
+    };
   }
 
   private int fail(ExitCode code, String line) {

@@ -1,5 +1,7 @@
 package io.tidemark.tools.snapshot;
 
+import io.tidemark.crypto.MissingKeyException;
+import io.tidemark.node.encryption.KeySourceException;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotContent;
@@ -46,6 +48,9 @@ final class SnapshotStatusCommand implements Callable<Integer> {
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {
       return fail("%s %s".formatted(file, e.found()));
+    } catch (MissingKeyException | KeySourceException e) {
+      return CommandOutput.fail(
+          spec, Failure.of(ExitCode.KEY_MISSING, String.valueOf(e.getMessage())));
     } catch (UncheckedIOException | IllegalArgumentException e) {
       return fail(String.valueOf(e.getMessage()));
     }

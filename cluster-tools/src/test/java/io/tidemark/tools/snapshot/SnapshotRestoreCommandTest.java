@@ -17,6 +17,8 @@ import io.tidemark.core.access.KeyRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
+import io.tidemark.core.encryption.EncryptionRules;
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -30,6 +32,8 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.encrypted.BackupKey;
@@ -48,6 +52,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -130,6 +135,46 @@ final class SnapshotRestoreCommandTest {
                 "json"));
     line.addAll(List.of(more));
     return CommandRun.run(line.toArray(String[]::new));
+  }
+
+  private Path backupOfEncryptedCluster() {
+    Path file = backup(false);
+    try (MemoryStore store = new MemoryStore()) {
+      SnapshotFile.load(file, store);
+      store.writeOnly(
+          tables ->
+              EncryptionRules.adopt(tables, DataKey.generate(MasterKey.generate()).wrapped()));
+      store.read(view -> SnapshotFile.write(view, file));
+    }
+    return file;
+  }
+
+  private Optional<String> masterKeyOfRestoredNode() throws IOException {
+    return SnapshotFile.claimedKey(home.resolve("n1/replica/snapshots/snapshot.0_0"))
+        .map(WrappedKey::masterKeyId);
+  }
+
+  @Test
+  void anEncryptedClusterIsRestoredInClearOnlyOnRequest() throws IOException {
+    Path backup = backupOfEncryptedCluster();
+    CommandRun refused = restore(backup);
+    assertEquals(77, refused.exit(), refused::toString);
+    assertFalse(Files.exists(home.resolve("n1")));
+
+    CommandRun clear = restore(backup, "--plaintext");
+    assertTrue(clear.out().contains(backup + " --plaintext --data-dir"), clear::toString);
+    assertEquals(Optional.empty(), masterKeyOfRestoredNode());
+  }
+
+  @Test
+  void theFirstMasterKeyEncryptsTheRestoredDirectory() throws IOException {
+    MasterKey first = MasterKey.generate();
+    Path keys =
+        Files.write(home.resolve("keys"), List.of(first.reveal(), MasterKey.generate().reveal()));
+
+    CommandRun run = restore(backupOfEncryptedCluster(), "--encryption-key-command", "cat " + keys);
+    assertTrue(run.out().contains(" --encryption-key-command COMMAND "), run::toString);
+    assertEquals(Optional.of(first.id()), masterKeyOfRestoredNode());
   }
 
   private static JsonNode json(CommandRun run) throws IOException {

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>An {@link Exchange} is the current request.
  *   <li>A {@link Body} is a record, bound by {@link RecordBinder}, or a {@code byte[]}.
  *   <li>A {@link PathVariable}, {@link QueryValue} or {@link Header} is a {@code String}, an enum,
- *       or an {@code int} with {@link Min} and {@link Max}. It is null if it is absent and has no
- *       default.
+ *       a {@code boolean}, or an {@code int} with {@link Min} and {@link Max}. It is null if it is
+ *       absent and has no default.
  * </ul>
  */
 final class RouteArguments {
@@ -79,6 +79,12 @@ final class RouteArguments {
       return ApiNames.find(type, text)
           .orElseThrow(
               () -> ApiError.invalid(name, "must be one of " + ApiNames.list(type)).asException());
+    }
+    if (parameter.getWrapperType() == Boolean.class) {
+      if (!text.equals("true") && !text.equals("false")) {
+        throw ApiError.invalid(name, "must be true or false").asException();
+      }
+      return Boolean.valueOf(text);
     }
     if (parameter.getWrapperType() == Integer.class) {
       long min = parameter.getAnnotationMetadata().longValue(Min.class, "value").orElseThrow();

@@ -1,6 +1,7 @@
 package io.tidemark.node.backup;
 
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
@@ -12,6 +13,9 @@ import io.tidemark.node.service.request.Result;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.Sealing;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
+import io.tidemark.snapshot.encrypted.BackupKey;
+import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -22,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,7 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates backups of the replicated state. They are converted from a snapshot while they are sent,
- * so they need neither disk space nor a transaction on the live store.
+ * so they need neither disk space nor a transaction on the live store. Backups of an encrypted
+ * cluster are encrypted with its master key, unless the caller asks for something else.
  */
 public final class BackupService implements Backups {
 
@@ -47,13 +51,23 @@ public final class BackupService implements Backups {
   private final QuorumRead read;
   private final LeaderTracker leaderTracker;
   private final Path work;
-  private final Consumer<RequestContext> onDownload;
+  private final Listener onDownload;
   private final Semaphore permits = new Semaphore(DOWNLOADS_MAX);
   private boolean cleared;
 
+  /** Observes downloads. */
+  @FunctionalInterface
+  public interface Listener {
+    /**
+     * Is called before the client receives the first byte.
+     *
+     * @param decrypted whether the cluster is encrypted and the backup is not
+     */
+    void downloading(RequestContext context, boolean decrypted);
+  }
+
   /**
    * @param work the directory for temporary files; its contents are deleted
-   * @param onDownload is notified of every download before the client receives it
    */
   public BackupService(
       StateReader state,
@@ -61,7 +75,7 @@ public final class BackupService implements Backups {
       QuorumRead read,
       LeaderTracker leaderTracker,
       Path work,
-      Consumer<RequestContext> onDownload) {
+      Listener onDownload) {
     this.state = state;
     this.source = source;
     this.read = read;
@@ -71,11 +85,11 @@ public final class BackupService implements Backups {
   }
 
   @Override
-  public Result<Backup> backup(RequestContext context) {
-    return backup(context, STALL_MAX);
+  public Result<Backup> backup(RequestContext context, boolean plaintext) {
+    return backup(context, plaintext, STALL_MAX);
   }
 
-  Result<Backup> backup(RequestContext context, Duration stallMax) {
+  Result<Backup> backup(RequestContext context, boolean plaintext, Duration stallMax) {
     if (!permits.tryAcquire()) {
       return Result.failure(
           Problem.unavailable(
@@ -90,8 +104,9 @@ public final class BackupService implements Backups {
         return Result.failure(problem);
       }
       backup = open();
-      onDownload.accept(context);
-      Backup download = startSending(backup, new BackupPipe(stallMax));
+      onDownload.downloading(context, plaintext && backup.masterKey() != null);
+      BackupKey key = plaintext ? null : masterKeyOf(backup);
+      Backup download = startSending(backup, key, new BackupPipe(stallMax));
       handedOver = true;
       return Result.of(download);
     } catch (IOException | UncheckedIOException e) {
@@ -106,18 +121,33 @@ public final class BackupService implements Backups {
     }
   }
 
-  private Backup startSending(LogicalBackup backup, BackupPipe pipe) {
-    Backup download =
-        new Backup(backup.clusterId(), backup.applied().index(), backup.sizeBytes(), pipe);
+  private static @Nullable BackupKey masterKeyOf(LogicalBackup backup) {
+    MasterKey master = backup.masterKey();
+    return master == null ? null : BackupKey.of(master);
+  }
+
+  private static Sealing sealing(@Nullable BackupKey key) {
+    return key == null ? Sealing.NONE : EncryptedBackup.to(key);
+  }
+
+  private Backup startSending(LogicalBackup backup, @Nullable BackupKey key, BackupPipe pipe) {
+    long sizeBytes =
+        key == null ? backup.sizeBytes() : EncryptedBackup.fileBytes(backup.sizeBytes());
+    Backup download = new Backup(backup.clusterId(), backup.applied().index(), sizeBytes, pipe);
     // A platform thread, because it spends most of its time in RocksDB's native code.
-    Thread.ofPlatform().daemon().name("tidemark-download").start(() -> send(backup, pipe));
+    Thread.ofPlatform()
+        .daemon()
+        .name("tidemark-download")
+        .start(() -> send(backup, sealing(key), pipe));
     return download;
   }
 
-  private void send(LogicalBackup backup, BackupPipe pipe) {
+  private void send(LogicalBackup backup, Sealing sealing, BackupPipe pipe) {
     boolean complete = false;
     try {
-      backup.writeTo(pipe.output());
+      OutputStream out = sealing.over(work, pipe.output());
+      backup.writeTo(out);
+      out.close(); // Only after success, because it marks the ciphertext as complete.
       complete = true;
     } catch (IOException | RuntimeException e) {
       LOG.warn("the download of a backup was aborted: {}", e.getMessage());
@@ -145,18 +175,21 @@ public final class BackupService implements Backups {
   /**
    * Writes a backup that contains everything acknowledged before the call. An interrupt aborts it.
    *
-   * @param sealing is applied to the bytes before they reach the disk
-   * @return null on success, otherwise the problem
+   * @param configured encrypts the bytes before they reach the disk; if it is null, the master key
+   *     of an encrypted cluster does
+   * @return a source that reads the file back
    * @throws UncheckedIOException if writing fails
    */
-  @Nullable Problem write(Path file, Sealing sealing) throws IOException {
+  Result<SnapshotSource> write(Path file, @Nullable BackupKey configured) throws IOException {
     Problem problem = checkReady();
-    if (problem == null) {
-      try (LogicalBackup backup = open()) {
-        SnapshotFile.write(backup, file, (path, out) -> sealing.over(path, interruptible(out)));
-      }
+    if (problem != null) {
+      return Result.failure(problem);
     }
-    return problem;
+    try (LogicalBackup backup = open()) {
+      BackupKey key = configured == null ? masterKeyOf(backup) : configured;
+      SnapshotFile.write(backup, file, (path, out) -> sealing(key).over(path, interruptible(out)));
+      return Result.of(key == null ? SnapshotSource.of(file) : new EncryptedBackup(file, key));
+    }
   }
 
   private static OutputStream interruptible(OutputStream target) {

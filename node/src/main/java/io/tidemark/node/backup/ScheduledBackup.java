@@ -8,12 +8,11 @@ import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.snapshot.Sealing;
+import io.tidemark.node.service.request.Result;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
 import io.tidemark.snapshot.encrypted.BackupKey;
-import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,29 +158,32 @@ public final class ScheduledBackup {
 
   /** Saves a backup. Returns the reason for a failure, or an empty string. */
   private String save() throws IOException {
-    // // Read every time, so that a replaced key applies to the next backup.
+    // Read every time, so that a replaced key applies to the next backup.
     Path keyFile = schedule.encryptTo();
     BackupKey key = keyFile == null ? null : BackupKey.read(keyFile);
     PrivateFiles.createDirectory(schedule.directory());
     Path unfinished = files.unfinished();
     try {
-      Problem unconfirmed =
-          backups.write(unfinished, key == null ? Sealing.NONE : EncryptedBackup.to(key));
-      if (unconfirmed != null) {
-        return unconfirmed.detail();
-      }
-      SnapshotSource source =
-          key == null ? SnapshotSource.of(unfinished) : new EncryptedBackup(unfinished, key);
-      SnapshotSummary summary = SnapshotFile.inspect(source).summary();
-      Path file = files.file(summary.applied().index());
-      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-      files.keep(schedule.retain());
-      LOG.info("saved backup {}, {} bytes", file, summary.sizeBytes());
-      return "";
+      return switch (backups.write(unfinished, key)) {
+        case Result.Failure<SnapshotSource>(Problem problem) -> problem.detail();
+        case Result.Success<SnapshotSource> written -> {
+          publish(written.value());
+          yield "";
+        }
+      };
     } finally {
       Files.deleteIfExists(unfinished);
       Files.deleteIfExists(unfinished.resolveSibling(unfinished.getFileName() + ".tmp"));
     }
+  }
+
+  /** Verifies a backup, gives it its final name, and deletes the oldest ones. */
+  private void publish(SnapshotSource unfinished) throws IOException {
+    SnapshotSummary summary = SnapshotFile.inspect(unfinished).summary();
+    Path file = files.file(summary.applied().index());
+    Files.move(unfinished.file(), file, StandardCopyOption.ATOMIC_MOVE);
+    files.keep(schedule.retain());
+    LOG.info("saved backup {}, {} bytes", file, summary.sizeBytes());
   }
 
   private double ageSeconds() {

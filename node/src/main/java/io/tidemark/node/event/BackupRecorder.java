@@ -2,6 +2,7 @@ package io.tidemark.node.event;
 
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.event.EventCommand;
+import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -9,23 +10,24 @@ import io.tidemark.node.service.request.Result;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records backups in the audit log. It records at most one per principal and minute, so that
- * backups taken for comparison don't differ by these events. Thread-safe.
+ * Records backups in the audit log. It records at most one per principal, format and minute, so
+ * that backups taken for comparison don't differ by these events. Thread-safe.
  */
-public final class BackupRecorder implements Consumer<RequestContext> {
+public final class BackupRecorder implements BackupService.Listener {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRecorder.class);
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private final ClientCommands commands;
   private final LongSupplier nanos;
-  private final Map<String, Long> recordedNanos = new HashMap<>();
+  private final Map<Download, Long> recordedNanos = new HashMap<>();
+
+  private record Download(String principal, boolean decrypted) {}
 
   /**
    * Creates the recorder.
@@ -39,21 +41,22 @@ public final class BackupRecorder implements Consumer<RequestContext> {
 
   /** Records a backup. A failure is only logged, so that it never prevents the backup. */
   @Override
-  public void accept(RequestContext context) {
-    if (!isDue(context.principal())) {
+  public void downloading(RequestContext context, boolean decrypted) {
+    if (!isDue(new Download(context.principal(), decrypted))) {
       return;
     }
+    EventCommand command =
+        decrypted ? new EventCommand.RecordPlaintextBackup() : new EventCommand.RecordBackup();
     Result<Outcome> result =
-        commands.proposeWithoutRetry(
-            context, new EventCommand.RecordBackup(), (outcome, position) -> outcome);
+        commands.proposeWithoutRetry(context, command, (outcome, position) -> outcome);
     if (result instanceof Result.Failure<Outcome>(Problem problem)) {
       LOG.warn("could not record the backup in the event log: {}", problem.detail());
     }
   }
 
-  private synchronized boolean isDue(String principal) {
+  private synchronized boolean isDue(Download download) {
     long now = nanos.getAsLong();
     recordedNanos.values().removeIf(recorded -> now - recorded >= PAUSE_NANOS);
-    return recordedNanos.putIfAbsent(principal, now) == null;
+    return recordedNanos.putIfAbsent(download, now) == null;
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.node.restore;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the data directory of one node of a restored cluster. */
 public final class RestoredDirectory {
@@ -26,12 +28,17 @@ public final class RestoredDirectory {
    *
    * @param backup may be encrypted
    * @param directory must be missing or empty
+   * @param master encrypts the directory; null to leave it in clear
    * @return the new state, which is the same on every node
    * @throws StartRefusedException if the directory is not empty, or is in use
    * @throws IOException if the disk fails
    */
   public static SnapshotSummary write(
-      SnapshotSource backup, RestorePlan plan, Path directory, NodeName node)
+      SnapshotSource backup,
+      RestorePlan plan,
+      Path directory,
+      NodeName node,
+      @Nullable MasterKey master)
       throws StartRefusedException, IOException {
     requireEmpty(directory);
     try (DataDirectory home = DataDirectory.open(directory, node)) {
@@ -42,7 +49,7 @@ public final class RestoredDirectory {
               plan.restoration(),
               home.replica(),
               StoreFactory.hybrid(LmdbStore.mapBytesFor(plan.backup().cluster().rowsMax())),
-              null);
+              master);
       home.record(Identity.restored(plan.clusterId(), node, plan.peers()));
       return state;
     }

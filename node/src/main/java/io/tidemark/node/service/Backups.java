@@ -10,11 +10,14 @@ public interface Backups {
   /**
    * Creates a backup that contains everything acknowledged before the call. Blocks while a snapshot
    * is taken, so call it from a virtual thread.
+   *
+   * @param plaintext whether an encrypted cluster omits the encryption under its master key
    */
-  Result<Backup> backup(RequestContext context);
+  Result<Backup> backup(RequestContext context, boolean plaintext);
 
   /**
-   * A backup in the logical snapshot format, which is produced while it is read.
+   * A backup in the logical snapshot format, possibly encrypted, which is produced while it is
+   * read.
    *
    * @param index the last log index that it includes
    * @param content the whole file. Reading fails if the backup is aborted. Closing the stream

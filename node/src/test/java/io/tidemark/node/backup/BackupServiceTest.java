@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
@@ -17,15 +18,21 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.SnapshotSummary;
+import io.tidemark.snapshot.encrypted.BackupKey;
+import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +48,8 @@ final class BackupServiceTest {
   private final byte[] bytes = new byte[3 * BackupPipe.BUFFER_BYTES + 17];
   private final AtomicInteger open = new AtomicInteger();
   private volatile boolean broken;
+  private final List<Boolean> reported = new ArrayList<>();
+  private @Nullable MasterKey master;
   private BackupService service;
 
   @BeforeEach
@@ -54,7 +63,14 @@ final class BackupServiceTest {
           }
         };
     QuorumRead read = new QuorumRead(node.log, node.sight);
-    service = new BackupService(state, _ -> new FakeBackup(), read, node.sight, work, _ -> {});
+    service =
+        new BackupService(
+            state,
+            _ -> new FakeBackup(),
+            read,
+            node.sight,
+            work,
+            (_, decrypted) -> reported.add(decrypted));
   }
 
   @Test
@@ -90,7 +106,7 @@ final class BackupServiceTest {
     try (InputStream _ = download(PATIENT)) {
       assertEquals(
           Problem.Code.OVERLOADED,
-          TestingNode.problem(service.backup(RequestContext.ofNode())).code());
+          TestingNode.problem(service.backup(RequestContext.ofNode(), false)).code());
 
       first.close();
       await().until(() -> open.get() == 1);
@@ -98,9 +114,51 @@ final class BackupServiceTest {
     }
   }
 
+  @Test
+  void anEncryptedClusterSendsCiphertextOfTheAnnouncedSize() throws IOException {
+    master = MasterKey.generate();
+    Backup backup = backup(false, PATIENT);
+    Path file = work.resolve("download");
+    try (InputStream content = backup.content()) {
+      assertEquals(backup.sizeBytes(), Files.copy(content, file));
+    }
+
+    assertEquals(Optional.of(master.id()), EncryptedBackup.claimedMasterKey(file));
+    try (InputStream decrypted = new EncryptedBackup(file, BackupKey.of(master)).open()) {
+      assertArrayEquals(bytes, decrypted.readAllBytes());
+    }
+    assertEquals(List.of(false), reported);
+  }
+
+  @Test
+  void plaintextIsReportedOnlyIfTheClusterIsEncrypted() throws IOException {
+    backup(true, PATIENT).content().close();
+    master = MasterKey.generate();
+    try (InputStream content = backup(true, PATIENT).content()) {
+      assertArrayEquals(bytes, content.readAllBytes());
+    }
+    assertEquals(List.of(false, true), reported);
+  }
+
+  @Test
+  void aFileIsEncryptedWithTheConfiguredKeyOrElseTheMasterKey() throws IOException {
+    master = MasterKey.generate();
+    MasterKey configured = MasterKey.generate();
+    Path file = work.resolve("scheduled");
+
+    assertInstanceOf(Result.Success.class, service.write(file, null));
+    assertEquals(Optional.of(master.id()), EncryptedBackup.claimedMasterKey(file));
+    assertInstanceOf(Result.Success.class, service.write(file, BackupKey.of(configured)));
+    assertEquals(Optional.of(configured.id()), EncryptedBackup.claimedMasterKey(file));
+  }
+
   private InputStream download(Duration stallMax) {
-    Result<Backup> result = service.backup(RequestContext.ofNode(), stallMax);
-    return ((Backup) assertInstanceOf(Result.Success.class, result).value()).content();
+    return backup(false, stallMax).content();
+  }
+
+  private Backup backup(boolean plaintext, Duration stallMax) {
+    Result<Backup> result = service.backup(RequestContext.ofNode(), plaintext, stallMax);
+    return (Backup) assertInstanceOf(Result.Success.class, result).value();
   }
 
   private final class FakeBackup implements LogicalBackup {
@@ -117,6 +175,11 @@ final class BackupServiceTest {
     @Override
     public LogPosition applied() {
       return new LogPosition(1, 2);
+    }
+
+    @Override
+    public @Nullable MasterKey masterKey() {
+      return master;
     }
 
     @Override

@@ -71,7 +71,7 @@ final class ScheduledBackupTest {
             new QuorumRead(node.log, node.sight),
             node.sight,
             directory.resolve("work"),
-            context -> {}),
+            (_, _) -> {}),
         files(),
         node.clock,
         new TestingScheduler(),

@@ -32,7 +32,7 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.BACKUP_DIR, "off"),
           entry(ConfigKey.BACKUP_INTERVAL, "`" + BackupSchedule.INTERVAL_DEFAULT + "`"),
           entry(ConfigKey.BACKUP_RETAIN, Integer.toString(BackupSchedule.RETAIN_DEFAULT)),
-          entry(ConfigKey.BACKUP_ENCRYPT_TO, "none: clear text"),
+          entry(ConfigKey.BACKUP_ENCRYPT_TO, "none: the master key, if any"),
           entry(ConfigKey.JOIN, "none: form a new cluster"),
           entry(ConfigKey.ROOT_KEY_FILE, "none: access is open"),
           entry(ConfigKey.ENCRYPTION_KEY_FILE, "none"),

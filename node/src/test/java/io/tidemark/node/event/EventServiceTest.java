@@ -179,12 +179,20 @@ final class EventServiceTest {
     int before = all().size();
     granted(
         () -> {
-          recorder.accept(CONTEXT);
-          recorder.accept(CONTEXT);
+          recorder.downloading(CONTEXT, false);
+          recorder.downloading(CONTEXT, false);
           return Result.of(true);
         });
     assertEquals(before + 1, all().size());
     assertTrue(all().getLast().line().contains("backup.taken"));
+
+    granted(
+        () -> {
+          recorder.downloading(CONTEXT, true);
+          return Result.of(true);
+        });
+    assertEquals(before + 2, all().size());
+    assertTrue(all().getLast().line().contains("\"format\":\"plaintext\""));
   }
 
   @Test

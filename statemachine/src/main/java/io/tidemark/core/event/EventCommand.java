@@ -1,6 +1,7 @@
 package io.tidemark.core.event;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
 
@@ -14,6 +15,14 @@ public sealed interface EventCommand extends Command {
 
   /** Records that a backup was taken. */
   record RecordBackup() implements EventCommand {}
+
+  /** Records that a backup of an encrypted cluster left a node without encryption. */
+  record RecordPlaintextBackup() implements EventCommand {
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.REGISTRY;
+    }
+  }
 
   /**
    * Records requests that the proposer reports as denied.

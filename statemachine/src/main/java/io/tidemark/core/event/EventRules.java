@@ -33,6 +33,13 @@ public final class EventRules {
       case EventCommand.RecordBackup ignored ->
           EventChain.add(
               transition, actor, "backup.taken", transition.cluster().clusterId(), node(envelope));
+      case EventCommand.RecordPlaintextBackup ignored ->
+          EventChain.add(
+              transition,
+              actor,
+              "backup.taken",
+              transition.cluster().clusterId(),
+              node(envelope).put("format", "plaintext"));
       case EventCommand.RecordDenials c
           when c.refusals().size() > EventCommand.RecordDenials.GROUPS_MAX -> {
         return Rejected.of(RejectionReason.BAD_COMMAND, "too many refusals at once");

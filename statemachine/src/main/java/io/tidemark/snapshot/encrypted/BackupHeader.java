@@ -23,6 +23,12 @@ final class BackupHeader {
   private static final byte[] MAGIC = "TIDEMENC".getBytes(StandardCharsets.US_ASCII);
   private static final int VERSION = 1;
 
+  /**
+   * Starts the salt of a backup under a cluster's master key, which leaves 192 random bits. It only
+   * selects the advice for a missing key, so readers that don't know it can still decrypt the file.
+   */
+  private static final byte[] MASTER_KEY_MARK = "TIDEMKEY".getBytes(StandardCharsets.US_ASCII);
+
   static final int BYTES = MAGIC.length + 2 * Integer.BYTES + SALT_BYTES + KEY_ID_BYTES;
 
   private final int iterations;
@@ -92,6 +98,14 @@ final class BackupHeader {
   /** Returns whether the backup was encrypted with the key that has this id. */
   boolean isOf(byte[] id) {
     return Arrays.equals(keyId, id);
+  }
+
+  static void markAsOfMasterKey(byte[] salt) {
+    System.arraycopy(MASTER_KEY_MARK, 0, salt, 0, MASTER_KEY_MARK.length);
+  }
+
+  boolean isOfMasterKey() {
+    return Arrays.equals(Arrays.copyOf(salt, MASTER_KEY_MARK.length), MASTER_KEY_MARK);
   }
 
   boolean isOfPassphrase() {

@@ -1,6 +1,7 @@
 package io.tidemark.snapshot.encrypted;
 
 import io.tidemark.crypto.Hkdf;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,8 +16,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The master key of backups: 256 random bits, or a passphrase. Each file is encrypted with its own
- * key, derived from this one with HKDF (RFC 5869).
+ * The key of backups: 256 random bits, a passphrase, or a cluster's master key. Each file is
+ * encrypted with its own key, derived from this one with HKDF (RFC 5869).
  */
 public final class BackupKey {
 
@@ -32,12 +33,19 @@ public final class BackupKey {
   private static final int KEY_BYTES = 32;
   private static final String KEY_GRAMMAR = "[0-9a-fA-F]{64}";
 
-  private final Path file;
+  private final String origin;
   private final String text;
+  private final boolean isMasterKey;
 
-  private BackupKey(Path file, String text) {
-    this.file = file;
+  private BackupKey(String origin, String text, boolean isMasterKey) {
+    this.origin = origin;
     this.text = text;
+    this.isMasterKey = isMasterKey;
+  }
+
+  /** Uses a cluster's master key. Both have the same id. */
+  public static BackupKey of(MasterKey master) {
+    return new BackupKey("the source of master keys", master.reveal(), true);
   }
 
   /**
@@ -63,7 +71,7 @@ public final class BackupKey {
           "%s must hold a key of 64 hexadecimal digits, as 'openssl rand -hex 32' makes them, or a passphrase of at least %d characters"
               .formatted(file, PASSPHRASE_LENGTH_MIN));
     }
-    return new BackupKey(file, text);
+    return new BackupKey(file.toString(), text, false);
   }
 
   private boolean isPassphrase() {
@@ -74,6 +82,9 @@ public final class BackupKey {
   BackupHeader begin(SecureRandom random) {
     byte[] salt = new byte[BackupHeader.SALT_BYTES];
     random.nextBytes(salt);
+    if (isMasterKey) {
+      BackupHeader.markAsOfMasterKey(salt);
+    }
     int iterations = isPassphrase() ? ITERATIONS : 0;
     return new BackupHeader(iterations, salt, Hkdf.idOf(master(iterations, salt)));
   }
@@ -88,9 +99,9 @@ public final class BackupKey {
       throw BrokenSnapshotException.of(
           backup,
           header.isOfPassphrase()
-              ? "is encrypted with a passphrase, and %s holds a key".formatted(file)
+              ? "is encrypted with a passphrase, and %s holds a key".formatted(origin)
               : "is encrypted with key %s, and %s holds a passphrase"
-                  .formatted(header.keyName(), file));
+                  .formatted(header.keyName(), origin));
     }
     byte[] master = master(header.iterations(), header.salt());
     byte[] id = Hkdf.idOf(master);
@@ -98,9 +109,9 @@ public final class BackupKey {
       throw BrokenSnapshotException.of(
           backup,
           header.isOfPassphrase()
-              ? "is encrypted with another passphrase than that in " + file
+              ? "is encrypted with another passphrase than that in " + origin
               : "is encrypted with key %s, and %s holds key %s"
-                  .formatted(header.keyName(), file, HexFormat.of().formatHex(id)));
+                  .formatted(header.keyName(), origin, HexFormat.of().formatHex(id)));
     }
     return new SecretKeySpec(
         Hkdf.derive(master, header.salt(), "tidemark backup content", header.bytes(), KEY_BYTES),
@@ -124,6 +135,6 @@ public final class BackupKey {
   /** Omits the key. */
   @Override
   public String toString() {
-    return "BackupKey[in %s]".formatted(file);
+    return "BackupKey[in %s]".formatted(origin);
   }
 }

@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Optional;
 
 /** The snapshot in an encrypted file. */
 public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSource {
@@ -20,6 +21,27 @@ public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSourc
     try (InputStream in = Files.newInputStream(file)) {
       return BackupHeader.begins(in);
     }
+  }
+
+  /**
+   * Returns the id of the master key that the file's header names, without verifying the rest.
+   *
+   * @return empty unless the file is a backup under a cluster's master key
+   * @throws BrokenSnapshotException if it is an encrypted backup with an invalid header
+   */
+  public static Optional<String> claimedMasterKey(Path file) throws IOException {
+    if (!isEncrypted(file)) {
+      return Optional.empty();
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      BackupHeader header = BackupHeader.read(file, in);
+      return header.isOfMasterKey() ? Optional.of(header.keyName()) : Optional.empty();
+    }
+  }
+
+  /** Returns the size of the encrypted file for a snapshot of this size. */
+  public static long fileBytes(long snapshotBytes) {
+    return BackupHeader.BYTES + Chunks.sealedBytes(snapshotBytes);
   }
 
   /** Encrypts a snapshot while it is written. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.crypto.Chunks;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,7 +72,19 @@ final class EncryptedBackupTest {
     encrypt(plain, key);
     assertArrayEquals(plain, decrypt(key));
     assertEquals(length, new EncryptedBackup(file, key).sizeBytes());
+    assertEquals(Files.size(file), EncryptedBackup.fileBytes(length));
     assertTrue(EncryptedBackup.isEncrypted(file));
+    assertEquals(Optional.empty(), EncryptedBackup.claimedMasterKey(file));
+  }
+
+  @Test
+  void aBackupUnderAMasterKeyNamesItAndOpensWithTheSameDigitsInAKeyFile() throws IOException {
+    MasterKey master = MasterKey.generate();
+    encrypt(plain(100), BackupKey.of(master));
+
+    assertEquals(Optional.of(master.id()), EncryptedBackup.claimedMasterKey(file));
+    Path digits = Files.writeString(directory.resolve("master.key"), master.reveal());
+    assertArrayEquals(plain(100), decrypt(BackupKey.read(digits)));
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -43,7 +44,12 @@ final class SnapshotResource {
     this.responses = responses;
   }
 
-  /** Download a snapshot of the whole state. The snapshot contains the cluster's secret. */
+  /**
+   * Download a snapshot of the whole state. The snapshot contains the cluster's secret. An
+   * encrypted cluster encrypts it with its master key.
+   *
+   * @param plaintext Whether an encrypted cluster sends the snapshot without encryption.
+   */
   @Get(uri = "/v1/cluster/snapshot", headRoute = false)
   @RequiresPermission(Permission.BACKUP)
   @ApiResponse(
@@ -53,9 +59,11 @@ final class SnapshotResource {
               mediaType = MediaType.APPLICATION_OCTET_STREAM,
               schema = @Schema(type = "string", format = "binary")))
   @Errors(Code.BACKUP_FAILED)
-  HttpResponse<?> downloadSnapshot(Exchange exchange) throws ApiErrorException {
+  HttpResponse<?> downloadSnapshot(
+      Exchange exchange, @QueryValue(defaultValue = "false") boolean plaintext)
+      throws ApiErrorException {
     responses.negotiate(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
-    Backup backup = valueOrThrow(services.open().backups().backup(exchange.context()));
+    Backup backup = valueOrThrow(services.open().backups().backup(exchange.context(), plaintext));
     return responses.file(exchange, backup.name(), backup.sizeBytes(), backup.content());
   }
 
