@@ -77,6 +77,31 @@ final class OperationsTest {
   }
 
   @Test
+  void theEncryptionStatusListsAnUnreachableMemberWithoutValues() throws Exception {
+    String expected =
+        """
+        {"enabled":true,"complete":false,"clear_data":false,"master_key_id":"%1$s",\
+        "data_key_id":"%2$s","destroyable_master_keys":[],"nodes":[\
+        {"name":"n1","reachable":true,"clear_data":false,"master_keys_in_use":["%1$s"],\
+        "data_keys_in_use":["%2$s"],"master_keys_available":["%1$s"],"pending":""},\
+        {"name":"n2","reachable":false,"clear_data":null,"master_keys_in_use":[],\
+        "data_keys_in_use":[],"master_keys_available":[],"pending":null}]}\
+        """
+            .formatted("a".repeat(16), "d".repeat(16));
+    assertEquals(expected, server.get("/v1/cluster/encryption").body());
+  }
+
+  @Test
+  void aRotationMustNameItsKey() throws Exception {
+    String path = "/v1/cluster/encryption/rotate";
+    assertEquals(422, server.post(path, "{}").status());
+    assertEquals(422, server.post(path, "{\"key\":\"both\"}").status());
+    assertEquals(422, server.post(path, "{\"key\":\"data\",\"replaces\":\"d\"}").status());
+    server.post(path, "{\"key\":\"data\",\"replaces\":\"0123456789abcdef\"}");
+    assertEquals("DATA 0123456789abcdef", server.node.encryption.rotation);
+  }
+
+  @Test
   void aMemberIsDrainedAndUndrainedByName() throws Exception {
     assertEquals(
         "{\"node\":\"n2\",\"draining\":true,\"leader\":\"n1\",\"detail\":null}",

@@ -5,11 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Probe.ObservedProgress;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.HistoryReport;
+import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
@@ -85,6 +89,26 @@ class ExchangeTest {
       assertEquals(PENDING, call(PeerRpc.PENDING, new Pending.Request("c", 9)).member());
       assertEquals(Optional.empty(), call(PeerRpc.PENDING, new Pending.Request("c", 1)).member());
       assertEquals(VITALS, call(PeerRpc.STATUS, new Inquiry.Request("c")).vitals());
+    }
+  }
+
+  @Test
+  void keyReportsArriveUnchanged() throws Exception {
+    WrappedKey key = DataKey.generate(MasterKey.generate()).wrapped();
+    KeyReport clear = new KeyReport(null, List.of(), true, "", List.of(), "", 1, 2, 3);
+    KeyReport encrypted = new KeyReport(key, List.of(key), false, "p", List.of("m"), "f", 1, 2, 3);
+    EchoExchange reporting =
+        new EchoExchange() {
+          @Override
+          public CompletableFuture<ReportKeys.Response> reportKeys(ReportKeys.Request request) {
+            return CompletableFuture.completedFuture(
+                new ReportKeys.Response(request.reload() ? encrypted : clear));
+          }
+        };
+    try (ExchangeServer _ = serve(reporting)) {
+      assertEquals(clear, call(PeerRpc.REPORT_KEYS, new ReportKeys.Request("c", false)).report());
+      assertEquals(
+          encrypted, call(PeerRpc.REPORT_KEYS, new ReportKeys.Request("c", true)).report());
     }
   }
 

@@ -1,0 +1,78 @@
+package io.tidemark.node.encryption;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.peer.KeyReport;
+import io.tidemark.replica.KeyStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class LocalKeyReporterTest {
+
+  private final MasterKey first = MasterKey.generate();
+  private final MasterKey second = MasterKey.generate();
+  private final Queue<Runnable> reader = new ArrayDeque<>();
+  private final Queue<Runnable> reloader = new ArrayDeque<>();
+  private final Path file;
+  private final LocalKeyReporter reporter;
+
+  LocalKeyReporterTest(@TempDir Path directory) throws IOException {
+    file = Files.writeString(directory.resolve("keys"), first.reveal());
+    reporter =
+        new LocalKeyReporter(
+            KeySource.of(file, null),
+            () -> new KeyStatus(null, Set.of(), true, "", 7),
+            directory,
+            reader::add,
+            reloader::add);
+  }
+
+  @Test
+  void onlyAReportForAChangeReadsTheKeysAgain() throws IOException {
+    Files.writeString(file, second.reveal() + "\n" + first.reveal());
+    assertEquals(List.of(first.id()), report(false).masterKeys());
+    assertEquals(List.of(second.id(), first.id()), report(true).masterKeys());
+  }
+
+  @Test
+  void aFailedReloadIsReportedWithTheEarlierKeys() throws IOException {
+    Files.delete(file);
+    KeyReport report = report(true);
+    assertTrue(report.reloadFailure().contains("does not exist"), report::reloadFailure);
+    assertEquals(List.of(first.id()), report.masterKeys());
+  }
+
+  @Test
+  void waitingRequestsShareOneRunAndSurviveEachOthersTimeouts() {
+    CompletableFuture<KeyReport> impatient = reporter.report(false);
+    CompletableFuture<KeyReport> patient = reporter.report(false);
+    impatient.cancel(false);
+    assertEquals(1, reader.size());
+    reader.remove().run();
+    assertEquals(7, patient.resultNow().rewriteBytes());
+  }
+
+  @Test
+  void aStuckReloadDelaysNoStatus() {
+    CompletableFuture<KeyReport> stuck = reporter.report(true);
+    assertTrue(report(false).clearData());
+    assertFalse(stuck.isDone());
+  }
+
+  private KeyReport report(boolean reload) {
+    CompletableFuture<KeyReport> report = reporter.report(reload);
+    (reload ? reloader : reader).remove().run();
+    return report.resultNow();
+  }
+}
