@@ -36,7 +36,9 @@ final class NodeConfigLoaderTest {
           "", EffectiveSetting.ofDefault(key, "").value(), "an unset secret is not masked");
     }
     for (ConfigKey key : ConfigKey.ALL) {
-      assertEquals("v", EffectiveSetting.of(key, new Setting("v", "--x")).value());
+      assertEquals(
+          key.equals(ConfigKey.ENCRYPTION_KEY_COMMAND) ? "(hidden)" : "v",
+          EffectiveSetting.of(key, new Setting("v", "--x")).value());
     }
   }
 
