@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -58,13 +59,7 @@ final class UpgradeIT {
     cluster.startAll();
     cluster.awaitAllReady();
     cluster.putNamespaces();
-    assumeTrue(
-        !n1.get("/v1/namespaces/default/gaps").code().equals("path_not_found"),
-        "the previous release has no documents");
-    Awaitility.await("feature level 5")
-        .atMost(RealCluster.PATIENCE)
-        .until(
-            () -> n1.put("/v1/namespaces/" + DocumentHistory.NAMESPACE, DocumentHistory.RULE).ok());
+    awaitDocuments();
     history.write(n1, "old");
     Map<String, String> backedUp = history.documents();
     Path backup = saveBackupWithPreviousVersion();
@@ -92,6 +87,46 @@ final class UpgradeIT {
     Measured.print("upgrade_documents", (double) history.documents().size());
     cluster.killAll();
     restore(backup, backedUp);
+  }
+
+  @Test
+  void encryptionLeavesNoClearDataOfThePreviousRelease() throws Exception {
+    cluster.nodes().forEach(this::usePreviousVersion);
+    cluster.startAll();
+    cluster.awaitAllReady();
+    awaitDocuments();
+    ClusterEncryption encryption = new ClusterEncryption(cluster);
+    try (Markers markers = new Markers(cluster)) {
+      markers.writeLevel5();
+      encryption.takeSnapshot(n2);
+      history.write(n1, "old");
+      cluster.killAll();
+      markers.assertAllFoundIn(cluster.nodes());
+
+      MasterKey key = MasterKey.generate();
+      markers.learn(key);
+      encryption.useKeys(key);
+      cluster.nodes().forEach(this::useThisVersion);
+      cluster.startAll();
+      cluster.awaitAllReady();
+      ok(n1.call("POST", UPGRADE + "/finish", RealNode.showing(n1.key()), null));
+      encryption.enable();
+      encryption.awaitComplete();
+      cluster.nodes().forEach(markers::verify);
+      history.verify(n2);
+      cluster.killAll();
+      markers.assertNoneFoundIn(cluster.nodes());
+    }
+  }
+
+  private void awaitDocuments() {
+    assumeTrue(
+        !n1.get("/v1/namespaces/default/gaps").code().equals("path_not_found"),
+        "the previous release has no documents");
+    Awaitility.await("feature level 5")
+        .atMost(RealCluster.PATIENCE)
+        .until(
+            () -> n1.put("/v1/namespaces/" + DocumentHistory.NAMESPACE, DocumentHistory.RULE).ok());
   }
 
   private void upgradeAndHold() {
