@@ -55,6 +55,7 @@ COPY --from=image /opt/tidemark /opt/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark
 # The Compose files store their keys here.
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark
+COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark-master
 # The launcher script, which the image doesn't use, explains the locale, MALLOC_ARENA_MAX and ROCKSDB_MUSL_LIBC.
 ENV PATH=/opt/tidemark \
     LANG=C.UTF-8 \

@@ -16,24 +16,39 @@ services:
     volumes: ["keys:/run/tidemark"]
     restart: "no"
 
+  # Generates the master key, once, and exits. It encrypts a new cluster; an existing one stays as it is. The key has
+  # a volume of its own, which only the nodes mount. If you lose the key, you lose the data.
+  master-key:
+    extends: {file: node.yaml, service: node}
+    depends_on: [root-key] # Only so that they don't initialise the volume "keys" at the same time.
+    command: ["encryption", "keygen", "--if-missing", "/run/tidemark-master/master.key"]
+    volumes: ["master-key:/run/tidemark-master"]
+    restart: "no"
+
   n1:
     extends: {file: node.yaml, service: node}
-    depends_on: {root-key: {condition: service_completed_successfully}}
+    depends_on:
+      root-key: {condition: service_completed_successfully}
+      master-key: {condition: service_completed_successfully}
     environment: {TIDEMARK_NAME: n1}
     ports: ["127.0.0.1:8080:8080"]
-    volumes: ["n1:/var/lib/tidemark"]
+    volumes: ["n1:/var/lib/tidemark", "master-key:/run/tidemark-master:ro"]
   n2:
     extends: {file: node.yaml, service: node}
-    depends_on: {root-key: {condition: service_completed_successfully}}
+    depends_on:
+      root-key: {condition: service_completed_successfully}
+      master-key: {condition: service_completed_successfully}
     environment: {TIDEMARK_NAME: n2}
     ports: ["127.0.0.1:8081:8080"]
-    volumes: ["n2:/var/lib/tidemark"]
+    volumes: ["n2:/var/lib/tidemark", "master-key:/run/tidemark-master:ro"]
   n3:
     extends: {file: node.yaml, service: node}
-    depends_on: {root-key: {condition: service_completed_successfully}}
+    depends_on:
+      root-key: {condition: service_completed_successfully}
+      master-key: {condition: service_completed_successfully}
     environment: {TIDEMARK_NAME: n3}
     ports: ["127.0.0.1:8082:8080"]
-    volumes: ["n3:/var/lib/tidemark"]
+    volumes: ["n3:/var/lib/tidemark", "master-key:/run/tidemark-master:ro"]
 
   balancer:
     image: haproxy:3.0
@@ -92,5 +107,6 @@ volumes:
   n2:
   n3:
   keys:
+  master-key:
   prometheus:
   grafana:

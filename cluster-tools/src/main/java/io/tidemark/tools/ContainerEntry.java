@@ -6,21 +6,30 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The main class of the container image. The image has no shell to pass {@code TIDEMARK_JAVA_OPTS}
  * to a server's JVM, so if that variable is set, this process execs a new JVM with those options
  * and keeps its process id. Otherwise it runs {@link Tidemark} directly.
+ *
+ * <p>A server uses the master key of the Compose files if it exists. A variable that named the file
+ * would stop a node whose container was replaced before that key was generated.
  */
 public final class ContainerEntry {
+
+  private static final Path MASTER_KEY = Path.of("/run/tidemark-master/master.key");
 
   private ContainerEntry() {}
 
   /** Runs the {@code tidemark} command. */
-  public static void main(String[] args) {
+  public static void main(String[] given) {
+    String[] args =
+        withMasterKey(List.of(given), System.getenv(), MASTER_KEY).toArray(String[]::new);
     String options = System.getenv().getOrDefault("TIDEMARK_JAVA_OPTS", "").strip();
     if (!options.isEmpty() && args.length > 0 && args[0].equals("server")) {
       exec(
@@ -31,6 +40,21 @@ public final class ContainerEntry {
               List.of(args)));
     }
     Tidemark.main(args);
+  }
+
+  /** Adds the key file to a server's arguments, unless it is absent or a key source is named. */
+  static List<String> withMasterKey(List<String> args, Map<String, String> variables, Path file) {
+    if (args.isEmpty()
+        || !args.getFirst().equals("server")
+        || Files.notExists(file)
+        || variables.containsKey("TIDEMARK_ENCRYPTION_KEY_FILE")
+        || variables.containsKey("TIDEMARK_ENCRYPTION_KEY_COMMAND")
+        || args.stream().anyMatch(word -> word.startsWith("--encryption-key-"))) {
+      return args;
+    }
+    List<String> words = new ArrayList<>(args);
+    words.addAll(1, List.of("--encryption-key-file", file.toString()));
+    return words;
   }
 
   /**

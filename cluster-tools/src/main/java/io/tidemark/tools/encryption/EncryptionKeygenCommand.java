@@ -14,10 +14,12 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -35,8 +37,17 @@ final class EncryptionKeygenCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", description = "The file to create. Only you can read it.")
   private Path file = Path.of("");
 
+  @Option(
+      names = "--if-missing",
+      description = "If the file exists, keep it and exit successfully.")
+  private boolean ifMissing;
+
   @Override
   public Integer call() {
+    if (ifMissing && Files.exists(file)) {
+      CommandOutput.print(spec, "%s exists and is kept".formatted(file));
+      return ExitCode.OK.code();
+    }
     MasterKey key = MasterKey.generate();
     try {
       write(key);

@@ -118,6 +118,9 @@ public final class ServerCommand implements Callable<Integer> {
 
   private int run(NodeConfig valid) throws InterruptedException {
     Umask.restrict();
+    if (valid.masterKeys().file() != null || valid.masterKeys().command() != null) {
+      HeapDumps.disableImageDefault();
+    }
     LogQueue.use();
     System.setProperty(LOG_LEVEL_PROPERTY, logLevel.name());
     if (logRequests) {
