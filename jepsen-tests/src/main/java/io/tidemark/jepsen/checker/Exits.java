@@ -18,6 +18,12 @@ public final class Exits implements Checker {
   /** Raft shuts itself down in a process that was paused. */
   private static final Set<Integer> OF_A_PAUSE = Set.of(75);
 
+  /** An entry of the log is not authentic. */
+  private static final Set<Integer> OF_TAMPERING = Set.of(70);
+
+  /** A copy of a disk may need a master key that was dropped after the copy was made. */
+  private static final Set<Integer> OF_AN_OLDER_DISK = Set.of(77);
+
   /** The node refused to start because its files were corrupt or stale. */
   private static final Set<Integer> REFUSED = Set.of(1, 6);
 
@@ -57,12 +63,16 @@ public final class Exits implements Checker {
     }
   }
 
-  /** Returns the exit codes allowed under a fault that does not touch the node's files. */
+  /** Returns the exit codes that a fault explains, besides those of damaged files. */
   private static Set<Integer> reasons(String fault) {
     if (fault.startsWith("disk-full")) {
       return OF_A_FULL_DISK;
     }
-    return fault.startsWith("pause-") ? OF_A_PAUSE : Set.of();
+    return switch (fault) {
+      case "tamper-log" -> OF_TAMPERING;
+      case "older-disk" -> OF_AN_OLDER_DISK;
+      default -> fault.startsWith("pause-") ? OF_A_PAUSE : Set.of();
+    };
   }
 
   private static boolean isOfDamage(int code) {

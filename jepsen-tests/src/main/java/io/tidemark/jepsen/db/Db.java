@@ -42,6 +42,9 @@ public final class Db implements AutoCloseable {
   /** A host on the same network where no node of the cluster runs. */
   public static final String OUTSIDE_HOST = "out";
 
+  /** The route of the encryption status. */
+  public static final String ENCRYPTION = "/v1/cluster/encryption";
+
   /** The library that records what nodes have fsynced. It is stored next to their directories. */
   static final String FSYNC_LIBRARY = "forced.so";
 
@@ -51,14 +54,16 @@ public final class Db implements AutoCloseable {
   private final HttpClient http;
   private final ApiKey key = new ApiKey();
   private final List<String> command;
+  private final MasterKeyFile masterKeys;
   private final List<Node> voters = new ArrayList<>();
   private final List<Node> spares = new ArrayList<>();
   private final Thread atExit = new Thread(this::end);
 
-  private Db(Network network, HttpClient http, List<String> command) {
+  private Db(Network network, HttpClient http, List<String> command, MasterKeyFile masterKeys) {
     this.network = network;
     this.http = http;
     this.command = command;
+    this.masterKeys = masterKeys;
   }
 
   /**
@@ -69,7 +74,12 @@ public final class Db implements AutoCloseable {
    */
   public static Db setUp(DbPlan plan, Path directory) throws IOException {
     Network network = Network.create();
-    Db db = new Db(network, NodeClient.connections(), Launch.words(plan));
+    Db db =
+        new Db(
+            network,
+            NodeClient.connections(),
+            Launch.words(plan),
+            new MasterKeyFile(directory.resolve(DATA)));
     Runtime.getRuntime().addShutdownHook(db.atExit);
     Path data = Files.createDirectories(directory.resolve(DATA));
     Path logs = Files.createDirectories(directory.resolve("logs"));
@@ -82,6 +92,7 @@ public final class Db implements AutoCloseable {
         plan.peerTls() ? PeerCertificates.make(plan, data.resolve("certificates"), names) : null;
     for (String name : names) {
       network.add(name);
+      List<String> tls = certificates == null ? List.of() : certificates.flags(name);
       Node node =
           new Node(
               name,
@@ -91,7 +102,7 @@ public final class Db implements AutoCloseable {
               logs.resolve(name + ".log"),
               db.http,
               db.key,
-              certificates == null ? List.of() : certificates.flags(name));
+              () -> Stream.concat(tls.stream(), db.masterKeys.serverFlags().stream()).toList());
       (db.voters.size() < plan.voters() ? db.voters : db.spares).add(node);
     }
     network.add(OUTSIDE_HOST);
@@ -137,6 +148,11 @@ public final class Db implements AutoCloseable {
   /** Returns the command prefix that launches the distribution. */
   public List<String> command() {
     return command;
+  }
+
+  /** Returns the master keys. Nodes get them at every start after the first key was added. */
+  public MasterKeyFile masterKeys() {
+    return masterKeys;
   }
 
   public Network network() {

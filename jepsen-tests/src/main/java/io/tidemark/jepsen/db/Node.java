@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One node under test: its host, its files, and its process while it has one. */
@@ -41,7 +42,7 @@ public final class Node {
   private final Path home;
   private final Path dataDir;
   private final Path log;
-  private final List<String> flags;
+  private final Supplier<List<String>> flags;
   private final NodeClient client;
   private final @Nullable HostNames hostNames;
   private final @Nullable FakeClock clock;
@@ -56,7 +57,7 @@ public final class Node {
    * Creates a node without starting it.
    *
    * @param home a new directory, which may become a file system of its own
-   * @param flags flags for this node, in addition to those of the plan
+   * @param flags supplies the flags for each start, in addition to those of the plan
    */
   Node(
       String name,
@@ -66,7 +67,7 @@ public final class Node {
       Path log,
       HttpClient http,
       ApiKey key,
-      List<String> flags) {
+      Supplier<List<String>> flags) {
     this.name = name;
     this.http = http;
     this.key = key;
@@ -75,7 +76,7 @@ public final class Node {
     this.home = home;
     this.dataDir = home.resolve("state");
     this.log = log;
-    this.flags = List.copyOf(flags);
+    this.flags = flags;
     this.client = new NodeClient(http, key, httpAddress());
     this.service = client;
     this.hostNames = plan.hostNames() ? new HostNames(beside(".hosts")) : null;
@@ -259,7 +260,7 @@ public final class Node {
             peers,
             "--exit-on-stdin-close"));
     command.addAll(plan.flags());
-    command.addAll(flags);
+    command.addAll(flags.get());
     command.addAll(more);
     ProcessBuilder builder =
         new ProcessBuilder(command)

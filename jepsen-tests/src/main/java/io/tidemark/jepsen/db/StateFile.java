@@ -15,8 +15,13 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.StateHash;
+import io.tidemark.snapshot.encrypted.BackupKey;
+import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,11 +38,24 @@ public final class StateFile {
    *
    * @throws IOException if it can't be read or is invalid
    */
-  public static ObjectNode describe(Path file, ObjectNode to) throws IOException {
+  public static ObjectNode describe(Path file, MasterKeys keys, ObjectNode to) throws IOException {
     try (MemoryStore store = new MemoryStore()) {
-      SnapshotFile.load(file, store);
+      SnapshotFile.load(source(file, keys), store);
       return store.read(view -> describe(view, to));
     }
+  }
+
+  /** A backup of an encrypted cluster and a node's own snapshot have different formats. */
+  private static SnapshotSource source(Path file, MasterKeys keys) throws IOException {
+    String id = EncryptedBackup.claimedMasterKey(file).orElse(null);
+    if (id == null) {
+      return SnapshotSource.of(file).withKeys(keys);
+    }
+    MasterKey key = keys.find(id);
+    if (key == null) {
+      throw new IOException("%s needs master key %s, which this run never had".formatted(file, id));
+    }
+    return new EncryptedBackup(file, BackupKey.of(key));
   }
 
   /** Replaces a node's snapshot by one that holds all rows, as below feature level 6. */

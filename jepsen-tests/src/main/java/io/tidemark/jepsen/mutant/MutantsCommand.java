@@ -3,6 +3,7 @@ package io.tidemark.jepsen.mutant;
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.nemesis.Faults;
 import io.tidemark.jepsen.run.Distribution;
+import io.tidemark.jepsen.run.Encryption;
 import io.tidemark.jepsen.run.Store;
 import io.tidemark.jepsen.run.TestPlan;
 import io.tidemark.jepsen.run.TestRun;
@@ -98,6 +99,7 @@ public final class MutantsCommand implements Callable<Integer> {
             mutant.faults().isEmpty() ? CALM : HURT,
             mutant.nodes(),
             false,
+            Encryption.OFF,
             SESSIONS,
             RATE,
             seed,

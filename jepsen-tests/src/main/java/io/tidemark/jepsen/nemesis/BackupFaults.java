@@ -109,6 +109,7 @@ final class BackupFaults {
                   stopped,
                   "--old-cluster-stopped"));
       arguments.addAll(List.of(flags));
+      arguments.addAll(db.masterKeys().archiveFlags());
       OperatorCommand.offline(db, arguments.toArray(String[]::new)).requireSuccess();
       node.assumeFsynced();
     }

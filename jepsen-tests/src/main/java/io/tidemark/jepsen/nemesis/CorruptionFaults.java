@@ -174,7 +174,17 @@ final class CorruptionFaults {
    */
   private static Injection damageStore(Db db, SplittableRandom random, StoreDamage corruption) {
     Node victim = Victims.follower(db, random);
-    List<Path> files = DataFiles.STORE.of(victim);
+    victim.stop(); // A key change creates and deletes stores.
+    try {
+      return damagePausedStore(victim, corruption);
+    } finally {
+      victim.resume();
+    }
+  }
+
+  private static Injection damagePausedStore(Node victim, StoreDamage corruption) {
+    List<Path> files =
+        DataFiles.STORE.of(victim).stream().filter(file -> file.toFile().length() > 0).toList();
     if (files.isEmpty()) {
       return missed(victim);
     }

@@ -72,6 +72,19 @@ enum DataFiles {
         .toList();
   }
 
+  /** Returns the index of a node's newest snapshot, or -1 if it has none. */
+  static long snapshotIndex(Node node) {
+    return SNAPSHOT.of(node).stream()
+        .mapToLong(file -> number(file, SNAPSHOT_INDEX))
+        .max()
+        .orElse(-1);
+  }
+
+  /** Returns the directory of the log segments of a node that has run. */
+  static Path logDirectory(Node node) {
+    return RAFT_META.of(node).getFirst().resolveSibling(".").normalize();
+  }
+
   /** Returns the first index in a node's log, or the maximum value if it has no log. */
   static long logStart(Node node) {
     return LOG.of(node).stream()

@@ -42,6 +42,10 @@ public record Fault(String name, Need need, Injector injector) {
     SPARE,
     /** A record of what the nodes have fsynced. */
     POWER,
+    /** A cluster that is encrypted, or will be. */
+    ENCRYPTION,
+    /** A cluster that is never encrypted. */
+    NO_ENCRYPTION,
     /** Five nodes that form the cluster. */
     FIVE,
     /** A workload that tolerates a restore which loses no acknowledged change. */

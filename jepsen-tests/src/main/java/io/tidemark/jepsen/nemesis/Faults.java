@@ -17,6 +17,7 @@ public final class Faults {
               HistoryFaults.all(),
               SnapshotFaults.all(),
               MigrationFaults.all(),
+              EncryptionFaults.all(),
               MembershipFaults.all(),
               BackupFaults.all())
           .flatMap(List::stream)

@@ -27,7 +27,7 @@ final class MigrationFaults {
   private MigrationFaults() {}
 
   static List<Fault> all() {
-    return List.of(new Fault("kill-migration", Need.NOTHING, MigrationFaults::kill));
+    return List.of(new Fault("kill-migration", Need.NO_ENCRYPTION, MigrationFaults::kill));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.tidemark.jepsen.run;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.db.StateFile;
 import io.tidemark.jepsen.history.History;
@@ -23,6 +24,7 @@ final class Registry {
   private final History history;
   private final Path directory;
   private final int members;
+  private final MasterKeys keys;
 
   /**
    * Creates a reader.
@@ -30,10 +32,11 @@ final class Registry {
    * @param directory for the copies
    * @param members how many nodes must have the same state in the end
    */
-  Registry(History history, Path directory, int members) {
+  Registry(History history, Path directory, int members, MasterKeys keys) {
     this.history = history;
     this.directory = directory;
     this.members = members;
+    this.keys = keys;
   }
 
   /** Reads a node's state. Returns false if the node did not provide it. */
@@ -47,7 +50,7 @@ final class Registry {
       return false;
     }
     try {
-      ObjectNode read = StateFile.describe(copy, request.deepCopy());
+      ObjectNode read = StateFile.describe(copy, keys, request.deepCopy());
       history.add(process, Operation.Type.OK, F, node.name(), read.put("members", members));
       Files.delete(copy);
       return true;

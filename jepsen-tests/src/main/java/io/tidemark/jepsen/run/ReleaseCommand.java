@@ -37,8 +37,9 @@ public final class ReleaseCommand implements Callable<Integer> {
       description =
           "leader-kill, follower-kill, all-kill, isolation, revoked-keys, stuck-connections,"
               + " pause-70s, clocks, corruption, disk-full, power-cut, copies, ring, members,"
-              + " misrouted, misrouted-no-tls,"
-              + " backups, lost-disks, snapshots, mix, mix-no-tls (default: all).")
+              + " misrouted, misrouted-no-tls, backups, lost-disks, snapshots, checkpoints,"
+              + " history, survivor, holds, encryption, encrypted-restores, mix, mix-no-tls,"
+              + " mix-encrypted (default: all).")
   private List<String> names = List.of();
 
   @Option(
@@ -99,13 +100,14 @@ public final class ReleaseCommand implements Callable<Integer> {
     TestPlan plan =
         new TestPlan(
             run.workload(),
-            TestCommand.faults(run.faults(), run.workload(), run.nodes()),
+            TestCommand.faults(run.faults(), run.workload(), run.nodes(), run.encryption()),
             !run.faults().equals(List.of("mix")),
             faultsMax == null ? run.faultsMax() : faultsMax,
             run.calm(),
             Duration.ofMinutes(minutes == null ? run.minutesMax() : minutes),
             run.nodes(),
             run.peerTls(),
+            run.encryption(),
             run.clients(),
             run.rate(),
             chosenSeed,

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param workload what clients do
  * @param nodes how many form the cluster
  * @param peerTls whether they require TLS of one another
+ * @param encryption whether and when the cluster is encrypted
  * @param faults in turn; 'mix' picks randomly from all
  * @param faultsMax the run ends after this many faults
  * @param calm the minimum quiet period before each fault
@@ -32,6 +33,7 @@ record ReleaseRun(
     String workload,
     int nodes,
     boolean peerTls,
+    Encryption encryption,
     List<String> faults,
     int faultsMax,
     Duration calm,
@@ -174,8 +176,13 @@ record ReleaseRun(
         history(),
         usual("survivor", 3, List.of("restore-survivor")).of("documents", NODES),
         usual("holds", 2, List.of("restore-held")).of("holds", NODES),
+        encryptedMidway(),
+        usual("restores", 6, List.of("wipe-two", "restore-backup", "restore-survivor"))
+            .of("unique-ids", NODES)
+            .encrypted("encrypted-restores", Encryption.FOUNDED, 2),
         mix(),
-        mix().withoutTls());
+        mix().withoutTls(),
+        mix().encrypted("mix-encrypted", Encryption.FOUNDED, 20));
   }
 
   private static ReleaseRun usual(
@@ -189,6 +196,7 @@ record ReleaseRun(
         Workloads.ALL,
         NODES,
         true,
+        Encryption.OFF,
         faults,
         count,
         TestPlan.USUAL_CALM,
@@ -204,6 +212,7 @@ record ReleaseRun(
         workload,
         nodes,
         peerTls,
+        encryption,
         faults,
         faultsMax,
         longer,
@@ -215,7 +224,18 @@ record ReleaseRun(
 
   private ReleaseRun of(String other, int so) {
     return new ReleaseRun(
-        name, other, so, peerTls, faults, faultsMax, calm, minutesMax, clients, rate, demands);
+        name,
+        other,
+        so,
+        peerTls,
+        encryption,
+        faults,
+        faultsMax,
+        calm,
+        minutesMax,
+        clients,
+        rate,
+        demands);
   }
 
   private ReleaseRun withoutTls() {
@@ -224,6 +244,7 @@ record ReleaseRun(
         workload,
         nodes,
         false,
+        encryption,
         faults,
         faultsMax,
         calm,
@@ -231,6 +252,24 @@ record ReleaseRun(
         clients,
         rate,
         demands);
+  }
+
+  private ReleaseRun encrypted(String newName, Encryption when, int changesMin) {
+    List<ReleaseRequirement> all = new ArrayList<>(demands);
+    all.add(atLeast("encryption", "completed_under_load", changesMin));
+    return new ReleaseRun(
+        newName,
+        workload,
+        nodes,
+        peerTls,
+        when,
+        faults,
+        faultsMax,
+        calm,
+        minutesMax,
+        clients,
+        rate,
+        all);
   }
 
   private static ReleaseRun misrouted() {
@@ -243,6 +282,27 @@ record ReleaseRun(
             "forward-to-self",
             "forward-to-other-cluster");
     return usual("misrouted", 2 * faults.size(), faults).of(Workloads.ALL, 5);
+  }
+
+  /** Demands fewer hits than it has faults, because these two miss while the cluster is clear. */
+  private static ReleaseRun encryptedMidway() {
+    List<String> faults = List.of("kill-all", "kill-key-change", "power-cut-all", "tamper-log");
+    return new ReleaseRun(
+            "midway",
+            Workloads.ALL,
+            NODES,
+            true,
+            Encryption.OFF,
+            faults,
+            8 * faults.size(),
+            TestPlan.USUAL_CALM,
+            90,
+            CLIENTS,
+            RATE,
+            List.of(
+                atLeast("recovery", "faults.kill-key-change", 5),
+                atLeast("recovery", "faults.tamper-log", 5)))
+        .encrypted("encryption", Encryption.MIDWAY, 4);
   }
 
   private static ReleaseRun history() {
@@ -279,6 +339,7 @@ record ReleaseRun(
         Workloads.ALL,
         NODES,
         true,
+        Encryption.OFF,
         faults,
         HITS_EACH * types.size(),
         TestPlan.USUAL_CALM,
@@ -294,6 +355,7 @@ record ReleaseRun(
         Workloads.ALL,
         NODES,
         true,
+        Encryption.OFF,
         List.of("mix"),
         Integer.MAX_VALUE,
         TestPlan.USUAL_CALM,

@@ -91,6 +91,17 @@ public final class TestCommand implements Callable<Integer> {
   private boolean noPeerTls;
 
   @Option(
+      names = "--encryption",
+      arity = "0..1",
+      defaultValue = "off",
+      fallbackValue = "founded",
+      paramLabel = "WHEN",
+      description =
+          "Encrypt the cluster, and rotate its keys during the faults: 'founded' (if no value is"
+              + " given) from the start, or 'midway' under load.")
+  private Encryption encryption = Encryption.OFF;
+
+  @Option(
       names = "--clients",
       defaultValue = "4",
       paramLabel = "N",
@@ -124,13 +135,14 @@ public final class TestCommand implements Callable<Integer> {
     TestPlan plan =
         new TestPlan(
             workload,
-            faults(faults, workload, nodes),
+            faults(faults, workload, nodes, encryption),
             inOrder,
             faultsMax,
             Duration.ofSeconds(calm),
             Duration.ofSeconds(seconds),
             nodes,
             !noPeerTls,
+            encryption,
             clients,
             rate,
             chosenSeed,
@@ -160,18 +172,18 @@ public final class TestCommand implements Callable<Integer> {
    *
    * @throws IllegalArgumentException if there is no such fault, or it would do nothing here
    */
-  static List<Fault> faults(List<String> names, String workload, int nodes) {
+  static List<Fault> faults(List<String> names, String workload, int nodes, Encryption encryption) {
     if (names.equals(List.of("none"))) {
       return List.of();
     }
     if (names.equals(List.of("mix"))) {
       return Faults.all().stream()
-          .filter(fault -> obstacle(fault, workload, nodes).isEmpty())
+          .filter(fault -> obstacle(fault, workload, nodes, encryption).isEmpty())
           .toList();
     }
     List<Fault> named = names.stream().map(Faults::of).toList();
     for (Fault fault : named) {
-      obstacle(fault, workload, nodes)
+      obstacle(fault, workload, nodes, encryption)
           .ifPresent(
               why -> {
                 throw new IllegalArgumentException("%s %s".formatted(fault.name(), why));
@@ -181,8 +193,15 @@ public final class TestCommand implements Callable<Integer> {
   }
 
   /** Returns why a fault cannot be injected or would cause a false verdict, if either is so. */
-  private static Optional<String> obstacle(Fault fault, String workload, int nodes) {
-    if (nodes == 1 && !fault.need().restores()) {
+  private static Optional<String> obstacle(
+      Fault fault, String workload, int nodes, Encryption encryption) {
+    if (fault.need() == Fault.Need.ENCRYPTION && encryption == Encryption.OFF) {
+      return Optional.of("requires --encryption");
+    }
+    if (fault.need() == Fault.Need.NO_ENCRYPTION && encryption != Encryption.OFF) {
+      return Optional.of("is incompatible with --encryption");
+    }
+    if (nodes == 1 && !fault.need().restores() && fault.need() != Fault.Need.ENCRYPTION) {
       return Optional.of("requires three nodes: --nodes 3");
     }
     if (fault.need() == Fault.Need.FIVE && nodes < 5) {

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param lasts how long clients run
  * @param voters nodes of the cluster
  * @param peerTls whether nodes require TLS of one another
+ * @param encryption whether and when the cluster is encrypted
  * @param sessionsPerNode clients of each node
  * @param rate calls per second that each client makes, unless responses are slower
  * @param seed the seed of all random choices
@@ -32,6 +33,7 @@ public record TestPlan(
     Duration lasts,
     int voters,
     boolean peerTls,
+    Encryption encryption,
     int sessionsPerNode,
     double rate,
     long seed,
@@ -63,7 +65,7 @@ public record TestPlan(
 
   /** Returns the {@code test} options that reproduce the same faults, victims and clients. */
   String options() {
-    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s --clients %d --rate %s --seed %d"
+    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s%s --clients %d --rate %s --seed %d"
         .formatted(
             workload,
             faults.isEmpty() ? "none" : String.join(",", faults.stream().map(Fault::name).toList()),
@@ -73,6 +75,7 @@ public record TestPlan(
             lasts.toSeconds(),
             voters,
             peerTls ? "" : " --no-peer-tls",
+            encryption == Encryption.OFF ? "" : " --encryption " + encryption,
             sessionsPerNode,
             rate,
             seed);

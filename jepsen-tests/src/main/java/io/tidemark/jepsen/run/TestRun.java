@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.LockSupport;
@@ -62,6 +63,9 @@ public final class TestRun {
 
   private static final int OPERATOR_STEP = 1;
   private static final Duration OPERATOR_PAUSE = Duration.ofSeconds(2);
+
+  /** Enabling midway waits no longer, because most long runs end after a number of faults. */
+  private static final Duration CLEAR_MAX = Duration.ofMinutes(1);
 
   private final TestPlan plan;
   private final Path directory;
@@ -130,8 +134,7 @@ public final class TestRun {
   private void execute(History history) throws IOException {
     Workload workload = Workloads.of(plan.workload());
     try (Db db = Db.setUp(dbPlan(), directory)) {
-      db.startAll();
-      require(db.awaitAllReady(Db.PATIENCE), "the cluster did not come up");
+      form(db);
       put(db, new Workload.Rule(Node.PROBE, "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}"));
       workload.namespaces().forEach(rule -> put(db, rule));
       if (workload.keepsKeys()
@@ -144,12 +147,15 @@ public final class TestRun {
           Operation.Type.INFO,
           "begin",
           null,
-          JSON.createObjectNode().put("wall_millis", System.currentTimeMillis()));
-      Registry registry = new Registry(history, directory, plan.voters());
+          JSON.createObjectNode()
+              .put("wall_millis", System.currentTimeMillis())
+              .put("encryption", plan.encryption() != Encryption.OFF));
+      Registry registry = new Registry(history, directory, plan.voters(), db.masterKeys());
       try {
         startClients(db, history, workload);
         startOperator(db, history, workload.operator());
         Thread reader = startReader(db, history, registry);
+        startKeyRotator(db, history);
         injectFaults(db, history);
         clientsRunning = false;
         join(clients);
@@ -163,6 +169,28 @@ public final class TestRun {
         clientsRunning = false;
         reading = false;
       }
+    }
+  }
+
+  private void form(Db db) {
+    if (plan.encryption() == Encryption.MIDWAY) {
+      // A cluster that forms without keys stays clear when its nodes get them.
+      db.startAll();
+      require(db.awaitAllReady(Db.PATIENCE), "the cluster did not come up in clear");
+      db.nodes().forEach(Node::kill);
+    }
+    if (plan.encryption() != Encryption.OFF) {
+      db.masterKeys().addPrimary();
+    }
+    db.startAll();
+    require(db.awaitAllReady(Db.PATIENCE), "the cluster did not come up");
+    if (plan.encryption() != Encryption.OFF) {
+      CallResult status = db.nodes().getFirst().client().get(Db.ENCRYPTION);
+      require(
+          status.isOk()
+              && status.body().path("enabled").asBoolean()
+                  == (plan.encryption() == Encryption.FOUNDED),
+          "the new cluster has the wrong encryption status: " + status);
     }
   }
 
@@ -230,6 +258,14 @@ public final class TestRun {
                 Db.pause(OPERATOR_PAUSE);
               }
             }));
+  }
+
+  private void startKeyRotator(Db db, History history) {
+    if (plan.encryption() != Encryption.OFF) {
+      Duration clearFor = Collections.min(List.of(plan.lasts().dividedBy(2), CLEAR_MAX));
+      KeyRotator rotator = new KeyRotator(db, history, random.split(), clearFor);
+      clients.add(start(history, "key-rotator", () -> rotator.run(() -> clientsRunning)));
+    }
   }
 
   private void runClient(Workload workload, Session session) {

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -75,29 +76,34 @@ final class BackupRestore implements Workload {
   private static ObjectNode restore(Db db, Path backup, ObjectNode to) {
     String stopped = Instant.now().toString();
     try {
-      to.put("epoch_before", StateFile.describe(backup, Calls.object()).path("epoch").asLong());
+      to.put(
+          "epoch_before",
+          StateFile.describe(backup, db.masterKeys(), Calls.object()).path("epoch").asLong());
       for (Node node : db.nodes()) {
         Path directory = node.beside(".drilled");
-        OperatorCommand.offline(
-                db,
-                "snapshot",
-                "restore",
-                backup.toString(),
-                "--data-dir",
-                directory.toString(),
-                "--name",
-                node.name(),
-                "--peers",
-                db.peers(),
-                "--raise-by",
-                RAISED_BY,
-                "--clock-error-at-most",
-                "2",
-                "--restored-at",
-                stopped,
-                "--old-cluster-stopped")
-            .requireSuccess();
-        to.withArray("restored").add(StateFile.describe(snapshotIn(directory), Calls.object()));
+        List<String> arguments =
+            new ArrayList<>(
+                List.of(
+                    "snapshot",
+                    "restore",
+                    backup.toString(),
+                    "--data-dir",
+                    directory.toString(),
+                    "--name",
+                    node.name(),
+                    "--peers",
+                    db.peers(),
+                    "--raise-by",
+                    RAISED_BY,
+                    "--clock-error-at-most",
+                    "2",
+                    "--restored-at",
+                    stopped,
+                    "--old-cluster-stopped"));
+        arguments.addAll(db.masterKeys().archiveFlags());
+        OperatorCommand.offline(db, arguments.toArray(String[]::new)).requireSuccess();
+        to.withArray("restored")
+            .add(StateFile.describe(snapshotIn(directory), db.masterKeys(), Calls.object()));
         Node.remove(directory);
       }
       Files.delete(backup);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.jepsen.checker.Verdict;
+import io.tidemark.jepsen.nemesis.Fault;
 import io.tidemark.jepsen.workload.Workloads;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,7 @@ final class ReleaseTest {
             Workloads.ALL,
             3,
             true,
+            Encryption.OFF,
             List.of("kill-all"),
             1,
             TestPlan.USUAL_CALM,
@@ -72,7 +74,8 @@ final class ReleaseTest {
   void everyReleaseRunNamesOnlyExistingFaults() {
     for (ReleaseRun run : ReleaseRun.all()) {
       assertFalse(
-          TestCommand.faults(run.faults(), run.workload(), run.nodes()).isEmpty(), run.name());
+          TestCommand.faults(run.faults(), run.workload(), run.nodes(), run.encryption()).isEmpty(),
+          run.name());
     }
   }
 
@@ -80,11 +83,25 @@ final class ReleaseTest {
   void aFaultThatWouldHaveNoEffectIsRejected() {
     assertThrows(
         IllegalArgumentException.class,
-        () -> TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 3));
+        () -> TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 3, Encryption.OFF));
     assertThrows(
         IllegalArgumentException.class,
-        () -> TestCommand.faults(List.of("wipe-two"), Workloads.ALL, 3));
-    assertEquals(1, TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 5).size());
+        () -> TestCommand.faults(List.of("wipe-two"), Workloads.ALL, 3, Encryption.OFF));
+    assertEquals(
+        1, TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 5, Encryption.OFF).size());
+  }
+
+  @Test
+  void theMixHasOnlyTheFaultsThatFitItsEncryption() {
+    List<Fault> clear = TestCommand.faults(List.of("mix"), Workloads.ALL, 3, Encryption.OFF);
+    List<Fault> encrypted =
+        TestCommand.faults(List.of("mix"), Workloads.ALL, 3, Encryption.FOUNDED);
+    assertEquals(
+        List.of("kill-migration"),
+        clear.stream().filter(f -> !encrypted.contains(f)).map(Fault::name).toList());
+    assertEquals(
+        List.of("tamper-log", "kill-key-change"),
+        encrypted.stream().filter(f -> !clear.contains(f)).map(Fault::name).toList());
   }
 
   @Test
@@ -92,13 +109,14 @@ final class ReleaseTest {
     TestPlan plan =
         new TestPlan(
             "ranges",
-            TestCommand.faults(List.of("kill-all", "twin"), "ranges", 3),
+            TestCommand.faults(List.of("kill-all", "twin"), "ranges", 3, Encryption.MIDWAY),
             true,
             7,
             TestPlan.USUAL_CALM,
             Duration.ofMinutes(1),
             3,
             false,
+            Encryption.MIDWAY,
             4,
             10,
             42,
@@ -106,7 +124,7 @@ final class ReleaseTest {
             null);
     assertEquals(
         "--workload ranges --faults kill-all,twin --in-order --faults-max 7 --calm 2 --time 60"
-            + " --nodes 3 --no-peer-tls --clients 4 --rate 10.0 --seed 42",
+            + " --nodes 3 --no-peer-tls --encryption midway --clients 4 --rate 10.0 --seed 42",
         plan.options());
   }
 

@@ -1,0 +1,79 @@
+package io.tidemark.jepsen.db;
+
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MasterKeys;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The file of master keys that all nodes of a run read. An archive beside it also keeps the keys
+ * that were dropped, as an operator must for older backups. Neither exists until a key is added.
+ * Thread-safe.
+ */
+public final class MasterKeyFile implements MasterKeys {
+  private static final String FLAG = "--encryption-key-file";
+
+  private final Path file;
+  private final Path archive;
+  private final List<MasterKey> current = new ArrayList<>();
+  private final List<MasterKey> archived = new ArrayList<>();
+
+  MasterKeyFile(Path directory) {
+    this.file = directory.resolve("master.keys");
+    this.archive = directory.resolve("archived.keys");
+  }
+
+  /** Generates a key and puts it first. */
+  public synchronized void addPrimary() {
+    MasterKey key = MasterKey.generate();
+    archived.addFirst(key);
+    current.addFirst(key);
+    write(archive, archived);
+    write(file, current);
+  }
+
+  /** Takes all keys but the primary away from the nodes, and returns how many. */
+  public synchronized int dropFormer() {
+    int former = current.size() - 1;
+    if (former > 0) {
+      current.subList(1, current.size()).clear();
+      write(file, current);
+    }
+    return former;
+  }
+
+  public synchronized String primaryId() {
+    return current.getFirst().id();
+  }
+
+  /** Returns every key of the run, the primary first. */
+  @Override
+  public synchronized List<MasterKey> all() {
+    return List.copyOf(archived);
+  }
+
+  synchronized List<String> serverFlags() {
+    return current.isEmpty() ? List.of() : List.of(FLAG, file.toString());
+  }
+
+  /** Returns the flags that give an offline command every key of the run. */
+  public synchronized List<String> archiveFlags() {
+    return archived.isEmpty() ? List.of() : List.of(FLAG, archive.toString());
+  }
+
+  /** Replaces the file atomically, because nodes read it at any time. Only its owner has access. */
+  private static void write(Path target, List<MasterKey> keys) {
+    try {
+      Path next = Files.createTempFile(target.getParent(), "keys", ".tmp");
+      Files.write(next, keys.stream().map(MasterKey::reveal).toList());
+      Files.move(next, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
