@@ -361,17 +361,16 @@ public final class Node {
 
   /** Returns a human-readable dump of the node's connections and threads. */
   public String state() {
-    Process running = process;
-    String threads =
-        running == null || !running.isAlive()
-            ? "it does not run\n"
-            : Shell.tryRun(
-                    List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                        Long.toString(running.pid()),
-                        "Thread.print"))
-                .output();
-    return network.state(name) + threads;
+    return network.state(name) + threads(process);
+  }
+
+  /** Returns a thread dump of a node's process. */
+  public static String threads(@Nullable Process process) {
+    if (process == null || !process.isAlive()) {
+      return "it does not run\n";
+    }
+    String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+    return Shell.tryRun(List.of(jcmd, Long.toString(process.pid()), "Thread.print")).output();
   }
 
   /** Returns whether the harness stopped the last process. */

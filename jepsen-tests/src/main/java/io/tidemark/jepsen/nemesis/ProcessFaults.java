@@ -7,6 +7,7 @@ import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,6 +148,12 @@ final class ProcessFaults {
         Duration.ZERO,
         () -> {
           boolean oneEnded = Db.await(ONE_ENDS_WITHIN, () -> !twin.isAlive() || !victim.isAlive());
+          if (!oneEnded) {
+            // Shows whether the copy was stuck or only slow.
+            CorruptionFaults.write(
+                victim.log().resolveSibling(victim + "-twin-threads.txt"),
+                Node.threads(twin).getBytes(StandardCharsets.UTF_8));
+          }
           end(twin);
           Node.remove(copy);
           if (!oneEnded) {
