@@ -37,17 +37,22 @@ final class KeyRotator {
   private @Nullable Accepted accepted;
   private boolean masterIsNext;
 
+  /** Enabling only once keeps it from repairing a restored cluster that came up in clear. */
+  private boolean mayEnable;
+
   /** A change that the cluster has begun, and the keys that it leads to. */
   private record Accepted(String change, String keyIds) {}
 
   /**
-   * @param clearFor how long to wait before it enables encryption, if the cluster is clear
+   * @param clear whether the cluster was founded in clear
+   * @param clearFor how long to wait before it enables encryption in that case
    */
-  KeyRotator(Db db, History history, SplittableRandom random, Duration clearFor) {
+  KeyRotator(Db db, History history, SplittableRandom random, boolean clear, Duration clearFor) {
     this.db = db;
     this.keys = db.masterKeys();
     this.history = history;
     this.random = random;
+    this.mayEnable = clear;
     this.enableAtNanos = history.now() + clearFor.toNanos();
   }
 
@@ -72,8 +77,10 @@ final class KeyRotator {
       return false;
     }
     lastStatus = read.body();
-    if (!lastStatus.path("enabled").asBoolean()) {
-      if (finishing || history.now() >= enableAtNanos) {
+    boolean enabled = lastStatus.path("enabled").asBoolean();
+    mayEnable &= !enabled;
+    if (!enabled) {
+      if (mayEnable && (finishing || history.now() >= enableAtNanos)) {
         request(node.client(), "enable", object());
       }
     } else if (!lastStatus.path("master_key_id").asText().equals(keys.primaryId())) {

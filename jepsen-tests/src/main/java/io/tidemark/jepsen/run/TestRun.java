@@ -263,7 +263,9 @@ public final class TestRun {
   private void startKeyRotator(Db db, History history) {
     if (plan.encryption() != Encryption.OFF) {
       Duration clearFor = Collections.min(List.of(plan.lasts().dividedBy(2), CLEAR_MAX));
-      KeyRotator rotator = new KeyRotator(db, history, random.split(), clearFor);
+      KeyRotator rotator =
+          new KeyRotator(
+              db, history, random.split(), plan.encryption() == Encryption.MIDWAY, clearFor);
       clients.add(start(history, "key-rotator", () -> rotator.run(() -> clientsRunning)));
     }
   }
