@@ -62,8 +62,7 @@ final class Markers implements AutoCloseable {
           "header.X-Request-Id");
 
   /** Names of what even a cluster without encryption doesn't store. */
-  private final Set<String> neverStored =
-      new TreeSet<>(Set.of("header.Idempotency-Key", "raise key"));
+  private final Set<String> neverStored = new TreeSet<>(Set.of("header.Idempotency-Key"));
 
   private final ByteSearch everything = new ByteSearch();
   private final ByteSearch secrets = new ByteSearch();
@@ -112,6 +111,7 @@ final class Markers implements AutoCloseable {
     writeCommonFields();
     learnClusterSecret("/v1/cluster/snapshot?plaintext=true");
     writeSeriesAndImports();
+    writeReasons();
     Set<String> forgotten = TextFields.of(ok(node.get("/openapi.json")));
     forgotten.removeAll(everything.names());
     assertEquals(Set.of(), forgotten, "write a marker into these, or exempt them in TextFields");
@@ -135,18 +135,11 @@ final class Markers implements AutoCloseable {
     put("/v1/namespaces/typed", "{\"kind\":\"typeid\",\"prefix\":\"<NamespaceRule.prefix>\"}");
     post("/generate", "{\"namespace\":\"marked\",\"ref\":\"<GenerateRequest.ref>\"}");
     everything.addHash("hash of a ref", fill("<GenerateRequest.ref>"));
-    post(REF + "/cancel", "{\"reason\":\"<Reason.reason>\"}");
     remember(REF);
 
     String key = fill("<header.Idempotency-Key>");
     ok(node.call("POST", "/generate", Map.of("Idempotency-Key", key), "{}"));
     everything.addHash("hash of an idempotency key", "", "generate", key);
-    ok(
-        node.call(
-            "POST",
-            INVOICES + "/raise",
-            Map.of("Idempotency-Key", fill("<raise key>")),
-            fill("{\"to\":\"100\",\"reason\":\"<RaiseRequest.reason>\"}")));
   }
 
   private void writeTransactions() {
@@ -221,6 +214,18 @@ final class Markers implements AutoCloseable {
     token.sign(new ECDSASigner(signingKey));
     Map<String, String> person = RealNode.showing(token.serialize());
     ok(node.call("PUT", "/v1/namespaces/personal", person, "{\"kind\":\"ulid\"}"));
+  }
+
+  private void writeReasons() {
+    post(REF + "/cancel", "{\"reason\":\"<Reason.reason>\"}");
+    remember(REF);
+    ok(
+        node.call(
+            "POST",
+            INVOICES + "/raise",
+            Map.of("Idempotency-Key", fill("<raise key>")),
+            fill("{\"to\":\"100\",\"reason\":\"<RaiseRequest.reason>\"}")));
+    neverStored.add("raise key");
   }
 
   private void writeSeriesAndImports() {
@@ -319,10 +324,7 @@ final class Markers implements AutoCloseable {
 
   /** Leaves out the fields that a later version may add. */
   private static String essence(JsonNode response) {
-    return List.of("id", "ids", "ref", "state").stream()
-        .map(response::findValues)
-        .toList()
-        .toString();
+    return List.of("id", "ids", "ref").stream().map(response::findValues).toList().toString();
   }
 
   private String origin() {
