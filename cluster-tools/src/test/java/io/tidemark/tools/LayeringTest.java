@@ -65,6 +65,7 @@ final class LayeringTest {
           "tenant",
           "limit",
           "encryption",
+          "issuer",
           "restore");
 
   private static final int FILES_MAX = 30;

@@ -1,23 +1,17 @@
 package io.tidemark.node;
 
-import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
-import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.NamespaceOutcome;
-import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.access.Authorizer;
+import io.tidemark.node.feed.StateChange;
 import io.tidemark.node.issue.Issuers;
-import io.tidemark.node.mark.MovedMark;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.replica.AppliedListener;
@@ -51,46 +45,38 @@ final class AppliedWatch implements AppliedListener {
 
   @Override
   public void applied(LogPosition position, Entry entry, List<Reply> replies) {
-    Authorizer authorizer = activeAuthorizer;
-    if (authorizer != null && replies.stream().anyMatch(AppliedWatch::changesAccess)) {
-      authorizer.renew();
-    }
     Watching now = watching;
-    if (now == null) {
-      return;
-    }
-    Issuers watched = now.issuers();
     for (int i = 0; i < replies.size(); i++) {
-      changes.applied(entry.envelopes().get(i), replies.get(i).outcome());
-      switch (replies.get(i).outcome()) {
-        case NamespaceOutcome.NamespacePut(NamespaceRecord namespace, boolean _) ->
-            watched.ruleChanged(namespace.key(), namespace.generation());
-        case NamespaceOutcome.NamespaceDeleted(NamespaceRecord tombstone) ->
-            watched.ruleChanged(tombstone.key(), tombstone.generation());
-        case LineOutcome.HighWaterMarkRaised _ -> raised(watched, entry.envelopes().get(i));
-        case IdempotentOutcome.Executed executed
-            when !executed.replayed()
-                && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised ->
-            raised(watched, entry.envelopes().get(i));
-        case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
-        case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
-            now.own().registered(entry.envelopes().get(i).proposer(), number);
-        default -> {}
+      Envelope envelope = entry.envelopes().get(i);
+      Outcome outcome = replies.get(i).outcome();
+      StateChange change = StateChange.of(envelope, outcome);
+      if (change != null) {
+        invalidate(change, now);
+      }
+      if (now != null) {
+        notify(now, envelope, outcome);
       }
     }
   }
 
-  private static boolean changesAccess(Reply reply) {
-    return reply.outcome() instanceof AccessOutcome changed && changed.affectsAuthorization();
+  private void invalidate(StateChange change, @Nullable Watching now) {
+    Authorizer authorizer = activeAuthorizer;
+    switch (change) {
+      case StateChange.Access _ when authorizer != null -> authorizer.renew();
+      case StateChange.Rule rule when now != null ->
+          now.issuers().ruleChanged(rule.namespace(), rule.generation());
+      case StateChange.Mark mark when now != null -> now.issuers().dropHeld(mark.namespace());
+      default -> {} // Nothing is cached yet.
+    }
   }
 
-  /**
-   * Drops the cached ranges, because IDs issued after a raise are expected to lie above the mark.
-   */
-  private static void raised(Issuers watched, Envelope envelope) {
-    MovedMark moved = MovedMark.of(envelope.command());
-    if (moved != null) {
-      watched.dropHeld(new NamespaceKey(envelope.tenant(), moved.namespace()));
+  private void notify(Watching now, Envelope envelope, Outcome outcome) {
+    changes.applied(envelope, outcome);
+    switch (outcome) {
+      case Outcome.Rejected(RejectionReason reason, _, _) -> now.clock().refused(reason);
+      case IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _) ->
+          now.own().registered(envelope.proposer(), number);
+      default -> {}
     }
   }
 

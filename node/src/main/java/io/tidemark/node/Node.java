@@ -38,7 +38,10 @@ import io.tidemark.node.process.HistorySampler;
 import io.tidemark.node.process.LiveStores;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.ClusterObservation.Health;
+import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
@@ -188,24 +191,16 @@ public final class Node implements NodeServices {
         new Serving(
             config,
             started,
-            started.peers(),
-            started.roster(),
-            started::read,
-            started::openBackup,
             encryption,
             applied,
-            registry,
-            faults,
-            wall,
-            nanos,
-            scheduler,
-            started.processNonce(),
-            started.rootKey());
+            new Environment(registry, faults, wall, nanos),
+            scheduler);
     RaftMeters.register(registry, started, config.name(), wall);
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
     clock = watch;
     serving = begun;
-    DrainService service = new DrainService(config, begun, started, started.peers(), drainThread);
+    DrainService service =
+        new DrainService(config, begun.issuance(), started, started.peers(), drainThread);
     service.start();
     drainService = service;
     Recurring.run(
@@ -325,7 +320,7 @@ public final class Node implements NodeServices {
   private <T> Result<T> served(Function<Serving, Result<T>> call) {
     Serving open = servingIfInitialized();
     if (draining) {
-      return Result.failure(Serving.STOPPING);
+      return Result.failure(Issuance.STOPPING);
     }
     return open == null ? Result.failure(notReady()) : call.apply(open);
   }

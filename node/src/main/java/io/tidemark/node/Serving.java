@@ -4,12 +4,11 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.layout.InstanceField;
 import io.tidemark.node.access.AccessBootstrap;
 import io.tidemark.node.access.AccessComponents;
 import io.tidemark.node.access.Authorizer;
@@ -17,7 +16,6 @@ import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.backup.BackupService;
-import io.tidemark.node.backup.BackupSource;
 import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationComponents;
 import io.tidemark.node.config.NodeConfig;
@@ -28,18 +26,11 @@ import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
+import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.IssuingService;
-import io.tidemark.node.issue.period.PeriodClock;
-import io.tidemark.node.issue.support.AppliedState;
-import io.tidemark.node.issue.support.ClusterKey;
-import io.tidemark.node.issue.support.Confirmation;
-import io.tidemark.node.issue.support.FailedReservations;
-import io.tidemark.node.issue.support.IssuingContext;
-import io.tidemark.node.issue.support.RandomBits;
-import io.tidemark.node.issue.support.SecureRandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
 import io.tidemark.node.log.ClientCommands;
@@ -50,17 +41,15 @@ import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.mark.MarkService;
-import io.tidemark.node.meter.IssuingMeters;
-import io.tidemark.node.meter.ServingMeters;
+import io.tidemark.node.member.RaftMember;
+import io.tidemark.node.meter.SequenceMeters;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
-import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.MembershipService;
 import io.tidemark.node.operate.OperationsService;
 import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.outbound.OutboundTrust;
-import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.process.ClockCarryingLog;
 import io.tidemark.node.process.ClockReports;
@@ -75,14 +64,12 @@ import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.transaction.GapService;
 import io.tidemark.node.transaction.TransactionService;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -92,16 +79,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a node that serves requests on top of a running Raft member, from registration until
  * the last range is sealed at shutdown.
  */
-public final class Serving implements DrainService.Work {
-
-  /** The error that clients get once shutdown has begun. */
-  static final Problem STOPPING =
-      Problem.unavailable(Problem.Code.DRAINING, "the node is stopping; retry on another node");
-
-  private static final long SWEEP_MILLIS = 10_000;
-
-  private static final long REPLENISH_MILLIS = 100;
-  private static final long CLOCK_CHECK_MILLIS = 200;
+public final class Serving {
 
   /** The timeout of one attempt to catch up before the node accepts requests. */
   private static final long CATCH_UP_MILLIS_MAX = 5_000;
@@ -113,7 +91,7 @@ public final class Serving implements DrainService.Work {
 
   private final SequencePrinting printing;
   private final NodeName name;
-  private final NodeLimits limits;
+
   private final MeterRegistry registry;
   private final FaultHandler faults;
   private final InstantSource wall;
@@ -124,52 +102,45 @@ public final class Serving implements DrainService.Work {
   private final StateReader state;
   private final AppliedWatch applied;
   private final ReplicatedLog log;
-  private final LeaderTracker leaderTracker;
+
   private final Proposer proposer;
   private final Registration registration;
   private final AccessBootstrap founding;
   private final ClockReports clockReports;
-  private final PeriodClock periodClock;
+
   private final ExtraClockReports extraReports;
-  private final IssuingService issuing;
-  private final Confirmation confirmation;
+  private final Issuance issuance;
+  private final IssuerService issuerNodes;
+
   private final AccessComponents access;
   private final CompensationComponents compensations;
   private final EncryptionComponents encryption;
   private final IdIssuing guarded;
   private final ServingNode services;
   private final @Nullable ScheduledExecutorService backupThread;
-  private volatile @Nullable Issuers issuers;
 
   Serving(
       NodeConfig config,
-      ReplicatedLog log,
-      Peers peers,
-      MembershipChanger roster,
-      StateReader state,
-      BackupSource backupSource,
+      RaftMember member,
       EncryptionComponents encryption,
       AppliedWatch applied,
-      MeterRegistry registry,
-      FaultHandler faults,
-      InstantSource wall,
-      LongSupplier nanos,
-      ScheduledExecutorService scheduler,
-      String processNonce,
-      @Nullable RootKey rootKey) {
+      Environment environment,
+      ScheduledExecutorService scheduler) {
+    NodeLimits limits = config.limits();
+    Peers peers = member.peers();
+    RootKey rootKey = member.rootKey();
     this.name = config.name();
-    this.limits = config.limits();
-    this.registry = registry;
-    this.faults = faults;
-    this.wall = wall;
-    this.nanos = nanos;
+    this.registry = environment.registry();
+    this.faults = environment.faults();
+    this.wall = environment.wall();
+    this.nanos = environment.nanos();
+    this.issuerNodes = member.issuers();
     this.scheduler = scheduler;
-    this.state = state;
+    this.state = member::read;
     this.applied = applied;
     this.encryption = encryption;
     SecureRandom random = new SecureRandom();
-    this.log = log;
-    this.leaderTracker = new LeaderTracker(log, limits, nanos);
+    this.log = member;
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, wall, nanos);
     this.proposer =
         new Proposer(
@@ -179,15 +150,13 @@ public final class Serving implements DrainService.Work {
             limits,
             faults,
             random.nextLong() >>> 2);
-    this.periodClock =
-        new PeriodClock(new KnownState(state)::replicatedMillis, nanos, wall, limits);
     this.extraReports =
         new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
     this.registration =
         new Registration(
             proposer,
             scheduler,
-            processNonce,
+            member.processNonce(),
             ClusterSecret.of(generateSecret(random)),
             config.upgrade() == UpgradeMode.MANUAL
                 ? new HeldLevel(log, state, scheduler)
@@ -200,20 +169,30 @@ public final class Serving implements DrainService.Work {
             () -> state.read(view -> view.cluster().epoch()),
             random::nextLong,
             () -> state.read(view -> Optional.ofNullable(view.cluster().secret())));
-    this.issuing = new IssuingService(limits, leaderTracker, log);
+    this.issuance =
+        new Issuance(
+            environment,
+            limits,
+            limits.holdMillisMax(),
+            log,
+            proposer,
+            new KnownState(state),
+            printing);
+    IssuingService issuing = issuance.service();
+    LeaderTracker leaderTracker = issuance.leaderTracker();
     ClientCommands commands = new ClientCommands(proposer, leaderTracker);
     NamespaceService namespaces =
         new NamespaceService(commands, log, peers, state, limits, leaderTracker, wall, printing);
-    QuorumRead quorumRead = new QuorumRead(log, leaderTracker);
+    QuorumRead quorumRead = issuance.quorumRead();
     BackupService backups =
         new BackupService(
             state,
-            backupSource,
+            member::openBackup,
             quorumRead,
             leaderTracker,
             config.dataDir().resolve(BACKUP_WORK),
             new BackupRecorder(commands, nanos));
-    this.confirmation = new Confirmation(quorumRead::confirm, nanos, limits.holdMillisMax());
+
     this.access =
         new AccessComponents(
             config,
@@ -223,7 +202,7 @@ public final class Serving implements DrainService.Work {
             state,
             rootKey != null,
             leaderTracker,
-            confirmation,
+            issuance.confirmation(),
             random,
             nanos,
             wall);
@@ -238,7 +217,7 @@ public final class Serving implements DrainService.Work {
             new OutboundTrust(config.outboundCaFile()),
             random,
             wall,
-            periodClock::majorityMillis,
+            issuance.periodClock()::majorityMillis,
             nanos);
     this.shares =
         new TenantShares(
@@ -277,7 +256,7 @@ public final class Serving implements DrainService.Work {
                 nanos,
                 limits.drainMillisMax(),
                 new UpgradeService(commands, state, quorumRead, peers, leaderTracker)),
-            new MembershipService(extraReports.around(roster), log, leaderTracker, nanos),
+            new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
             new LimitService(commands, state, quorumRead, leaderTracker),
             encryption.service(
                 commands, state, quorumRead, leaderTracker, peers, disk::reserveBytes),
@@ -326,7 +305,7 @@ public final class Serving implements DrainService.Work {
    * blocks.
    */
   void start(Consumer<IncarnationNumber> registered) {
-    Recurring.run(scheduler, "propose pending commands", REPLENISH_MILLIS, proposer::tick);
+    Recurring.run(scheduler, "propose pending commands", Issuance.TICK_MILLIS, proposer::tick);
     var _ =
         registration
             .start()
@@ -363,18 +342,17 @@ public final class Serving implements DrainService.Work {
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
   String trouble() {
-    Issuers open = issuers;
-    if (open == null) {
+    if (!issuance.isOpen()) {
       String unregistered = registration.trouble();
       return unregistered.isEmpty() && !founding.isDone()
           ? "the root key is installed once all founding nodes have registered"
           : unregistered.isEmpty() ? "catching up with the log" : unregistered;
     }
-    if (!open.timeLine().isStampable() && leaderTracker.isLost()) {
+    if (!issuance.isStampable() && issuance.leaderTracker().isLost()) {
       return "no leader is known and no IDs are reserved; a majority of the members must be"
           + " reachable";
     }
-    return open.timeLine().hasStarted() ? "" : ClockWatch.WINDOWLESS;
+    return issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
   }
 
   /**
@@ -392,11 +370,8 @@ public final class Serving implements DrainService.Work {
     long deadline = nanos.getAsLong() + millisMax * 1_000_000;
     compensations.close();
     encryption.close();
-    issuing.close(STOPPING);
-    boolean quiet = issuing.awaitIdle(millisMax);
-    Issuers open = issuers;
-    if (open != null) {
-      open.drop();
+    boolean quiet = issuance.stop(millisMax);
+    if (issuance.isOpen()) {
       compensations.awaitIdle(deadline);
       proposer.awaitQuiet(nanos.getAsLong() + millisMax * 1_000_000, nanos);
     }
@@ -404,64 +379,18 @@ public final class Serving implements DrainService.Work {
     return quiet;
   }
 
-  @Override
-  public boolean isOpen() {
-    return issuers != null;
-  }
-
-  /** Stops only ID generation. Everything else keeps running, because a voter's clock is needed. */
-  @Override
-  public boolean pause(Problem why, long millisMax) throws InterruptedException {
-    issuing.close(why);
-    boolean quiet = issuing.awaitIdle(millisMax);
-    Issuers open = issuers;
-    if (open != null) {
-      open.burn();
-    }
-    return quiet;
-  }
-
-  @Override
-  public void resume() {
-    Issuers open = issuers;
-    if (open != null) {
-      issuing.open(open);
-    }
+  Issuance issuance() {
+    return issuance;
   }
 
   private void open(IncarnationNumber number) {
-    ClusterRecord cluster = state.read(view -> view.cluster());
-    RandomBits quick = () -> ThreadLocalRandom.current().nextLong();
-    AppliedState known = new KnownState(state);
-    IssuingContext context =
-        new IssuingContext(
-            number,
-            new InstanceField(ClusterKey.of(cluster.lineage())),
-            proposer,
-            leaderTracker,
-            faults,
-            limits,
-            known,
-            shares,
-            disk,
-            confirmation,
-            nanos,
-            wall,
-            printing,
-            periodClock,
-            quick,
-            new SecureRandomBits(),
-            new FailedReservations(),
-            new IssuingMeters(registry));
-    Issuers opened = new Issuers(context, this::liveNamespace, cluster.replicatedTimeMillis());
+    Issuers opened =
+        issuance.createIssuers(state.read(View::cluster), this::liveNamespace, shares, disk);
     OwnIncarnation own = new OwnIncarnation(name, number, faults);
     applied.startNotifying(opened, clockReports, own);
-    own.compareWith(state.read(view -> view.cluster()));
-    new ServingMeters(opened, periodClock, state, new SequenceForecast(printing, wall), wall)
-        .register(registry, number, confirmation);
-    Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::sample);
-    Recurring.run(scheduler, "reserve again", REPLENISH_MILLIS, opened::replenish);
-    Recurring.run(scheduler, "time out waiting requests", REPLENISH_MILLIS, issuing::expireWaits);
+    own.compareWith(state.read(View::cluster));
+    new SequenceMeters(opened, state, new SequenceForecast(printing, wall), wall)
+        .register(registry);
     disk.poll();
     Recurring.run(
         scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, disk::poll);
@@ -469,14 +398,12 @@ public final class Serving implements DrainService.Work {
     Recurring.run(
         scheduler,
         "keep replicated time current",
-        REPLENISH_MILLIS,
-        () -> extraReports.poll(periodClock.majorityMillis()));
-    access.start(scheduler, proposer);
+        Issuance.TICK_MILLIS,
+        () -> extraReports.poll(issuance.periodClock().majorityMillis()));
+    access.start(scheduler, proposer, issuerNodes::takeStale);
     compensations.start(scheduler, registry);
     encryption.start(proposer, registry);
-    Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
-    issuing.open(opened);
-    issuers = opened; // // Last, so that a concurrent drain never sees a half-open node.
+    issuance.open(opened, true, scheduler);
   }
 
   private @Nullable NamespaceRecord liveNamespace(NamespaceKey key) {

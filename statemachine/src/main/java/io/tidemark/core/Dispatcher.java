@@ -23,6 +23,8 @@ import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.incarnation.IncarnationRules;
+import io.tidemark.core.issuer.IssuerCommand;
+import io.tidemark.core.issuer.IssuerRules;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseRules;
 import io.tidemark.core.limit.LimitCommand;
@@ -64,6 +66,10 @@ final class Dispatcher {
           "the command needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
               .formatted(needed, transition.featureLevel()));
     }
+    if (IssuerRules.isFromIssuer(transition, envelope)) {
+      Rejected refusal = IssuerRules.refusal(transition, envelope);
+      return refusal == null ? route(transition, envelope) : refusal;
+    }
     boolean registers = envelope.command() instanceof IncarnationCommand.RegisterIncarnation;
     if (envelope.command() instanceof IncarnationCommand.FinishUpgrade finish) {
       return incarnation(transition, envelope, finish); // Valid even from a superseded process.
@@ -75,8 +81,13 @@ final class Dispatcher {
       return IncarnationRules.superseded(transition, envelope);
     }
     transition.reportClock(envelope.proposer(), envelope.clockMillis());
+    return route(transition, envelope);
+  }
+
+  private static Outcome route(Transition transition, Envelope envelope) {
     return switch (envelope.command()) {
       case IncarnationCommand c -> incarnation(transition, envelope, c);
+      case IssuerCommand c -> IssuerRules.decide(transition, envelope, c);
       case NamespaceCommand c -> namespace(transition, envelope, c);
       case LineCommand c -> line(transition, envelope, c);
       case WindowCommand c -> window(transition, envelope, c);
@@ -117,6 +128,7 @@ final class Dispatcher {
     TransactionEnds.expireOverdue(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
     CompensationSweep.run(transition, TransactionEnds.COUNT_BY_CLOCK_MAX);
     RetentionSweep.run(transition);
+    IssuerRules.prune(transition);
     IdEvents.endMinutes(transition, IdEvents.MINUTES_BY_CLOCK_MAX);
     EventChain.trim(transition, EventChain.DELETED_BY_CLOCK_MAX);
     transition.idempotencyRecords().scheduleExpiry(IdempotencyRules.DELETED_BY_CLOCK_MIN);

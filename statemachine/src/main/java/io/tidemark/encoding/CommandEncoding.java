@@ -7,6 +7,7 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.line.LineCommand;
@@ -111,6 +112,7 @@ final class CommandEncoding {
       case LeaseCommand c -> LeaseEncoding.writeCommand(out, c);
       case LimitCommand.SetLimits c -> LimitEncoding.writeCommand(out, c);
       case EncryptionCommand c -> EncryptionEncoding.writeCommand(out, c);
+      case IssuerCommand c -> IssuerEncoding.writeCommand(out, c);
       case EventCommand c -> EventEncoding.writeCommand(out, c);
       case CompensationCommand c -> CompensationEncoding.writeCommand(out, c);
       case Command.Unrecognized c ->
@@ -206,6 +208,9 @@ final class CommandEncoding {
           case "limits_set" -> LimitEncoding.readCommand(in);
           case "encryption_key" -> EncryptionEncoding.readChangeKey(in);
           case "pad" -> EncryptionEncoding.readPadLog(in);
+          case "issuer_register" -> IssuerEncoding.readRegister(in);
+          case "issuer_renew" -> new IssuerCommand.Renew();
+          case "issuer_leave" -> new IssuerCommand.Leave();
           case "tell_backup", "plaintext_backup", "tell_refusals", "erase_person" ->
               EventEncoding.readCommand(type, in);
           case "saga_register",

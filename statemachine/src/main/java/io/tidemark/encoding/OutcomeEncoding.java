@@ -7,6 +7,7 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.issuer.IssuerOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.line.LineOutcome;
@@ -54,6 +55,7 @@ final class OutcomeEncoding {
       case TransactionOutcome o -> TransactionEncoding.writeOutcome(out, o);
       case LimitOutcome.LimitsSet o -> LimitEncoding.writeOutcome(out, o);
       case EncryptionOutcome o -> EncryptionEncoding.writeOutcome(out, o);
+      case IssuerOutcome o -> IssuerEncoding.writeOutcome(out, o);
       case LeaseOutcome o -> LeaseEncoding.writeOutcome(out, o);
       case CompensationOutcome o -> CompensationEncoding.writeOutcome(out, o);
       case Outcome.Rejected o ->
@@ -122,6 +124,8 @@ final class OutcomeEncoding {
           case "limits_set" -> LimitEncoding.readOutcome(in);
           case "encryption_key" -> EncryptionEncoding.readKeyChanged(in);
           case "padded" -> new EncryptionOutcome.LogPadded();
+          case "issuer_leased" -> new IssuerOutcome.Leased(ValueEncoding.readIncarnation(in));
+          case "issuer_left" -> new IssuerOutcome.Left();
           case "tx_stands" -> TransactionEncoding.readOutcome(type, in);
           case "leased", "lease_released", "pool_claimed" -> LeaseEncoding.readOutcome(type, in);
           case "saga_stands", "destination_put", "destination_deleted" ->

@@ -60,7 +60,9 @@ public final class Schema {
               RegistryEncoding.SWEEPS,
               RegistryEncoding.SERIES_PROMISED,
               RegistryEncoding.SWEPT,
-              EncryptionEncoding.ENCRYPTION));
+              EncryptionEncoding.ENCRYPTION,
+              IssuerEncoding.ISSUERS,
+              IssuerEncoding.PACE));
 
   private static final int ABSENT = -1;
 

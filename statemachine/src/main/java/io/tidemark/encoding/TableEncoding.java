@@ -58,8 +58,8 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
   public static final TableEncoding<IncarnationNumber, IncarnationRecord> INCARNATIONS =
       new TableEncoding<>(
           IncarnationRecord.TABLE,
-          (out, key) -> out.cluster().number(key.value(), Integer.BYTES),
-          in -> new IncarnationNumber(in.cluster().number(Integer.BYTES)),
+          TableEncoding::writeIncarnationKey,
+          TableEncoding::readIncarnationKey,
           RecordEncoding::writeIncarnation,
           RecordEncoding::readIncarnation);
 
@@ -138,6 +138,14 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
 
   static NamespaceKey readNameKey(KeyReader in) {
     return new NamespaceKey(new TenantId(in.text()), new NamespaceName(in.text()));
+  }
+
+  static void writeIncarnationKey(KeyWriter out, IncarnationNumber key) {
+    out.cluster().number(key.value(), Integer.BYTES);
+  }
+
+  static IncarnationNumber readIncarnationKey(KeyReader in) {
+    return new IncarnationNumber(in.cluster().number(Integer.BYTES));
   }
 
   static void writeRangeKey(KeyWriter out, RangeKey key) {

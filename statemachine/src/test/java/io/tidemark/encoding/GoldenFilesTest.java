@@ -114,6 +114,7 @@ final class GoldenFilesTest {
     commands.add(LimitSamples.COMMAND.getClass());
     commands.add(EncryptionSamples.CHANGE.getClass());
     commands.add(EncryptionSamples.PAD.getClass());
+    IssuerSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     RegistrySamples.commands().values().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
@@ -128,6 +129,7 @@ final class GoldenFilesTest {
                 CompensationSamples.outcomes(),
                 RegistrySamples.outcomes(),
                 EncryptionSamples.OUTCOMES,
+                IssuerSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
@@ -249,6 +251,7 @@ final class GoldenFilesTest {
     addLeases(goldens);
     addLimits(goldens);
     addEncryption(goldens);
+    addIssuers(goldens);
     addRegistry(goldens);
     addEvents(goldens);
     addCompensations(goldens);
@@ -441,6 +444,15 @@ final class GoldenFilesTest {
     goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
     addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
     addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
+  }
+
+  private static void addIssuers(List<Golden<?>> goldens) throws IOException {
+    for (Map.Entry<String, Command> sample : IssuerSamples.COMMANDS.entrySet()) {
+      goldens.add(entry("entry-issuer-" + sample.getKey(), 6, sample.getValue()));
+    }
+    goldens.add(replies("reply-issuer", IssuerSamples.OUTCOMES));
+    addRow(goldens, IssuerEncoding.ISSUERS, IssuerSamples.NUMBER, IssuerSamples.RECORD);
+    addRow(goldens, IssuerEncoding.PACE, OneRow.KEY, IssuerSamples.PACE);
   }
 
   private static void addEncryption(List<Golden<?>> goldens) throws IOException {

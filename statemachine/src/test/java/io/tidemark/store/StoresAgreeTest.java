@@ -16,6 +16,8 @@ import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.issuer.IssuerCommand;
+import io.tidemark.core.issuer.IssuerOutcome;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.lease.PoolRecord;
@@ -31,9 +33,12 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
@@ -190,6 +195,22 @@ final class StoresAgreeTest {
             .write(tables -> ReplicatedState.apply(tables, position, entry))
             .forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
       }
+      Entry registration =
+          new Entry(
+              List.of(
+                  new Envelope(
+                      new NodeName("issuer"),
+                      IncarnationNumber.NONE,
+                      0,
+                      1,
+                      TenantId.DEFAULT,
+                      "",
+                      "",
+                      FeatureLevel.REGISTRY,
+                      new IssuerCommand.Register("process", "", "", ""))));
+      store
+          .write(tables -> ReplicatedState.apply(tables, traffic.nextPosition(), registration))
+          .forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
     }
     assertEquals(
         Subtypes.recordsOf(Outcome.class).stream()
@@ -217,6 +238,7 @@ final class StoresAgreeTest {
             IdempotentOutcome.class,
             TransactionOutcome.class,
             LeaseOutcome.class,
+            IssuerOutcome.class,
             RegistryOutcome.class,
             CompensationOutcome.class)
         .filter(subject -> subject.isAssignableFrom(outcome))

@@ -111,6 +111,19 @@ public final class NodeOptions {
   private @Nullable String upgrade;
 
   @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "The availability zone that this node runs in (default: none).")
+  private @Nullable String zone;
+
+  @Option(
+      names = "--preferred-leader-zone",
+      paramLabel = "ZONE",
+      description =
+          "Move leadership to a healthy voter in this zone. Set it on all voters (default: none).")
+  private @Nullable String preferredLeaderZone;
+
+  @Option(
       names = "--cors-origins",
       paramLabel = "ORIGIN,...",
       description =
@@ -226,6 +239,8 @@ public final class NodeOptions {
     put(flags, "skip_entry", skipEntry);
     put(flags, "move", move);
     put(flags, "upgrade", upgrade);
+    put(flags, "zone", zone);
+    put(flags, "preferred_leader_zone", preferredLeaderZone);
     put(flags, "outbound_ca_file", outboundCaFile);
     put(flags, "cors_origins", corsOrigins);
     put(flags, "tls.certificate", tlsCertificate);

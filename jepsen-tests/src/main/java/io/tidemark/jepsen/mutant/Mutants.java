@@ -70,9 +70,9 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    NODE + "AppliedWatch.java",
-                    "changed && changed.affectsAuthorization()",
-                    "changed && changed instanceof AccessOutcome.AccessSet"))),
+                    NODE + "feed/StateChange.java",
+                    "when changed.affectsAuthorization()",
+                    "when changed instanceof AccessOutcome.AccessSet"))),
         new Mutant(
             "request-not-remembered",
             "documents",

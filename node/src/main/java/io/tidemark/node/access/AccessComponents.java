@@ -1,16 +1,12 @@
 package io.tidemark.node.access;
 
 import io.tidemark.access.AccessMode;
-import io.tidemark.core.access.AccessCommand;
-import io.tidemark.core.access.AccessOutcome;
-import io.tidemark.core.event.EventCommand;
-import io.tidemark.node.access.quota.DailyQuota.Share;
+import io.tidemark.core.access.IssuerName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
@@ -21,17 +17,16 @@ import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,18 +35,12 @@ import org.slf4j.LoggerFactory;
 /** Wires together the access control components of a serving node. */
 public final class AccessComponents {
 
-  private static final long SWEEP_MILLIS = 1_000;
   private static final long ISSUERS_MILLIS = 5_000;
-  private static final long USE_MILLIS = 60_000;
-  private static final long REFUSALS_MILLIS = 60_000;
-
-  /** How often callers on open connections are re-authenticated, so that key use is recorded. */
-  private static final long RENEW_MILLIS = 20 * 60_000;
-
   private static final Logger LOG = LoggerFactory.getLogger(AccessComponents.class);
 
   private final HostPort http;
   private final AccessState known;
+  private final Authorization authorization;
   private final Authorizer authorizer;
   private final AccessControlService accessControl;
   private final TokenService tokens;
@@ -80,23 +69,12 @@ public final class AccessComponents {
     this.http = config.http();
     this.known = new StoredAccess(state, beginsClosed);
     TokenState tokenState = new StoredTokens(state);
-    this.authorizer =
-        new Authorizer(
+    this.authorization =
+        Authorization.ofMember(
             known,
             tokenState,
-            read,
-            freshness(confirmation, leaderTracker, nanos),
-            tenant ->
-                (min, wanted) ->
-                    commands.proposeWithoutRetry(
-                        RequestContext.ofNode(tenant),
-                        new AccessCommand.TakeQuota(min, wanted),
-                        (outcome, position) ->
-                            outcome instanceof AccessOutcome.QuotaTaken(long day, long count)
-                                ? new Share(day, count)
-                                : null),
-            nanos,
-            wall);
+            new Authorization.Cluster(commands, quorum, leaderTracker, confirmation, nanos, wall));
+    this.authorizer = authorization.authorizer();
     this.accessControl =
         new AccessControlService(
             config.name(),
@@ -145,52 +123,23 @@ public final class AccessComponents {
     return tokens.signCheckpoint(event, hash, time);
   }
 
-  /** Starts the periodic tasks. */
-  public void start(ScheduledExecutorService scheduler, Proposer proposer) {
+  /**
+   * Starts the periodic tasks.
+   *
+   * @param staleElsewhere whether an issuer node has seen an unknown key of a token issuer
+   */
+  public void start(
+      ScheduledExecutorService scheduler, Proposer proposer, Predicate<IssuerName> staleElsewhere) {
     if (known.access().mode() == AccessMode.OFF && !http.isLoopback()) {
       LOG.warn(
           "access is off: any client that can reach {} has full access; 'tidemark access enable'"
               + " changes that, see docs/operations/security.md",
           http);
     }
-    KeyUsageReporter use = new KeyUsageReporter(authorizer, known, proposer);
-    Recurring.run(scheduler, "expire keys", SWEEP_MILLIS, authorizer::sweep);
-    Recurring.run(scheduler, "report keys in use", USE_MILLIS, use::report);
+    authorization.start(scheduler, proposer);
+    IssuerKeys keys = issuerKeys.apply(proposer);
     Recurring.run(
-        scheduler, "record refused requests", REFUSALS_MILLIS, () -> recordRefusals(proposer));
-    Recurring.run(
-        scheduler, "refresh issuer keys", ISSUERS_MILLIS, issuerKeys.apply(proposer)::poll);
-    Recurring.run(scheduler, "re-authenticate callers", RENEW_MILLIS, authorizer::renew);
-  }
-
-  private void recordRefusals(Proposer proposer) {
-    List<EventCommand.DeniedRequests> refusals = authorizer.refused().take();
-    if (!refusals.isEmpty()) {
-      var _ =
-          proposer
-              .propose(new EventCommand.RecordDenials(refusals), RequestContext.ofNode())
-              .thenAccept(
-                  proposal -> {
-                    if (proposal instanceof Proposal.Refused) {
-                      authorizer.refused().putBack(refusals);
-                    }
-                  });
-    }
-  }
-
-  private static Freshness freshness(
-      Confirmation confirmation, LeaderTracker leaderTracker, LongSupplier nanos) {
-    return new Freshness() {
-      @Override
-      public boolean isLive() {
-        return confirmation.isLive(nanos.getAsLong());
-      }
-
-      @Override
-      public @Nullable Problem await() {
-        return confirmation.await(leaderTracker.deadlineNanos());
-      }
-    };
+        scheduler, "refresh issuer keys", ISSUERS_MILLIS, () -> keys.poll(staleElsewhere));
   }
 
   private static DiskProof proof(NodeConfig config, SecureRandom random) {

@@ -20,8 +20,12 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.AccessControl;
+import io.tidemark.node.service.AccessControl.Changed;
+import io.tidemark.node.service.AccessControl.Issued;
+import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -362,8 +366,7 @@ public final class AccessControlService implements AccessControl {
 
   Propagation inForce(LogPosition position) {
     List<NodeName> applied = peers.applied(position, IN_FORCE_MILLIS_MAX).join();
-    List<NodeName> others =
-        peers.members().stream().filter(member -> !applied.contains(member)).toList();
+    List<NodeName> others = peers.nodes().stream().filter(node -> !applied.contains(node)).toList();
     return new Propagation(
         applied.stream().sorted().toList(),
         others,

@@ -20,6 +20,14 @@ public interface AccessState {
   /** Returns the key with this id, or null if it doesn't exist. */
   @Nullable KeyRecord key(KeyId id);
 
+  /**
+   * Returns whether a key that {@link #key} has not returned is known to be absent. An issuer loads
+   * keys on demand, with its next linearizable read.
+   */
+  default boolean isAbsent(KeyId id) {
+    return true;
+  }
+
   /** Returns the tenant with this name, or null if it doesn't exist. */
   @Nullable TenantRecord tenant(TenantId name);
 

@@ -169,6 +169,9 @@ final class Authenticator {
                   + KeyText.PREFIX);
     }
     KeyRecord stored = state.key(key.id());
+    if (stored == null && !state.isAbsent(key.id())) {
+      return null;
+    }
     long millis = state.replicatedMillis();
     if (stored != null && stored.accepts(key.hash(), millis)) {
       return cache(text, holder(stored, stored.endOf(key.hash()), now));
@@ -208,7 +211,7 @@ final class Authenticator {
         if (stored != null && state.replicatedMillis() < endMillis) {
           yield cache(text, holder(stored, endMillis, now));
         }
-        yield certain
+        yield certain && (stored != null || state.isAbsent(token.key()))
             ? cache(
                 text,
                 invalid(

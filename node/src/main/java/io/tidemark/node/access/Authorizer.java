@@ -77,6 +77,18 @@ public final class Authorizer implements Admission {
       Function<TenantId, DailyQuota.Shares> shares,
       LongSupplier nanos,
       InstantSource wall) {
+    this(state, tokens, read, freshness, shares, LookupLimiter.MEMBER_PER_SECOND_MAX, nanos, wall);
+  }
+
+  Authorizer(
+      AccessState state,
+      TokenState tokens,
+      Supplier<@Nullable Problem> read,
+      Freshness freshness,
+      Function<TenantId, DailyQuota.Shares> shares,
+      int lookupsPerSecondMax,
+      LongSupplier nanos,
+      InstantSource wall) {
     this.state = state;
     this.tokens = new TokenVerifier(state, tokens);
     this.read = read;
@@ -84,7 +96,7 @@ public final class Authorizer implements Admission {
     this.allowances = new Quotas(shares, state::replicatedMillis, nanos);
     this.callers = new Authenticator(state, this.tokens, allowances, nanos);
     this.denials = new Denials(wall);
-    this.lookups = new LookupLimiter(nanos);
+    this.lookups = new LookupLimiter(lookupsPerSecondMax, nanos);
     this.isNew = state.replicatedMillis() == 0;
   }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +58,12 @@ final class IssuerKeys {
   }
 
   /** Starts the fetches that are due. Call it periodically; it never blocks. */
-  synchronized void poll() {
+  void poll() {
+    poll(_ -> false);
+  }
+
+  /** Also refreshes the keys that other nodes have found to be stale. */
+  synchronized void poll(Predicate<IssuerName> staleElsewhere) {
     Set<IssuerName> wanted = seen.takeWanted();
     boolean leading = leads.getAsBoolean();
     long now = nanos.getAsLong();
@@ -68,7 +74,9 @@ final class IssuerKeys {
       // The request that stored the issuer has just fetched its keys.
       long since = now - fetchedNanos.computeIfAbsent(issuer.name(), name -> now - PAUSE_NANOS);
       if (since >= PAUSE_NANOS
-          && (wanted.contains(issuer.name()) || (leading && since >= REFRESH_NANOS))) {
+          && (wanted.contains(issuer.name())
+              || staleElsewhere.test(issuer.name())
+              || (leading && since >= REFRESH_NANOS))) {
         fetchedNanos.put(issuer.name(), now);
         var _ = Thread.ofVirtual().name("tidemark-issuer-keys").start(() -> renew(issuer));
       }

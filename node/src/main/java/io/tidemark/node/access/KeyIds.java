@@ -12,7 +12,7 @@ import javax.crypto.spec.SecretKeySpec;
  * Builds and verifies key ids. An id ends with an HMAC that only this cluster can compute, so a
  * node can reject a made-up id without a quorum read.
  */
-final class KeyIds {
+public final class KeyIds {
 
   static final String SYMBOLS = "0123456789abcdefghijklmnopqrstuvwxyz";
 
@@ -29,7 +29,7 @@ final class KeyIds {
   private final String purpose;
 
   /** Creates the scheme for API key ids. */
-  KeyIds(ClusterSecret secret) {
+  public KeyIds(ClusterSecret secret) {
     this(secret, API_KEYS);
   }
 
@@ -49,7 +49,7 @@ final class KeyIds {
   }
 
   /** Returns whether this cluster could have generated the id. */
-  boolean isOwn(KeyId id) {
+  public boolean isOwn(KeyId id) {
     return MessageDigest.isEqual(
         bytes(id.value()), bytes(of(id.value().substring(0, RANDOM_LENGTH)).value()));
   }

@@ -8,14 +8,21 @@ import java.util.function.LongSupplier;
  */
 final class LookupLimiter {
 
-  private static final int PER_SECOND_MAX = 50;
+  /** On a member, a lookup is needed only for a key that is brand new or no longer valid. */
+  static final int MEMBER_PER_SECOND_MAX = 50;
+
+  /** An issuer looks up every key on first use, and concurrent lookups share one poll. */
+  static final int ISSUER_PER_SECOND_MAX = 5_000;
+
   private static final long SECOND_NANOS = 1_000_000_000;
 
+  private final int perSecondMax;
   private final LongSupplier nanos;
   private long secondBeganNanos;
   private int lookups;
 
-  LookupLimiter(LongSupplier nanos) {
+  LookupLimiter(int perSecondMax, LongSupplier nanos) {
+    this.perSecondMax = perSecondMax;
     this.nanos = nanos;
     this.secondBeganNanos = nanos.getAsLong();
   }
@@ -27,6 +34,6 @@ final class LookupLimiter {
       secondBeganNanos = now;
       lookups = 0;
     }
-    return ++lookups <= PER_SECOND_MAX;
+    return ++lookups <= perSecondMax;
   }
 }

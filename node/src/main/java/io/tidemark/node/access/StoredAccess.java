@@ -6,6 +6,7 @@ import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.KeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.StateReader;
@@ -30,11 +31,14 @@ public record StoredAccess(StateReader state, boolean beginsClosed) implements A
 
   @Override
   public AccessRecord access() {
-    return state.read(
-        view ->
-            beginsClosed && view.table(AccessRecord.TABLE).get(OneRow.KEY) == null
-                ? CLOSED
-                : AccessRecord.of(view));
+    return state.read(view -> of(view, beginsClosed));
+  }
+
+  /** Returns the access mode and the root keys that apply in a state. */
+  public static AccessRecord of(View view, boolean beginsClosed) {
+    return beginsClosed && view.table(AccessRecord.TABLE).get(OneRow.KEY) == null
+        ? CLOSED
+        : AccessRecord.of(view);
   }
 
   @Override

@@ -23,6 +23,8 @@ record ConfigKey(String path) {
   static final ConfigKey RAFT = new ConfigKey("raft");
   static final ConfigKey PEERS = new ConfigKey("peers");
   static final ConfigKey CORS_ORIGINS = new ConfigKey("cors_origins");
+  static final ConfigKey ZONE = new ConfigKey("zone");
+  static final ConfigKey PREFERRED_LEADER_ZONE = new ConfigKey("preferred_leader_zone");
   static final ConfigKey JOIN = new ConfigKey("join");
   static final String TLS = "tls";
   static final ConfigKey TLS_CERTIFICATE = new ConfigKey(TLS + ".certificate");
@@ -86,6 +88,8 @@ record ConfigKey(String path) {
                 SKIP_ENTRY,
                 MOVE,
                 UPGRADE,
+                ZONE,
+                PREFERRED_LEADER_ZONE,
                 CORS_ORIGINS,
                 TLS_CERTIFICATE,
                 TLS_KEY,

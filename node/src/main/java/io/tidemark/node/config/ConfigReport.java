@@ -70,6 +70,12 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     if (key.equals(ConfigKey.UPGRADE)) {
       return config.upgrade().toString();
     }
+    if (key.equals(ConfigKey.ZONE)) {
+      return config.zones().own();
+    }
+    if (key.equals(ConfigKey.PREFERRED_LEADER_ZONE)) {
+      return config.zones().preferredLeader();
+    }
     if (key.equals(ConfigKey.MOVE)) {
       return config.move().toString();
     }

@@ -55,7 +55,8 @@ public record NodeConfig(
     @Nullable Path rootKeyFile,
     @Nullable HostPort redis,
     @Nullable Path outboundCaFile,
-    MasterKeyConfig masterKeys) {
+    MasterKeyConfig masterKeys,
+    Zones zones) {
 
   /** Joins the cluster that the peers belong to. */
   public static final String JOIN_EXISTING = "existing";
@@ -101,7 +102,8 @@ public record NodeConfig(
         null,
         null,
         null,
-        MasterKeyConfig.NONE);
+        MasterKeyConfig.NONE,
+        Zones.NONE);
   }
 
   /**
@@ -133,7 +135,8 @@ public record NodeConfig(
         rootKeyFile,
         redis,
         outboundCaFile,
-        masterKeys);
+        masterKeys,
+        zones);
   }
 
   /** Returns a copy that skips the given entry. */
@@ -156,7 +159,8 @@ public record NodeConfig(
         rootKeyFile,
         redis,
         outboundCaFile,
-        masterKeys);
+        masterKeys,
+        zones);
   }
 
   /** Returns a copy that allows the given move. */
@@ -179,7 +183,8 @@ public record NodeConfig(
         rootKeyFile,
         redis,
         outboundCaFile,
-        masterKeys);
+        masterKeys,
+        zones);
   }
 
   /** Returns a copy with the given source of master keys. */
@@ -202,7 +207,8 @@ public record NodeConfig(
         rootKeyFile,
         redis,
         outboundCaFile,
-        source);
+        source,
+        zones);
   }
 
   /** Returns a copy with the given root key file. */
@@ -225,6 +231,31 @@ public record NodeConfig(
         file,
         redis,
         outboundCaFile,
-        masterKeys);
+        masterKeys,
+        zones);
+  }
+
+  /** Returns a copy with other zones. */
+  public NodeConfig withZones(Zones changed) {
+    return new NodeConfig(
+        name,
+        dataDir,
+        http,
+        raft,
+        peers,
+        join,
+        limits,
+        backup,
+        tls,
+        peerTls,
+        corsOrigins,
+        skipEntry,
+        move,
+        upgrade,
+        rootKeyFile,
+        redis,
+        outboundCaFile,
+        masterKeys,
+        changed);
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -90,6 +91,7 @@ final class NodeConfigCheck {
     TlsFiles tls = tls();
     Path outboundCaFile = outboundCaFile();
     MasterKeyConfig masterKeys = masterKeys(dataDir);
+    Zones zones = new Zones(zone(ConfigKey.ZONE), zone(ConfigKey.PREFERRED_LEADER_ZONE));
     PeerTls peerTls =
         new PeerTlsCheck(
                 settings,
@@ -130,7 +132,8 @@ final class NodeConfigCheck {
               rootKeyFile,
               redis,
               outboundCaFile,
-              masterKeys),
+              masterKeys,
+              zones),
           warnings);
     }
     return new LoadedConfig.Refused(errors.texts());
@@ -171,6 +174,12 @@ final class NodeConfigCheck {
       throw new IllegalArgumentException("'%s' is not TERM:INDEX of an entry".formatted(text));
     }
     return new LogPosition(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
+  }
+
+  private String zone(ConfigKey key) {
+    return settings.containsKey(key.path())
+        ? Objects.requireNonNullElse(parsed(key, Zones::parseName, "eu-west-1a"), "")
+        : "";
   }
 
   private @Nullable HostPort http() {

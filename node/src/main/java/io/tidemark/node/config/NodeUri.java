@@ -1,6 +1,7 @@
 package io.tidemark.node.config;
 
 import io.tidemark.core.value.NodeName;
+import java.net.URI;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -8,6 +9,9 @@ import java.util.Optional;
 
 /** The URI that identifies a node in its certificate: {@code tidemark:node:n1}. */
 public final class NodeUri {
+
+  /** The subject alternative name of the certificate that all issuers share. */
+  public static final String ISSUER = "tidemark:issuer";
 
   private static final String URI_PREFIX = "tidemark:node:";
 
@@ -24,22 +28,32 @@ public final class NodeUri {
     return URI_PREFIX + node;
   }
 
-  /** Returns the node that a certificate identifies; empty unless it names exactly one. */
+  /** Returns the member that a certificate identifies; empty unless it names exactly one. */
   public static Optional<NodeName> in(X509Certificate certificate) {
+    List<String> names =
+        urisOf(certificate).stream()
+            .filter(uri -> uri.startsWith(URI_PREFIX))
+            .map(uri -> uri.substring(URI_PREFIX.length()))
+            .toList();
+    return names.size() == 1 && NodeName.isValid(names.getFirst()) && !isIssuer(certificate)
+        ? Optional.of(new NodeName(names.getFirst()))
+        : Optional.empty();
+  }
+
+  /** Returns whether this is an issuer's certificate, which never identifies a member. */
+  public static boolean isIssuer(X509Certificate certificate) {
+    return urisOf(certificate).contains(ISSUER);
+  }
+
+  private static List<String> urisOf(X509Certificate certificate) {
     try {
-      List<String> names =
-          Optional.ofNullable(certificate.getSubjectAlternativeNames()).stream()
-              .flatMap(all -> all.stream())
-              .filter(name -> name.getFirst().equals(URI))
-              .map(name -> String.valueOf(name.get(1)))
-              .filter(uri -> uri.startsWith(URI_PREFIX))
-              .map(uri -> uri.substring(URI_PREFIX.length()))
-              .toList();
-      return names.size() == 1 && NodeName.isValid(names.getFirst())
-          ? Optional.of(new NodeName(names.getFirst()))
-          : Optional.empty();
+      return Optional.ofNullable(certificate.getSubjectAlternativeNames()).stream()
+          .flatMap(all -> all.stream())
+          .filter(name -> name.getFirst().equals(URI))
+          .map(name -> String.valueOf(name.get(1)))
+          .toList();
     } catch (CertificateParsingException e) {
-      return Optional.empty();
+      return List.of();
     }
   }
 }

@@ -1,5 +1,8 @@
 package io.tidemark.node.exchange;
 
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Waits until the receiver has applied a log index. */
 public final class Applied {
 
@@ -15,6 +18,18 @@ public final class Applied {
   /**
    * @param reached whether the index was applied in time
    * @param appliedIndex the receiver's applied index; -1 if Raft is not running
+   * @param issuers the incarnations of the receiver's issuers that have applied it too
    */
-  public record Response(boolean reached, long appliedIndex) {}
+  public record Response(boolean reached, long appliedIndex, List<Long> issuers) {
+    /** Older versions send no issuers. */
+    public Response(boolean reached, long appliedIndex, @Nullable List<Long> issuers) {
+      this.reached = reached;
+      this.appliedIndex = appliedIndex;
+      this.issuers = issuers == null ? List.of() : List.copyOf(issuers);
+    }
+
+    public Response(boolean reached, long appliedIndex) {
+      this(reached, appliedIndex, List.of());
+    }
+  }
 }

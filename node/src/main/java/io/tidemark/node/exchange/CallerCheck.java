@@ -4,6 +4,8 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.tls.PeerTransport;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Ratis' client and admin services are blocked. This node calls them in-process, and any
  *       remote caller could use them to write to the log.
  *   <li>With TLS, the sender named in a request must match the caller's certificate.
+ *   <li>An issuer's certificate allows only the calls of issuers.
  * </ol>
  */
 final class CallerCheck implements ServerInterceptor {
@@ -28,21 +31,31 @@ final class CallerCheck implements ServerInterceptor {
   private static final Set<String> OPEN =
       Set.of(RaftServerProtocolServiceGrpc.SERVICE_NAME, PeerRpc.SERVICE);
 
+  private static final Set<String> OPEN_TO_ISSUERS =
+      Stream.of(PeerRpc.ISSUER_PROPOSE, PeerRpc.ISSUER_POLL, PeerRpc.ISSUER_WATCH)
+          .map(rpc -> rpc.descriptor().getFullMethodName())
+          .collect(Collectors.toUnmodifiableSet());
+
   @Override
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     @Nullable String service = call.getMethodDescriptor().getServiceName();
     if (service == null || !OPEN.contains(service)) {
-      call.close(
-          Status.PERMISSION_DENIED.withDescription(
-              "%s is not open to the network; use HTTP".formatted(service)),
-          new Metadata());
-      return new ServerCall.Listener<>() {};
+      return deny(call, "%s is not open to the network; use HTTP".formatted(service));
+    }
+    String method = call.getMethodDescriptor().getFullMethodName();
+    if (PeerTransport.isFromIssuer(call.getAttributes()) && !OPEN_TO_ISSUERS.contains(method)) {
+      return deny(call, "an issuer's certificate does not allow " + method);
     }
     Optional<NodeName> caller = PeerTransport.callerOf(call.getAttributes());
     return caller.isEmpty()
         ? next.startCall(call, headers)
         : new Named<>(call, next.startCall(call, headers), caller.get());
+  }
+
+  private static <Q> ServerCall.Listener<Q> deny(ServerCall<Q, ?> call, String why) {
+    call.close(Status.PERMISSION_DENIED.withDescription(why), new Metadata());
+    return new ServerCall.Listener<>() {};
   }
 
   /** Returns the sender that a request names, or null if it names none. */

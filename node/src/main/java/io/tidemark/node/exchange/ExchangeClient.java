@@ -30,6 +30,9 @@ public final class ExchangeClient implements AutoCloseable {
   private static final long KEEP_ALIVE_MILLIS = 5_000;
   private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
 
+  /** The largest response is an issuer's copy of the access settings, with every table full. */
+  private static final int RESPONSE_BYTES_MAX = 64 << 20;
+
   static {
     // A node creates its first client before its Raft server, so this covers Ratis' channels too.
     GuardedPickFirst.install();
@@ -100,7 +103,7 @@ public final class ExchangeClient implements AutoCloseable {
         .configureClient(NettyChannelBuilder.forAddress(peer.host(), peer.port()))
         .keepAliveTime(KEEP_ALIVE_MILLIS, TimeUnit.MILLISECONDS)
         .keepAliveTimeout(KEEP_ALIVE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-        .maxInboundMessageSize(PeerRpc.PAYLOAD_BYTES_MAX)
+        .maxInboundMessageSize(RESPONSE_BYTES_MAX)
         .build();
   }
 

@@ -45,4 +45,9 @@ public interface PeerExchange {
       ReadCheckpoint.Request request) {
     return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
   }
+
+  /** Returns what handles the requests of issuers. */
+  default IssuerExchange issuers() {
+    return IssuerExchange.STARTING;
+  }
 }

@@ -98,6 +98,25 @@ public final class PeerRpc<Q, A> {
           ReportKeys.Response.class,
           PeerExchange::reportKeys);
 
+  public static final PeerRpc<IssuerPropose.Request, Propose.Response> ISSUER_PROPOSE =
+      new PeerRpc<>(
+          "IssuerPropose",
+          IssuerPropose.Request.class,
+          Propose.Response.class,
+          (exchange, request) -> exchange.issuers().propose(request));
+  public static final PeerRpc<IssuerPoll.Request, IssuerPoll.Response> ISSUER_POLL =
+      new PeerRpc<>(
+          "IssuerPoll",
+          IssuerPoll.Request.class,
+          IssuerPoll.Response.class,
+          (exchange, request) -> exchange.issuers().poll(request));
+  public static final PeerRpc<IssuerWatch.Request, IssuerWatch.Response> ISSUER_WATCH =
+      new PeerRpc<>(
+          "IssuerWatch",
+          IssuerWatch.Request.class,
+          IssuerWatch.Response.class,
+          (exchange, request) -> exchange.issuers().watch(request));
+
   private final MethodDescriptor<Q, A> descriptor;
   private final BiFunction<PeerExchange, Q, CompletableFuture<A>> handler;
 

@@ -1,5 +1,11 @@
 package io.tidemark.node.exchange;
 
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.encoding.ReplyEncoding;
+import io.tidemark.node.log.Submission;
+import java.net.ConnectException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards an entry to the leader, which submits it to its Raft server. */
@@ -23,7 +29,52 @@ public final class Propose {
    * @param detail a human-readable reason; empty if committed
    */
   public record Response(
-      Verdict verdict, long term, long index, byte @Nullable [] replies, String detail) {}
+      Verdict verdict, long term, long index, byte @Nullable [] replies, String detail) {
+    /** Returns the response that reports a submission. */
+    public static Response of(Submission submission) {
+      return switch (submission) {
+        case Submission.Committed(LogPosition position, List<Reply> replies) ->
+            new Response(
+                Verdict.COMMITTED,
+                position.term(),
+                position.index(),
+                ReplyEncoding.encode(replies),
+                "");
+        case Submission.Refused(String detail) ->
+            new Response(Verdict.REFUSED, -1, -1, null, detail);
+        case Submission.Unknown(String detail) ->
+            new Response(Verdict.UNKNOWN, -1, -1, null, detail);
+      };
+    }
+
+    /** Returns what the sender may conclude. */
+    public Submission toSubmission() {
+      return switch (verdict) {
+        case COMMITTED ->
+            replies == null
+                ? new Submission.Unknown("the leader's response has no replies")
+                : new Submission.Committed(
+                    new LogPosition(term, index), ReplyEncoding.decode(replies));
+        case REFUSED -> new Submission.Refused(detail);
+        case UNKNOWN -> new Submission.Unknown(detail);
+      };
+    }
+  }
+
+  /**
+   * Returns what the sender of a failed call may conclude. The entry is in no log if connecting
+   * failed or a wrong node rejected it. After any other failure its outcome is unknown.
+   */
+  public static Submission failed(String receiver, Throwable thrown) {
+    String detail = "%s did not respond: %s".formatted(receiver, thrown.getMessage());
+    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+      if (cause instanceof ConnectException
+          || (cause instanceof WrongPeerException wrong && wrong.wasRejected())) {
+        return new Submission.Refused(detail);
+      }
+    }
+    return new Submission.Unknown(detail);
+  }
 
   /** What the sender may conclude about the entry. */
   public enum Verdict {

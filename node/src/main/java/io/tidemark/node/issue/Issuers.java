@@ -187,9 +187,19 @@ public final class Issuers {
    * failed without a leader. Call it periodically, from one thread at a time. Never blocks.
    */
   public void replenish() {
+    replenish(true);
+  }
+
+  /**
+   * Replenishes like {@link #replenish()}.
+   *
+   * @param claimWorkers false to claim worker numbers only on first use. Some layouts have fewer
+   *     numbers than a cluster has issuer nodes
+   */
+  public void replenish(boolean claimWorkers) {
     context.confirmation().keep(context.sight().deadlineNanos());
     timeLine.warmUp();
-    if (timeLine.hasStarted() && !warm) {
+    if (claimWorkers && timeLine.hasStarted() && !warm) {
       warm = true; // Only once. If it is rejected, as after a restore, a request retries it.
       builtInWorkers.forEach(WorkerLine::warmUp);
     }

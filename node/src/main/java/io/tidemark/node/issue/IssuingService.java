@@ -9,6 +9,7 @@ import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
@@ -89,7 +90,7 @@ public final class IssuingService implements IdIssuing {
     if (why != null || open == null) {
       return Result.failure(why != null ? why : notReady());
     }
-    Issuer issuer = isPlain(request) ? issuerOf(open, request) : null;
+    Issuer issuer = request.isPlain() ? issuerOf(open, request) : null;
     return issuer == null ? null : issuer.tryIssue(request.count(), text);
   }
 
@@ -124,7 +125,7 @@ public final class IssuingService implements IdIssuing {
               () -> unresolved(open, request))
           .start(blocking);
     }
-    if (!isPlain(request) && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
+    if (!request.isPlain() && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
       NamespaceKey key = new NamespaceKey(request.tenant(), name);
       return blocking.run(() -> IssuedIds.from(issueDated(open, request, key)));
     }
@@ -251,11 +252,6 @@ public final class IssuingService implements IdIssuing {
         ? notFound(request)
         : Problem.unavailable(
             Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; retry the request");
-  }
-
-  /** Returns whether the request has no date, series, idempotency key or ref. */
-  private static boolean isPlain(IssueRequest request) {
-    return request.date() == null && request.idempotency() == null && request.series().isEmpty();
   }
 
   private static @Nullable Issuer issuerOf(Issuers open, IssueRequest request) {

@@ -12,6 +12,7 @@ import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -160,7 +161,8 @@ public final class Proposer {
    */
   private boolean queue(Pending pending) {
     if (incarnation.equals(IncarnationNumber.NONE)
-        && !(pending.command instanceof IncarnationCommand.RegisterIncarnation)) {
+        && !(pending.command instanceof IncarnationCommand.RegisterIncarnation)
+        && !(pending.command instanceof IssuerCommand.Register)) {
       return refuse(pending, "the node is not registered yet");
     }
     synchronized (lock) {

@@ -1,17 +1,13 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.command.Entry;
-import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
-import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Propose;
-import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.log.Submission;
-import java.net.ConnectException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -62,38 +58,9 @@ final class LogRoute {
         leader,
         client
             .call(leader, address, PeerRpc.PROPOSE, request, timeoutMillis)
-            .thenApply(LogRoute::toSubmission)
-            .exceptionally(thrown -> failed(leader, thrown)),
+            .thenApply(Propose.Response::toSubmission)
+            .exceptionally(thrown -> Propose.failed("leader " + leader, thrown)),
         timeoutMillis);
-  }
-
-  private static Submission toSubmission(Propose.Response response) {
-    byte @Nullable [] replies = response.replies();
-    return switch (response.verdict()) {
-      case COMMITTED ->
-          replies == null
-              ? new Submission.Unknown("the leader's response has no replies")
-              : new Submission.Committed(
-                  new LogPosition(response.term(), response.index()),
-                  ReplyEncoding.decode(replies));
-      case REFUSED -> new Submission.Refused(response.detail());
-      case UNKNOWN -> new Submission.Unknown(response.detail());
-    };
-  }
-
-  /**
-   * The entry is in no log if connecting failed or a wrong node rejected it. After any other
-   * failure its outcome is unknown.
-   */
-  private static Submission failed(NodeName leader, Throwable thrown) {
-    String detail = "leader %s did not respond: %s".formatted(leader, thrown.getMessage());
-    for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException
-          || (cause instanceof WrongPeerException wrong && wrong.wasRejected())) {
-        return new Submission.Refused(detail);
-      }
-    }
-    return new Submission.Unknown(detail);
   }
 
   private static CompletableFuture<Submission> refused(String detail) {

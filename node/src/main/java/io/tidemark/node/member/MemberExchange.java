@@ -2,7 +2,6 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKeys;
-import io.tidemark.encoding.ReplyEncoding;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Admit;
 import io.tidemark.node.exchange.Applied;
@@ -11,6 +10,7 @@ import io.tidemark.node.exchange.Dismiss;
 import io.tidemark.node.exchange.Drain;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.Inquiry;
+import io.tidemark.node.exchange.IssuerExchange;
 import io.tidemark.node.exchange.OfferCheckpoint;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.Pending;
@@ -20,6 +20,7 @@ import io.tidemark.node.exchange.ReadCheckpoint;
 import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.TakeSnapshot;
+import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.Submission;
@@ -33,6 +34,7 @@ import io.tidemark.node.peer.KeyReporter;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.SnapshotResult;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +63,8 @@ final class MemberExchange implements PeerExchange {
       MembershipWatch membership,
       OnDemandSnapshots snapshot,
       CheckpointExchange checkpoints,
-      KeyReporter keys) {}
+      KeyReporter keys,
+      IssuerService issuers) {}
 
   /**
    * @param directory must have an identity
@@ -99,13 +102,14 @@ final class MemberExchange implements PeerExchange {
     Running now = running;
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(
-          refused(
-              "node %s of cluster %s can't accept an entry for cluster %s now"
-                  .formatted(identity().node(), identity().clusterId(), request.clusterId())));
+          Propose.Response.of(
+              new Submission.Refused(
+                  "node %s of cluster %s can't accept an entry for cluster %s now"
+                      .formatted(identity().node(), identity().clusterId(), request.clusterId()))));
     }
     return now.submitter()
         .submit(request.entry(), request.timeoutMillis())
-        .thenApply(MemberExchange::toResponse);
+        .thenApply(Propose.Response::of);
   }
 
   @Override
@@ -138,9 +142,29 @@ final class MemberExchange implements PeerExchange {
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(new Applied.Response(false, -1));
     }
+    // The sender's deadline is the timeout, and a slow issuer must not hide this member's response.
+    long issuersDeadline =
+        System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(request.timeoutMillis()) / 4 * 3;
     return now.catchUp()
         .await(request.index(), request.timeoutMillis())
-        .thenApply(reached -> new Applied.Response(reached, now.division().appliedIndex()));
+        .thenCompose(
+            reached ->
+                reached
+                    ? now.issuers()
+                        .awaitApplied(
+                            request.index(),
+                            TimeUnit.NANOSECONDS.toMillis(issuersDeadline - System.nanoTime()))
+                        .thenApply(
+                            issuers ->
+                                new Applied.Response(true, now.division().appliedIndex(), issuers))
+                    : CompletableFuture.completedFuture(
+                        new Applied.Response(false, now.division().appliedIndex())));
+  }
+
+  @Override
+  public IssuerExchange issuers() {
+    Running now = running;
+    return now == null ? IssuerExchange.STARTING : now.issuers();
   }
 
   @Override
@@ -302,24 +326,5 @@ final class MemberExchange implements PeerExchange {
         self.trouble(),
         self.clockMillis(),
         request.history() ? self.vitals() : self.vitals().withHistory(null));
-  }
-
-  private static Propose.Response toResponse(Submission submission) {
-    return switch (submission) {
-      case Submission.Committed committed ->
-          new Propose.Response(
-              Propose.Verdict.COMMITTED,
-              committed.position().term(),
-              committed.position().index(),
-              ReplyEncoding.encode(committed.replies()),
-              "");
-      case Submission.Refused(String detail) -> refused(detail);
-      case Submission.Unknown(String detail) ->
-          new Propose.Response(Propose.Verdict.UNKNOWN, -1, -1, null, detail);
-    };
-  }
-
-  private static Propose.Response refused(String detail) {
-    return new Propose.Response(Propose.Verdict.REFUSED, -1, -1, null, detail);
   }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.node.member;
 
+import io.tidemark.core.issuer.IssuerRecord;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -21,16 +23,21 @@ import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.SnapshotResult;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends requests to members in parallel. Each request has its own deadline. */
@@ -42,6 +49,7 @@ final class PeerSurvey implements Peers {
   private final ExchangeClient client;
   private final PeerExchange local;
   private final Leadership leadership;
+  private final Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers;
   private final LongSupplier nanoTicker;
 
   /**
@@ -52,7 +60,9 @@ final class PeerSurvey implements Peers {
       ExchangeClient client,
       PeerExchange local,
       Leadership leadership,
+      Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers,
       LongSupplier nanoTicker) {
+    this.issuers = issuers;
     this.division = division;
     this.client = client;
     this.local = local;
@@ -107,22 +117,44 @@ final class PeerSurvey implements Peers {
 
   @Override
   public CompletableFuture<List<NodeName>> applied(LogPosition position, long timeoutMillis) {
-    List<CompletableFuture<List<NodeName>>> reached = new ArrayList<>();
     Applied.Request request =
         new Applied.Request(division.clusterId(), position.index(), timeoutMillis);
-    allMembers()
+    Map<NodeName, Applied.Response> responses = new ConcurrentHashMap<>();
+    List<CompletableFuture<Boolean>> received = new ArrayList<>();
+    for (NodeName member : members()) {
+      received.add(
+          send(member, PeerRpc.APPLIED, request, local::applied, timeoutMillis)
+              .thenAccept(response -> responses.put(member, response))
+              .handle((_, thrown) -> thrown == null));
+    }
+    return all(received).thenApply(_ -> reached(responses));
+  }
+
+  /** Issuers may share a name, which then counts only if all of them have applied the index. */
+  private List<NodeName> reached(Map<NodeName, Applied.Response> responses) {
+    Set<Long> acknowledged = new HashSet<>();
+    Map<NodeName, Boolean> reached = new TreeMap<>();
+    responses.forEach(
+        (member, response) -> {
+          reached.put(member, response.reached());
+          acknowledged.addAll(response.issuers());
+        });
+    issuers
+        .get()
         .forEach(
-            (name, address) -> {
-              CompletableFuture<Applied.Response> response =
-                  name.equals(division.self())
-                      ? local.applied(request)
-                      : client.call(name, address, PeerRpc.APPLIED, request, timeoutMillis);
-              reached.add(
-                  response
-                      .thenApply(a -> a.reached() ? List.of(name) : List.<NodeName>of())
-                      .exceptionally(thrown -> List.of()));
-            });
-    return all(reached).thenApply(lists -> lists.stream().flatMap(List::stream).toList());
+            (number, issuer) ->
+                reached.merge(
+                    issuer.name(), acknowledged.contains(number.value()), Boolean::logicalAnd));
+    reached.values().removeIf(has -> !has);
+    return List.copyOf(reached.keySet());
+  }
+
+  @Override
+  public List<NodeName> nodes() {
+    return Stream.concat(
+            members().stream(), issuers.get().values().stream().map(IssuerRecord::name).sorted())
+        .distinct()
+        .toList();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.command.Entry;
+import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -11,9 +12,12 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.RaftResponderCheck;
+import io.tidemark.node.feed.ChangeFeed;
+import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.member.read.AppliedWaits;
 import io.tidemark.node.member.read.CatchUp;
@@ -84,6 +88,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final Leadership leadership;
   private final MemberChanges changes;
   private final Peers peers;
+  private final IssuerService issuers;
   private final LeaderWatch leaders;
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
@@ -120,7 +125,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
       ReplicaStateMachine stateMachine,
       MemberExchange exchange,
       AppliedWaits waits,
-      MembershipWatch membership)
+      MembershipWatch membership,
+      ChangeFeed feed)
       throws IOException {
     this.directory = setup.directory();
     this.files =
@@ -140,7 +146,13 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     this.route = new LogRoute(division, submitter, client, pending);
     this.leadership = new Leadership(division, client, setup.config().limits().electionMillisMax());
     PeerSurvey survey =
-        new PeerSurvey(division, client, exchange, leadership, setup.ports().nanoTicker());
+        new PeerSurvey(
+            division,
+            client,
+            exchange,
+            leadership,
+            () -> stateMachine.read(IssuerRecord::live),
+            setup.ports().nanoTicker());
     this.peers = survey;
     CatchUp catchUp = new CatchUp(waits, () -> stateMachine.applied().index(), division::catchUp);
     ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
@@ -177,6 +189,15 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             setup.addresses(),
             new ExchangeClient(setup.transport(), setup.peerIdentity()));
     stateMachine.checkpointSender().connect(checkpoints);
+    this.issuers =
+        new IssuerService(
+            setup.config(),
+            this,
+            stateMachine::read,
+            feed,
+            setup.identity().rootKey() != null,
+            () -> setup.ports().self().trouble().isEmpty(),
+            setup.ports().nanoTicker());
     exchange.open(
         new MemberExchange.Running(
             division,
@@ -189,7 +210,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             new OnDemandSnapshots(
                 new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
             checkpoints,
-            reload -> keyReporter.report(reload)));
+            reload -> keyReporter.report(reload),
+            issuers));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
     this.certificate =
@@ -206,6 +228,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   /** Starts Raft. The port must be free and the storage must exist. */
   static RaftMember start(Setup setup) throws IOException {
     AppliedWaits waits = new AppliedWaits();
+    ChangeFeed feed = new ChangeFeed(setup.ports().listener());
     MembershipWatch membership =
         new MembershipWatch(
             setup.directory(), setup.addresses(), setup.ports().faults(), setup.transport());
@@ -216,7 +239,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
             setup.ports().masterKeys(),
             RaftServers.snapshotBounds(setup.config().limits(), setup.ports().random()),
             setup.ports().faults(),
-            new WakingListener(setup.ports().listener(), waits, membership),
+            new WakingListener(feed, waits, membership),
             setup.ports().events());
     MemberExchange exchange =
         new MemberExchange(
@@ -237,7 +260,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     boolean started = false;
     try {
       start(server);
-      RaftMember member = new RaftMember(setup, server, stateMachine, exchange, waits, membership);
+      RaftMember member =
+          new RaftMember(setup, server, stateMachine, exchange, waits, membership, feed);
       member.scheduleChecks();
       started = true;
       return member;
@@ -328,6 +352,11 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   /** See {@link ReplicaStateMachine#openBackup}. */
   public LogicalBackup openBackup(Path work) throws IOException {
     return stateMachine.openBackup(work);
+  }
+
+  /** Returns the service for issuer nodes. */
+  public IssuerService issuers() {
+    return issuers;
   }
 
   /** Returns the interface for requests to other members. */

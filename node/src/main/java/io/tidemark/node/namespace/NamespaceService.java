@@ -26,6 +26,11 @@ import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Namespaces.Change;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.node.service.Namespaces.Preview;
+import io.tidemark.node.service.Transactions.Page;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -294,7 +299,7 @@ public final class NamespaceService implements Namespaces {
       NamespaceRecord namespace, boolean created, LogPosition position, List<String> warnings) {
     List<NodeName> applied = peers.applied(position, IN_FORCE_MILLIS_MAX).join();
     List<NodeName> holding =
-        peers.members().stream().filter(member -> !applied.contains(member)).toList();
+        peers.nodes().stream().filter(node -> !applied.contains(node)).toList();
     return new Change(
         namespace,
         created,

@@ -30,10 +30,10 @@ public interface Peers {
   Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis);
 
   /**
-   * Waits until members have applied a log index, and so have dropped the holdings that it
-   * invalidates.
+   * Waits until members and issuers have applied a log index, and so have dropped the holdings that
+   * it invalidates.
    *
-   * @return completes within the timeout with the members that have applied it
+   * @return completes within the timeout with those of {@link #nodes} that have applied it
    */
   CompletableFuture<List<NodeName>> applied(LogPosition position, long timeoutMillis);
 
@@ -82,4 +82,9 @@ public interface Peers {
 
   /** Returns the names of all members that this node knows, including itself. */
   List<NodeName> members();
+
+  /** Returns the names of all nodes that may issue IDs: the members, and then the issuers. */
+  default List<NodeName> nodes() {
+    return members();
+  }
 }

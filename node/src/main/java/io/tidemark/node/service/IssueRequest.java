@@ -65,6 +65,11 @@ public record IssueRequest(
     return new IssueRequest(context, source, count, date, idempotency, other);
   }
 
+  /** Returns whether the request has no date, series, idempotency key or ref. */
+  public boolean isPlain() {
+    return date == null && idempotency == null && series.isEmpty();
+  }
+
   /** Returns the tenant that the request acts in. */
   public TenantId tenant() {
     return context.tenant();

@@ -2,6 +2,7 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.service.request.Result;
+import org.jspecify.annotations.Nullable;
 
 /** All services that a node offers to its protocols. */
 public interface NodeServices extends IdIssuing, ClusterObservation {
@@ -20,4 +21,9 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
    *     waiting for
    */
   Result<ServingNode> serving();
+
+  /** Returns where to send all requests other than plain ones for IDs; null on a member. */
+  default @Nullable Forwarding forwarding() {
+    return null;
+  }
 }

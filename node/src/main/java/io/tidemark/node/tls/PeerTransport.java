@@ -153,14 +153,23 @@ public final class PeerTransport {
     return expectedPeers.at(address);
   }
 
-  /** Returns the node at the other end of a connection; empty for plaintext. */
+  /** Returns the member at the other end of a connection; empty for plaintext or an issuer. */
   public static Optional<NodeName> callerOf(Attributes connection) {
+    return certificateOf(connection).flatMap(NodeUri::in);
+  }
+
+  /** Returns whether the other end of a connection has presented an issuer's certificate. */
+  public static boolean isFromIssuer(Attributes connection) {
+    return certificateOf(connection).filter(NodeUri::isIssuer).isPresent();
+  }
+
+  private static Optional<X509Certificate> certificateOf(Attributes connection) {
     SSLSession session = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (session == null) {
       return Optional.empty();
     }
     try {
-      return NodeUri.in((X509Certificate) session.getPeerCertificates()[0]);
+      return Optional.of((X509Certificate) session.getPeerCertificates()[0]);
     } catch (SSLPeerUnverifiedException e) {
       throw new IllegalStateException("a TLS client without a certificate", e);
     }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Trusts node certificates that a trusted CA has issued. On an outgoing connection, the certificate
  * must also name the member that is expected at the address. Host names are not verified, because a
- * member keeps its identity wherever it runs.
+ * member keeps its identity wherever it runs. An issuer's certificate is accepted only from a
+ * caller.
  */
 final class PeerTrust extends X509ExtendedTrustManager {
 
@@ -44,7 +45,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
   public void checkClientTrusted(
       X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
       throws CertificateException {
-    var _ = verify(chain, "a caller");
+    if (NodeUri.isIssuer(chain[0])) {
+      requireValid(chain, "a caller has an issuer's certificate", "tidemark certs renew");
+    } else {
+      var _ = verify(chain, "a caller");
+    }
   }
 
   @Override
@@ -69,25 +74,29 @@ final class PeerTrust extends X509ExtendedTrustManager {
    * @param presenter describes the presenter in error messages
    */
   private NodeName verify(X509Certificate[] chain, String presenter) throws CertificateException {
-    Instant now = wall.instant();
-    X509Certificate own = chain[0];
-    NodeName node = NodeUri.in(own).orElse(null);
+    NodeName node = NodeUri.in(chain[0]).orElse(null);
     if (node == null) {
       throw refused(presenter + " has a certificate that names no node");
     }
-    if (now.isAfter(own.getNotAfter().toInstant())) {
-      throw refused(
-          "%s has a certificate of node %s that expired at %s; renew it: tidemark certs renew %s"
-              .formatted(presenter, node, own.getNotAfter().toInstant(), node));
+    requireValid(
+        chain,
+        "%s has a certificate of node %s".formatted(presenter, node),
+        "tidemark certs renew " + node);
+    return node;
+  }
+
+  private void requireValid(X509Certificate[] chain, String subject, String renewal)
+      throws CertificateException {
+    Instant now = wall.instant();
+    Instant end = chain[0].getNotAfter().toInstant();
+    if (now.isAfter(end)) {
+      throw refused("%s that expired at %s; renew it: %s".formatted(subject, end, renewal));
     }
     try {
       keyMaterial.current().authorities().requireTrusted(List.of(chain), now);
     } catch (CertificateException e) {
-      throw refused(
-          "%s has a certificate of node %s that no CA trusted by this node has issued"
-              .formatted(presenter, node));
+      throw refused(subject + " that no CA trusted by this node has issued");
     }
-    return node;
   }
 
   private static HostPort addressOf(SSLEngine engine) {

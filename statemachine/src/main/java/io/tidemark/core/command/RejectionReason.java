@@ -8,7 +8,7 @@ public enum RejectionReason {
    * The proposing process is not, or no longer, the current incarnation of its node. It must halt.
    */
   SUPERSEDED_INCARNATION,
-  /** The proposing node was removed from the cluster, or never added. It must halt. */
+  /** The proposer was removed or never added, or is an issuer without a lease. It must halt. */
   NOT_A_MEMBER,
   /** A value of the command is out of bounds; a proposer of this version never sends it. */
   BAD_COMMAND,

@@ -44,10 +44,7 @@ public final class IncarnationRules {
       }
     }
     if (!transition.hasIncarnationLeft()) {
-      return Rejected.of(
-          RejectionReason.INCARNATIONS_EXHAUSTED,
-          "all %d incarnation numbers are used; move to a new cluster"
-              .formatted(IncarnationNumber.MAX));
+      return exhausted();
     }
     for (int i = 0; i <= known.size() - KEPT_PER_NODE_MAX; i++) {
       transition.delete(IncarnationRecord.TABLE, known.get(i));
@@ -121,6 +118,13 @@ public final class IncarnationRules {
         .sorted(Comparator.comparing(transition::currentOf))
         .forEach(
             voter -> EventRules.startedEarlier(transition, voter, transition.currentOf(voter)));
+  }
+
+  public static Rejected exhausted() {
+    return Rejected.of(
+        RejectionReason.INCARNATIONS_EXHAUSTED,
+        "all %d incarnation numbers are used; move to a new cluster"
+            .formatted(IncarnationNumber.MAX));
   }
 
   public static Rejected notAMember(Transition transition, Envelope envelope) {

@@ -128,7 +128,11 @@ public final class WindowRules {
           "node %s already holds worker numbers of this class for %d other ranges, which is the limit; give more namespaces the same workers"
               .formatted(envelope.proposer(), RANGES_HELD_MAX));
     }
-    WorkerKey key = choice.best(workerClass);
+    // Issuers come and go under new names, and would otherwise fill the class with unused rows.
+    WorkerKey key =
+        transition.admits(envelope.proposer())
+            ? choice.best(workerClass)
+            : choice.reused(workerClass);
     if (key == null && range != null) {
       return Rejected.of(
           RejectionReason.NO_WORKER_FREE,

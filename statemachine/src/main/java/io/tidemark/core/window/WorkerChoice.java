@@ -75,4 +75,9 @@ final class WorkerChoice {
     }
     return lowestUnused < workerClass.size() ? new WorkerKey(workerClass, lowestUnused) : earliest;
   }
+
+  /** Returns like {@link #best}, but prefers any free number to one that was never used. */
+  @Nullable WorkerKey reused(WorkerClass workerClass) {
+    return sameNode == null && earliest != null ? earliest : best(workerClass);
+  }
 }

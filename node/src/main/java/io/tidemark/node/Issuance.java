@@ -1,0 +1,202 @@
+package io.tidemark.node;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.layout.InstanceField;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.period.PeriodClock;
+import io.tidemark.node.issue.support.AppliedState;
+import io.tidemark.node.issue.support.ClusterKey;
+import io.tidemark.node.issue.support.Confirmation;
+import io.tidemark.node.issue.support.FailedReservations;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.SecureRandomBits;
+import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.DiskGuard;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.meter.IssuingMeters;
+import io.tidemark.node.meter.ServingMeters;
+import io.tidemark.node.operate.DrainService;
+import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.service.request.Problem;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a node that issues IDs from what it has reserved, on a member or on an issuer. */
+final class Issuance implements DrainService.Work {
+  /** The error that clients get once shutdown has begun. */
+  static final Problem STOPPING =
+      Problem.unavailable(Problem.Code.DRAINING, "the node is stopping; retry on another node");
+
+  /** The interval of the tasks that requests may be waiting for. */
+  static final long TICK_MILLIS = 100;
+
+  private static final long SWEEP_MILLIS = 10_000;
+  private static final long CLOCK_CHECK_MILLIS = 200;
+
+  private final Environment environment;
+  private final NodeLimits limits;
+  private final Proposer proposer;
+  private final AppliedState known;
+  private final SequencePrinting printing;
+  private final LeaderTracker leaderTracker;
+  private final QuorumRead quorumRead;
+  private final Confirmation confirmation;
+  private final PeriodClock periodClock;
+  private final IssuingService service;
+  private volatile @Nullable Issuers issuers;
+
+  /**
+   * @param holdMillisMax how long a confirmation lasts
+   */
+  Issuance(
+      Environment environment,
+      NodeLimits limits,
+      long holdMillisMax,
+      ReplicatedLog log,
+      Proposer proposer,
+      AppliedState known,
+      SequencePrinting printing) {
+    this.environment = environment;
+    this.limits = limits;
+    this.proposer = proposer;
+    this.known = known;
+    this.printing = printing;
+    this.leaderTracker = new LeaderTracker(log, limits, environment.nanos());
+    this.quorumRead = new QuorumRead(log, leaderTracker);
+    this.confirmation = new Confirmation(quorumRead::confirm, environment.nanos(), holdMillisMax);
+    this.periodClock =
+        new PeriodClock(known::replicatedMillis, environment.nanos(), environment.wall(), limits);
+    this.service = new IssuingService(limits, leaderTracker, log);
+  }
+
+  IssuingService service() {
+    return service;
+  }
+
+  LeaderTracker leaderTracker() {
+    return leaderTracker;
+  }
+
+  QuorumRead quorumRead() {
+    return quorumRead;
+  }
+
+  Confirmation confirmation() {
+    return confirmation;
+  }
+
+  PeriodClock periodClock() {
+    return periodClock;
+  }
+
+  /**
+   * Creates the issuers of the registered process. They must learn of every change before {@link
+   * #open} is called.
+   */
+  Issuers createIssuers(
+      ClusterRecord cluster,
+      Function<NamespaceKey, @Nullable NamespaceRecord> rules,
+      TenantShares shares,
+      DiskGuard disk) {
+    IssuingContext context =
+        new IssuingContext(
+            proposer.incarnation(),
+            new InstanceField(ClusterKey.of(cluster.lineage())),
+            proposer,
+            leaderTracker,
+            environment.faults(),
+            limits,
+            known,
+            shares,
+            disk,
+            confirmation,
+            environment.nanos(),
+            environment.wall(),
+            printing,
+            periodClock,
+            () -> ThreadLocalRandom.current().nextLong(),
+            new SecureRandomBits(),
+            new FailedReservations(),
+            new IssuingMeters(environment.registry()));
+    return new Issuers(context, rules, cluster.replicatedTimeMillis());
+  }
+
+  /**
+   * Starts reserving, and accepting requests.
+   *
+   * @param claimWorkers see {@link Issuers#replenish(boolean)}
+   */
+  void open(Issuers opened, boolean claimWorkers, ScheduledExecutorService scheduler) {
+    new ServingMeters(opened, periodClock, environment.wall())
+        .register(environment.registry(), proposer.incarnation(), confirmation);
+    Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::sample);
+    Recurring.run(scheduler, "reserve again", TICK_MILLIS, () -> opened.replenish(claimWorkers));
+    Recurring.run(scheduler, "time out waiting requests", TICK_MILLIS, service::expireWaits);
+    Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
+    service.open(opened);
+    issuers = opened; // Last, so that a concurrent drain never sees a half-open node.
+  }
+
+  @Override
+  public boolean isOpen() {
+    return issuers != null;
+  }
+
+  /** Returns whether the process has ever been granted a time window. */
+  boolean hasWindow() {
+    Issuers open = issuers;
+    return open != null && open.timeLine().hasStarted();
+  }
+
+  /** Returns whether IDs could be stamped without a new window. */
+  boolean isStampable() {
+    Issuers open = issuers;
+    return open != null && open.timeLine().isStampable();
+  }
+
+  /** Stops only ID generation. Everything else keeps running, because a voter's clock is needed. */
+  @Override
+  public boolean pause(Problem why, long millisMax) throws InterruptedException {
+    service.close(why);
+    boolean quiet = service.awaitIdle(millisMax);
+    Issuers open = issuers;
+    if (open != null) {
+      open.burn();
+    }
+    return quiet;
+  }
+
+  @Override
+  public void resume() {
+    Issuers open = issuers;
+    if (open != null) {
+      service.open(open);
+    }
+  }
+
+  /**
+   * Stops for good: rejects new requests, lets pending ones finish, and proposes to return what is
+   * unused.
+   *
+   * @return whether the requests finished in time
+   */
+  boolean stop(long millisMax) throws InterruptedException {
+    service.close(STOPPING);
+    boolean quiet = service.awaitIdle(millisMax);
+    Issuers open = issuers;
+    if (open != null) {
+      open.drop();
+    }
+    return quiet;
+  }
+}

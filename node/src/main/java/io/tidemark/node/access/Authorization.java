@@ -1,0 +1,137 @@
+package io.tidemark.node.access;
+
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.event.EventCommand;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.quota.DailyQuota;
+import io.tidemark.node.access.quota.GrowingShares;
+import io.tidemark.node.issue.support.Confirmation;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** A node's {@link Authorizer} and its background work, on a member or on an issuer. */
+public final class Authorization {
+  private static final long SWEEP_MILLIS = 1_000;
+  private static final long USE_MILLIS = 60_000;
+  private static final long REFUSALS_MILLIS = 60_000;
+
+  /** How often callers on open connections are re-authenticated, so that key use is recorded. */
+  private static final long RENEW_MILLIS = 20 * 60_000;
+
+  private final AccessState known;
+  private final Authorizer authorizer;
+
+  /** How a node reaches the cluster. */
+  public record Cluster(
+      ClientCommands commands,
+      QuorumRead quorumRead,
+      LeaderTracker leaderTracker,
+      Confirmation confirmation,
+      LongSupplier nanos,
+      InstantSource wall) {}
+
+  private Authorization(
+      AccessState known,
+      TokenState tokens,
+      Cluster cluster,
+      UnaryOperator<DailyQuota.Shares> sizing,
+      int lookupsPerSecondMax) {
+    this.known = known;
+    this.authorizer =
+        new Authorizer(
+            known,
+            tokens,
+            () -> cluster.quorumRead().confirm(cluster.leaderTracker().deadlineNanos()),
+            freshness(cluster.confirmation(), cluster.leaderTracker(), cluster.nanos()),
+            tenant -> sizing.apply(shares(cluster.commands(), tenant)),
+            lookupsPerSecondMax,
+            cluster.nanos(),
+            cluster.wall());
+  }
+
+  static Authorization ofMember(AccessState known, TokenState tokens, Cluster cluster) {
+    return new Authorization(
+        known, tokens, cluster, UnaryOperator.identity(), LookupLimiter.MEMBER_PER_SECOND_MAX);
+  }
+
+  /** Creates the authorization of a node that loads keys on demand and may be short-lived. */
+  public static Authorization ofIssuer(AccessState known, TokenState tokens, Cluster cluster) {
+    return new Authorization(
+        known, tokens, cluster, GrowingShares::new, LookupLimiter.ISSUER_PER_SECOND_MAX);
+  }
+
+  public Authorizer authorizer() {
+    return authorizer;
+  }
+
+  /** Returns the token issuers of which an unknown key was seen since the last call. */
+  public Set<IssuerName> takeStaleTokenIssuers() {
+    return authorizer.externalTokens().takeWanted();
+  }
+
+  /** Starts the periodic tasks. */
+  public void start(ScheduledExecutorService scheduler, Proposer proposer) {
+    KeyUsageReporter use = new KeyUsageReporter(authorizer, known, proposer);
+    Recurring.run(scheduler, "expire keys", SWEEP_MILLIS, authorizer::sweep);
+    Recurring.run(scheduler, "report keys in use", USE_MILLIS, use::report);
+    Recurring.run(
+        scheduler, "record refused requests", REFUSALS_MILLIS, () -> recordRefusals(proposer));
+    Recurring.run(scheduler, "re-authenticate callers", RENEW_MILLIS, authorizer::renew);
+  }
+
+  private static DailyQuota.Shares shares(ClientCommands commands, TenantId tenant) {
+    return (min, wanted) ->
+        commands.proposeWithoutRetry(
+            RequestContext.ofNode(tenant),
+            new AccessCommand.TakeQuota(min, wanted),
+            (outcome, _) ->
+                outcome instanceof AccessOutcome.QuotaTaken(long day, long count)
+                    ? new DailyQuota.Share(day, count)
+                    : null);
+  }
+
+  private void recordRefusals(Proposer proposer) {
+    List<EventCommand.DeniedRequests> refusals = authorizer.refused().take();
+    if (!refusals.isEmpty()) {
+      var _ =
+          proposer
+              .propose(new EventCommand.RecordDenials(refusals), RequestContext.ofNode())
+              .thenAccept(
+                  proposal -> {
+                    if (proposal instanceof Proposal.Refused) {
+                      authorizer.refused().putBack(refusals);
+                    }
+                  });
+    }
+  }
+
+  private static Freshness freshness(
+      Confirmation confirmation, LeaderTracker leaderTracker, LongSupplier nanos) {
+    return new Freshness() {
+      @Override
+      public boolean isLive() {
+        return confirmation.isLive(nanos.getAsLong());
+      }
+
+      @Override
+      public @Nullable Problem await() {
+        return confirmation.await(leaderTracker.deadlineNanos());
+      }
+    };
+  }
+}

@@ -1,0 +1,155 @@
+package io.tidemark.node.issuer;
+
+import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.exchange.IssuerWatch;
+import io.tidemark.node.exchange.PeerRpc;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.service.Forwarding;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.lang.annotation.Target;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a watch open on the current voter. It polls as soon as something changes, follows
+ * replicated time and the leader, and moves away from a voter that isn't serving.
+ */
+public final class VoterWatch implements Forwarding, Runnable {
+  /** Also bounds how late the issuer sees replicated time advance. */
+  private static final long WAIT_MILLIS = 1_000;
+
+  private static final long RESPONSE_MILLIS_MAX = 1_000;
+  private static final long POLL_MILLIS_MAX = 3_000;
+  private static final long PAUSE_MILLIS = 50;
+  private static final Problem NO_VOTER =
+      Problem.unavailable(Problem.Code.NO_QUORUM, "this issuer reaches no voter that is serving");
+
+  private final Voters voters;
+  private final RemoteLog log;
+  private final CachedState state;
+  private final long requestMillisMax;
+  private volatile Supplier<Set<IssuerName>> staleTokenIssuers = Set::of;
+
+  /** The requests that wait for a voter. */
+  private final Set<CompletableFuture<Result<Target>>> waiting = ConcurrentHashMap.newKeySet();
+
+  /** The voter that is known to serve. */
+  private volatile @Nullable Chosen chosen;
+
+  /** The watch in flight, which is abandoned when its voter is reported to have failed. */
+  private volatile CompletableFuture<IssuerWatch.Response> running = new CompletableFuture<>();
+
+  private record Chosen(Voters.Voter voter, Target target) {}
+
+  public VoterWatch(Voters voters, RemoteLog log, CachedState state, long requestMillisMax) {
+    this.voters = voters;
+    this.log = log;
+    this.state = state;
+    this.requestMillisMax = requestMillisMax;
+  }
+
+  /** Passes on the token issuers whose keys a voter should fetch again. */
+  public void reportStale(Supplier<Set<IssuerName>> tokenIssuers) {
+    staleTokenIssuers = tokenIssuers;
+  }
+
+  /** Watches until the thread is interrupted. */
+  @Override
+  public void run() {
+    try {
+      while (true) {
+        if (!watchOnce()) {
+          Thread.sleep(PAUSE_MILLIS);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether all is well. */
+  private boolean watchOnce() throws InterruptedException {
+    Voters.Voter voter = voters.current();
+    IssuerWatch.Response response = send(voter);
+    String leader = response == null ? null : response.leader();
+    log.observeLeader(leader == null ? null : new NodeName(leader));
+    if (response == null || leader == null) {
+      leave(voter);
+      return false;
+    }
+    state.observeTime(response.replicatedMillis());
+    boolean current =
+        !response.changed()
+            || log.readPoint(POLL_MILLIS_MAX).join() instanceof ReplicatedLog.ReadPoint.Reached;
+    if (response.serving()) {
+      choose(new Chosen(voter, new Target(voter.name(), response.httpAddress())));
+    } else {
+      leave(voter);
+    }
+    return current && response.serving();
+  }
+
+  private IssuerWatch.@Nullable Response send(Voters.Voter voter) throws InterruptedException {
+    Chosen last = chosen;
+    long waitMillis = last != null && last.voter().equals(voter) ? WAIT_MILLIS : 0;
+    IssuerWatch.Request request =
+        new IssuerWatch.Request(
+            log.incarnation().value(),
+            log.processNonce(),
+            state.appliedIndex(),
+            waitMillis,
+            staleTokenIssuers.get().stream().map(IssuerName::value).toList());
+    running =
+        voters.call(voter, PeerRpc.ISSUER_WATCH, request, waitMillis + RESPONSE_MILLIS_MAX).copy();
+    try {
+      return running.get();
+    } catch (ExecutionException | CancellationException e) {
+      return null;
+    }
+  }
+
+  private void choose(Chosen next) {
+    chosen = next;
+    waiting.forEach(request -> request.complete(Result.of(next.target())));
+  }
+
+  private void leave(Voters.Voter voter) {
+    voters.avoid(voter);
+    chosen = null;
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
+  @Override
+  public CompletableFuture<Result<Target>> target() {
+    Chosen known = chosen;
+    if (known != null) {
+      return CompletableFuture.completedFuture(Result.of(known.target()));
+    }
+    CompletableFuture<Result<Target>> request = new CompletableFuture<>();
+    waiting.add(request);
+    Chosen meanwhile = chosen;
+    if (meanwhile != null) {
+      request.complete(Result.of(meanwhile.target()));
+    }
+    return request
+        .completeOnTimeout(Result.failure(NO_VOTER), requestMillisMax, TimeUnit.MILLISECONDS)
+        .whenComplete((_, _) -> waiting.remove(request));
+  }
+
+  @Override
+  public void failed(Target target) {
+    Chosen last = chosen;
+    if (last != null && last.target().equals(target)) {
+      leave(last.voter());
+      running.cancel(false);
+    }
+  }
+}
