@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,7 +26,8 @@ import java.util.stream.Stream;
 /**
  * A directory with a CA ({@code authority.crt} and {@code authority.key}) and the certificates it
  * issued. Each node has a subdirectory with everything it needs; the file names are the same for
- * all nodes. An HTTPS certificate has a separate subdirectory, {@code https-NAME}.
+ * all nodes. An HTTPS certificate has a separate subdirectory, {@code https-NAME}. The certificate
+ * that all issuer nodes share is in {@code issuer}.
  */
 final class CertificateFolder {
 
@@ -39,6 +41,10 @@ final class CertificateFolder {
   private static final String HTTPS = "https.crt";
   private static final String HTTPS_KEY = "https.key";
 
+  private static final String ISSUER_FOLDER = "issuer";
+  private static final String ISSUER = "issuer.crt";
+  private static final String ISSUER_KEY = "issuer.key";
+
   private final Path folder;
 
   CertificateFolder(Path folder) {
@@ -48,15 +54,19 @@ final class CertificateFolder {
   /** A certificate and its file. */
   record Found(Path file, X509Certificate certificate) {
 
-    /** Returns {@code authority}, the node name, or {@code https-NAME}. */
+    /** Returns {@code authority}, the node name, {@code issuer}, or {@code https-NAME}. */
     String owner() {
-      return isHttps()
+      return isHttps() || isIssuer()
           ? file.getName(file.getNameCount() - 2).toString()
           : NodeUri.in(certificate).map(NodeName::value).orElse("authority");
     }
 
     boolean isHttps() {
       return file.endsWith(HTTPS);
+    }
+
+    boolean isIssuer() {
+      return file.endsWith(ISSUER);
     }
 
     Instant end() {
@@ -107,13 +117,75 @@ final class CertificateFolder {
     KeyPair pair = CertificateAuthority.newKey();
     X509Certificate certificate =
         signed(() -> authority.issue(node, pair.getPublic(), Instant.now(), life));
-    Path staging = Files.createTempDirectory(folder, "." + node + "-");
+    return install(
+        folder.resolve(node.value()).resolve(NODE), NODE_KEY, authority, certificate, pair);
+  }
+
+  /** Fails if the issuers already have a directory. */
+  void requireNewIssuer() throws RefusedException {
+    Path own = folder.resolve(ISSUER_FOLDER);
+    if (Files.exists(own)) {
+      throw new RefusedException(
+          RefusedException.CONFLICT,
+          "%s exists already; 'tidemark certs renew --issuer' extends the certificate, and for a new key move the folder away first"
+              .formatted(own));
+    }
+  }
+
+  /** Creates the issuers' directory atomically. */
+  Found issueIssuer(Duration life) throws RefusedException, IOException {
+    requireNewIssuer();
+    CertificateAuthority authority = authority();
+    KeyPair pair = CertificateAuthority.newKey();
+    X509Certificate certificate =
+        signed(() -> authority.issueForIssuers(pair.getPublic(), Instant.now(), life));
+    return install(issuerFile(), ISSUER_KEY, authority, certificate, pair);
+  }
+
+  /** Atomically creates the directory of {@code file}, with the key and the CA beside it. */
+  private Found install(
+      Path file,
+      String keyName,
+      CertificateAuthority authority,
+      X509Certificate certificate,
+      KeyPair pair)
+      throws IOException {
+    Path own = Objects.requireNonNull(file.getParent());
+    Path staging = Files.createTempDirectory(folder, "." + own.getFileName() + "-");
     CertificateFiles.writePublic(staging.resolve(AUTHORITY), PemText.of(authority.certificate()));
-    CertificateFiles.writePublic(staging.resolve(NODE), PemText.of(certificate));
-    CertificateFiles.writeSecret(staging.resolve(NODE_KEY), PemText.of(pair.getPrivate()));
-    Path own = folder.resolve(node.value());
+    CertificateFiles.writePublic(staging.resolve(file.getFileName()), PemText.of(certificate));
+    CertificateFiles.writeSecret(staging.resolve(keyName), PemText.of(pair.getPrivate()));
     CertificateFiles.move(staging, own);
-    return new Found(own.resolve(NODE), certificate);
+    return new Found(file, certificate);
+  }
+
+  private Path issuerFile() {
+    return folder.resolve(ISSUER_FOLDER).resolve(ISSUER);
+  }
+
+  boolean hasIssuer() {
+    return Files.exists(issuerFile());
+  }
+
+  /** Renews the issuers' certificate. The key stays the same. */
+  Found renewIssuer(Duration life) throws RefusedException, IOException {
+    CertificateAuthority authority = authority();
+    Path file = issuerFile();
+    if (!hasIssuer()) {
+      throw new RefusedException(
+          RefusedException.FAILED,
+          "there is no %s; make it with 'tidemark certs issue --issuer', or name the folder with --dir"
+              .formatted(file));
+    }
+    X509Certificate old = read(file);
+    if (!NodeUri.isIssuer(old)) {
+      throw new RefusedException(
+          RefusedException.FAILED, "%s is not an issuer certificate".formatted(file));
+    }
+    X509Certificate certificate =
+        signed(() -> authority.issueForIssuers(old.getPublicKey(), Instant.now(), life));
+    CertificateFiles.replacePublic(file, PemText.of(certificate));
+    return new Found(file, certificate);
   }
 
   /** Creates the folder of an HTTPS certificate atomically. */
@@ -130,12 +202,7 @@ final class CertificateFolder {
     KeyPair pair = CertificateAuthority.newKey();
     X509Certificate certificate =
         signed(() -> authority.issueHttps(name, hosts, pair.getPublic(), Instant.now(), life));
-    Path staging = Files.createTempDirectory(folder, "." + name + "-");
-    CertificateFiles.writePublic(staging.resolve(AUTHORITY), PemText.of(authority.certificate()));
-    CertificateFiles.writePublic(staging.resolve(HTTPS), PemText.of(certificate));
-    CertificateFiles.writeSecret(staging.resolve(HTTPS_KEY), PemText.of(pair.getPrivate()));
-    CertificateFiles.move(staging, own);
-    return new Found(own.resolve(HTTPS), certificate);
+    return install(own.resolve(HTTPS), HTTPS_KEY, authority, certificate, pair);
   }
 
   private Path httpsFolder(NodeName name) {
@@ -229,6 +296,9 @@ final class CertificateFolder {
           found.add(new Found(file, read(file)));
         }
       }
+    }
+    if (hasIssuer()) {
+      found.add(new Found(issuerFile(), read(issuerFile())));
     }
     Path authority = folder.resolve(AUTHORITY);
     found.addFirst(new Found(authority, read(authority)));

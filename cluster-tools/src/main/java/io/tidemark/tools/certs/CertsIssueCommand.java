@@ -13,11 +13,21 @@ import picocli.CommandLine.Parameters;
     description =
         "Create a folder for each node with its certificate, its key and the CA"
             + " certificate. Copy the folder to the node.",
-    footer = {"", "Example:", "  tidemark certs issue n1 n2 n3"})
+    footer = {
+      "",
+      "Examples:",
+      "  tidemark certs issue n1 n2 n3",
+      "  tidemark certs issue --issuer"
+    })
 final class CertsIssueCommand extends FolderCommand {
 
-  @Parameters(paramLabel = "NODE", arity = "1..*", description = "The node names.")
+  @Parameters(paramLabel = "NODE", arity = "0..*", description = "The node names.")
   private List<String> names = List.of();
+
+  @Option(
+      names = "--issuer",
+      description = "Create the folder 'issuer' with the certificate that all issuer nodes share.")
+  private boolean issuer;
 
   @Option(
       names = "--days",
@@ -28,12 +38,24 @@ final class CertsIssueCommand extends FolderCommand {
 
   @Override
   void run(CertificateFolder folder) throws RefusedException, IOException {
+    if (names.isEmpty() && !issuer) {
+      throw usageError("name at least one NODE, or pass --issuer");
+    }
+    if (issuer && names.contains("issuer")) {
+      throw usageError("a node named 'issuer' would need the same folder as --issuer");
+    }
     List<NodeName> nodes = nodes(names);
+    if (issuer) {
+      folder.requireNewIssuer();
+    }
     for (NodeName node : nodes) {
       folder.requireNew(node);
     }
     for (NodeName node : nodes) {
       print(folder.issue(node, life(days)));
+    }
+    if (issuer) {
+      print(folder.issueIssuer(life(days)));
     }
   }
 }

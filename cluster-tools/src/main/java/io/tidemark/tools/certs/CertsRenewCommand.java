@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
     name = "renew",
     description = {
       "Renew node certificates, keeping their keys.",
-      "Copy each node.crt and https.crt to its node, which loads it without a restart."
+      "Copy each node.crt, issuer.crt and https.crt to its node, which loads it without a restart."
     },
     footer = {"", "Examples:", "  tidemark certs renew", "  tidemark certs renew n2"})
 final class CertsRenewCommand extends FolderCommand {
@@ -24,6 +24,11 @@ final class CertsRenewCommand extends FolderCommand {
   private List<String> names = List.of();
 
   @Option(
+      names = "--issuer",
+      description = "Renew the issuer nodes' certificate (default: unless nodes are named).")
+  private boolean issuer;
+
+  @Option(
       names = "--days",
       paramLabel = "N",
       defaultValue = "365",
@@ -32,8 +37,12 @@ final class CertsRenewCommand extends FolderCommand {
 
   @Override
   void run(CertificateFolder folder) throws RefusedException, IOException {
-    for (NodeName node : names.isEmpty() ? folder.nodes() : nodes(names)) {
+    boolean all = names.isEmpty() && !issuer;
+    for (NodeName node : all ? folder.nodes() : nodes(names)) {
       folder.renew(node, life(days)).forEach(this::print);
+    }
+    if (issuer || (all && folder.hasIssuer())) {
+      print(folder.renewIssuer(life(days)));
     }
   }
 }

@@ -56,6 +56,11 @@ abstract class FolderCommand implements Callable<Integer> {
   }
 
   final void print(CertificateFolder.Found made) {
+    if (made.isIssuer()) {
+      print(
+          "%s is the certificate of all issuer nodes, until %s".formatted(made.file(), date(made)));
+      return;
+    }
     if (made.isHttps()) {
       print(
           "%s is the HTTPS certificate for %s, until %s"
@@ -65,6 +70,10 @@ abstract class FolderCommand implements Callable<Integer> {
     print(
         "%s is the certificate of node %s, until %s"
             .formatted(made.file(), made.owner(), date(made)));
+  }
+
+  final ParameterException usageError(String message) {
+    return new ParameterException(spec.commandLine(), message);
   }
 
   static String date(CertificateFolder.Found found) {

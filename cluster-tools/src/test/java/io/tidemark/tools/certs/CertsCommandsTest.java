@@ -144,4 +144,47 @@ final class CertsCommandsTest {
     }
     assertFalse(Files.exists(folder().resolve("https-n1")));
   }
+
+  @Test
+  void theIssuerCertificateNamesNoMemberAndCannotServe() throws Exception {
+    run("init");
+    assertEquals(1, run("renew", "--issuer").exit());
+    assertEquals(2, run("issue", "issuer", "--issuer").exit());
+    CommandRun issued = run("issue", "--issuer");
+    assertEquals(0, issued.exit(), issued.err());
+    assertEquals("rw-------", permissions("issuer/issuer.key"));
+    assertEquals(6, run("issue", "n1", "--issuer").exit());
+    assertFalse(Files.exists(folder().resolve("n1")), "all are issued, or none");
+
+    List<X509Certificate> chain = issuerFiles().identity().chain();
+    assertTrue(NodeUri.isIssuer(chain.getFirst()));
+    assertEquals(Optional.empty(), NodeUri.in(chain.getFirst()));
+    assertEquals(
+        List.of("1.3.6.1.5.5.7.3.2"), chain.getFirst().getExtendedKeyUsage(), "clientAuth only");
+    chain
+        .getFirst()
+        .verify(
+            TlsFiles.certificates(folder().resolve("issuer/authority.crt"))
+                .getFirst()
+                .getPublicKey());
+  }
+
+  @Test
+  void theIssuerCertificateIsRenewedAndListedWithTheOthers() throws IOException {
+    run("init");
+    assertEquals(2, run("issue", "n1", "--issuer", "--days", "3").out().lines().count());
+    assertFalse(run("renew", "n1").out().contains("issuer.crt"));
+    assertFalse(run("renew", "--issuer", "--days", "5").out().contains("node.crt"));
+    assertEquals(2, run("renew").out().lines().count());
+    assertDoesNotThrow(issuerFiles()::read, "the key still fits");
+
+    JsonNode shown = new JsonMapper().readTree(run("show", "-o", "json").out());
+    assertEquals("issuer", shown.path(2).path("owner").asText());
+    assertEquals(364, shown.path(2).path("days_left").asInt());
+  }
+
+  private TlsFiles issuerFiles() {
+    return new TlsFiles(
+        folder().resolve("issuer/issuer.crt"), folder().resolve("issuer/issuer.key"));
+  }
 }

@@ -118,6 +118,23 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
   }
 
   /**
+   * Issues the peer certificate that all issuer nodes share. It identifies no member, and is valid
+   * only for outgoing connections.
+   *
+   * @param life how long it is valid, but never longer than this CA
+   * @throws IllegalArgumentException if this CA has expired
+   */
+  public X509Certificate issueForIssuers(PublicKey key, Instant now, Duration life) {
+    return issue(
+        new X500Name("CN=Tidemark issuer"),
+        new GeneralNames(new GeneralName(GeneralName.uniformResourceIdentifier, NodeUri.ISSUER)),
+        new ExtendedKeyUsage(KeyPurposeId.id_kp_clientAuth),
+        key,
+        now,
+        life);
+  }
+
+  /**
    * Issues a server certificate for HTTPS and the Redis port. It has no {@link NodeUri}, so peers
    * refuse it.
    *
