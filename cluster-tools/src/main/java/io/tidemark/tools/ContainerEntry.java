@@ -31,12 +31,14 @@ public final class ContainerEntry {
     String[] args =
         withMasterKey(List.of(given), System.getenv(), MASTER_KEY).toArray(String[]::new);
     String options = System.getenv().getOrDefault("TIDEMARK_JAVA_OPTS", "").strip();
-    if (!options.isEmpty() && args.length > 0 && args[0].equals("server")) {
+    String role = args.length > 0 ? args[0] : "";
+    // The image's entry point has a voter's options, so an issuer always starts over with its own.
+    if (role.equals("issuer") || (role.equals("server") && !options.isEmpty())) {
       exec(
           command(
               Path.of(System.getProperty("java.home")),
               Path.of(System.getProperty("java.class.path")),
-              List.of(options.split("\\s+")),
+              options.isEmpty() ? List.of() : List.of(options.split("\\s+")),
               List.of(args)));
     }
     Tidemark.main(args);
@@ -63,7 +65,7 @@ public final class ContainerEntry {
   static List<String> command(Path java, Path jar, List<String> options, List<String> args) {
     List<String> words = new ArrayList<>();
     words.add(java.resolve("bin/java").toString());
-    words.add("@" + jar.resolveSibling("conf/server"));
+    words.add("@" + jar.resolveSibling("conf/" + args.getFirst()));
     if (options.stream().anyMatch(option -> option.matches("-XX:\\+Use\\w*GC"))) {
       words.add("-XX:-UseSerialGC"); // The JVM rejects two collectors.
     }

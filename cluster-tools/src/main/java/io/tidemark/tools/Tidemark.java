@@ -24,6 +24,7 @@ import io.tidemark.tools.namespace.NamespaceCommand;
 import io.tidemark.tools.output.RedactingStream;
 import io.tidemark.tools.saga.DestinationCommand;
 import io.tidemark.tools.saga.SagaCommand;
+import io.tidemark.tools.server.IssuerCommand;
 import io.tidemark.tools.server.Member;
 import io.tidemark.tools.server.ServerCommand;
 import io.tidemark.tools.server.ServingMember;
@@ -143,6 +144,7 @@ public final class Tidemark implements Runnable {
       case "tenant" -> new TenantCommand();
       case "snapshot" -> new SnapshotCommand();
       case "server" -> new ServerCommand(start, environment);
+      case "issuer" -> new IssuerCommand(environment);
       case "train" -> new TrainCommand(start);
       case "version" -> new VersionCommand();
       case "help" -> new HelpCommand();

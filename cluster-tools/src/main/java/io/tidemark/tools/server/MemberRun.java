@@ -1,6 +1,6 @@
 package io.tidemark.tools.server;
 
-import io.tidemark.node.config.NodeConfig;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.tools.client.ExitCode;
 import java.util.concurrent.CountDownLatch;
@@ -21,6 +21,12 @@ import org.slf4j.LoggerFactory;
 final class MemberRun {
   private static final Logger LOG = LoggerFactory.getLogger(MemberRun.class);
   private static final long DRAIN_SLACK_MILLIS_MAX = 500;
+
+  /** Starts a voter or an issuer. */
+  @FunctionalInterface
+  interface Launch {
+    Member start() throws StartRefusedException, InterruptedException;
+  }
 
   private enum Phase {
     STARTING,
@@ -46,26 +52,26 @@ final class MemberRun {
    *
    * @throws StartRefusedException if the member must not run
    */
-  ExitCode run(NodeConfig config, Member.Start start)
+  ExitCode run(NodeName name, long drainMillisMax, Launch start)
       throws StartRefusedException, InterruptedException {
-    long drainMillisMax = config.limits().drainMillisMax();
+
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> onShutdown(drainMillisMax), "tidemark-stop"));
     Member member;
     try {
-      member = start.start(config);
+      member = start.start();
     } catch (StartRefusedException e) {
       phase.set(Phase.REFUSED);
       throw e;
     }
     phase.set(Phase.RUNNING);
     stopRequested.await();
-    LOG.info("stopping {}: draining for at most {} ms", config.name(), drainMillisMax);
+    LOG.info("stopping {}: draining for at most {} ms", name, drainMillisMax);
     boolean inTime = member.drain();
     if (inTime) {
-      LOG.info("stopped {}", config.name());
+      LOG.info("stopped {}", name);
     } else {
-      LOG.warn("{} could not drain in time; its unused IDs are burned", config.name());
+      LOG.warn("{} could not drain in time; its unused IDs are burned", name);
     }
     result = inTime ? ExitCode.OK : ExitCode.FAILED;
     drained.countDown();

@@ -10,17 +10,24 @@ import io.tidemark.http.HttpServer;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.cluster.Release;
+import io.tidemark.node.IssuerNode;
 import io.tidemark.node.Node;
 import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ElapsedTime;
+import io.tidemark.node.service.NodeServices;
 import io.tidemark.redis.RedisServer;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /** A node together with its HTTP and Redis servers. */
@@ -29,12 +36,22 @@ public final class ServingMember implements Member {
   /** How long in-flight HTTP requests may continue after the node has drained. */
   private static final long HTTP_DRAIN_MILLIS_MAX = 1_000;
 
-  private final Node node;
+  private final Member node;
   private final HttpServer http;
   private final @Nullable RedisServer redis;
   private final JvmGcMetrics gc;
 
-  private ServingMember(Node node, HttpServer http, @Nullable RedisServer redis, JvmGcMetrics gc) {
+  /** Where and how a node serves its clients, and its settings for diagnostics. */
+  private record Ports(
+      HostPort http,
+      @Nullable HostPort redis,
+      @Nullable TlsFiles tls,
+      SortedSet<String> corsOrigins,
+      NodeLimits limits,
+      Map<String, String> values) {}
+
+  private ServingMember(
+      Member node, HttpServer http, @Nullable RedisServer redis, JvmGcMetrics gc) {
     this.node = node;
     this.http = http;
     this.redis = redis;
@@ -46,18 +63,68 @@ public final class ServingMember implements Member {
    */
   public static Member start(NodeConfig config) throws StartRefusedException, InterruptedException {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    JvmGcMetrics gc = bindProcess(registry);
     Node node =
         new Node(
             config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
-    HttpServer http = serve(config, registry, node);
+    Ports ports =
+        new Ports(
+            config.http(),
+            config.redis(),
+            config.tls(),
+            config.corsOrigins(),
+            config.limits(),
+            ConfigReport.values(config));
+    return start(
+        ports,
+        registry,
+        node,
+        () -> {
+          node.run();
+          return node::drain;
+        });
+  }
+
+  /**
+   * Starts an issuer, which registers in the background.
+   *
+   * @param values its settings, for diagnostics
+   */
+  public static Member startIssuer(IssuerConfig config, Map<String, String> values)
+      throws StartRefusedException, InterruptedException {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    IssuerNode node =
+        new IssuerNode(
+            config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
+    Ports ports =
+        new Ports(
+            config.http(),
+            config.redis(),
+            config.tls(),
+            config.corsOrigins(),
+            config.limits(),
+            values);
+    return start(
+        ports,
+        registry,
+        node,
+        () -> {
+          node.start();
+          return node::drain;
+        });
+  }
+
+  private static Member start(
+      Ports ports, PrometheusMeterRegistry registry, NodeServices node, MemberRun.Launch launch)
+      throws StartRefusedException, InterruptedException {
+    JvmGcMetrics gc = bindProcess(registry);
+    HttpServer http = serve(ports, registry, node);
     RedisServer redis = null;
     boolean started = false;
     try {
-      redis = serveRedis(config, registry, node);
-      node.run();
+      redis = serveRedis(ports, registry, node);
+      Member running = launch.start();
       started = true;
-      return new ServingMember(node, http, redis, gc);
+      return new ServingMember(running, http, redis, gc);
     } finally {
       if (!started) {
         if (redis != null) {
@@ -80,7 +147,7 @@ public final class ServingMember implements Member {
     return inTime;
   }
 
-  private static HttpServer serve(NodeConfig config, PrometheusMeterRegistry registry, Node node)
+  private static HttpServer serve(Ports ports, PrometheusMeterRegistry registry, NodeServices node)
       throws StartRefusedException {
     Build build = Build.current();
     HttpServer.Dependencies content =
@@ -88,14 +155,14 @@ public final class ServingMember implements Member {
             node,
             registry,
             new Release(build.version(), build.commit()),
-            new ProcessDiagnostics(ConfigReport.values(config)),
+            new ProcessDiagnostics(ports.values()),
             new SecureRandom(),
             InstantSource.system(),
             System::nanoTime,
-            new BlockingLimit(config.limits().waitersMax()));
+            new BlockingLimit(ports.limits().waitersMax()));
     try {
       return HttpServer.start(
-          content, config.http(), config.tls(), new CorsPolicy(config.corsOrigins()));
+          content, ports.http(), ports.tls(), new CorsPolicy(ports.corsOrigins()));
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);
@@ -103,8 +170,9 @@ public final class ServingMember implements Member {
   }
 
   private static @Nullable RedisServer serveRedis(
-      NodeConfig config, PrometheusMeterRegistry registry, Node node) throws StartRefusedException {
-    HostPort address = config.redis();
+      Ports ports, PrometheusMeterRegistry registry, NodeServices node)
+      throws StartRefusedException {
+    HostPort address = ports.redis();
     if (address == null) {
       return null;
     }
@@ -115,9 +183,9 @@ public final class ServingMember implements Member {
               registry,
               new SecureRandom(),
               System::nanoTime,
-              new BlockingLimit(config.limits().waitersMax())),
+              new BlockingLimit(ports.limits().waitersMax())),
           address,
-          config.tls());
+          ports.tls());
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);

@@ -30,7 +30,7 @@ final class NodeConfigCheck {
   private static final Pattern POSITION = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
 
   private final Map<String, Setting> settings;
-  private final ConfigErrors errors;
+  final ConfigErrors errors;
   private final Set<String> misspelt;
   private final List<String> warnings = new ArrayList<>();
 
@@ -139,7 +139,7 @@ final class NodeConfigCheck {
     return new LoadedConfig.Refused(errors.texts());
   }
 
-  private static Path path(String text) {
+  static Path path(String text) {
     try {
       return Path.of(text).toAbsolutePath().normalize();
     } catch (InvalidPathException e) {
@@ -176,13 +176,13 @@ final class NodeConfigCheck {
     return new LogPosition(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
   }
 
-  private String zone(ConfigKey key) {
+  String zone(ConfigKey key) {
     return settings.containsKey(key.path())
         ? Objects.requireNonNullElse(parsed(key, Zones::parseName, "eu-west-1a"), "")
         : "";
   }
 
-  private @Nullable HostPort http() {
+  @Nullable HostPort http() {
     Setting setting = settings.get(ConfigKey.HTTP.path());
     return setting == null
         ? HostPort.parse(HTTP_DEFAULT)
@@ -235,7 +235,7 @@ final class NodeConfigCheck {
         : null;
   }
 
-  private @Nullable TlsFiles tls() {
+  @Nullable TlsFiles tls() {
     boolean certified = settings.containsKey(ConfigKey.TLS_CERTIFICATE.path());
     if (certified != settings.containsKey(ConfigKey.TLS_KEY.path())) {
       ConfigKey given = certified ? ConfigKey.TLS_CERTIFICATE : ConfigKey.TLS_KEY;
@@ -258,7 +258,7 @@ final class NodeConfigCheck {
     return hasChain && hasKey && isUsable(ConfigKey.TLS_KEY, files::read) ? files : null;
   }
 
-  private @Nullable Path outboundCaFile() {
+  @Nullable Path outboundCaFile() {
     Path file =
         settings.containsKey(ConfigKey.OUTBOUND_CA_FILE.path())
             ? parsed(ConfigKey.OUTBOUND_CA_FILE, NodeConfigCheck::path, "/etc/ca.crt")
@@ -318,7 +318,7 @@ final class NodeConfigCheck {
         : defaultValue;
   }
 
-  private <T> @Nullable T parsed(ConfigKey key, Function<String, T> parse, String example) {
+  <T> @Nullable T parsed(ConfigKey key, Function<String, T> parse, String example) {
     Setting setting = settings.get(key.path());
     if (setting == null && misspelt.contains(key.path())) {
       return null;
@@ -364,7 +364,7 @@ final class NodeConfigCheck {
         });
   }
 
-  private void requireNoCollision(@Nullable HostPort redis, @Nullable HostPort other, String what) {
+  void requireNoCollision(@Nullable HostPort redis, @Nullable HostPort other, String what) {
     if (redis != null && other != null && redis.port() == other.port() && overlap(redis, other)) {
       errors.add(
           ConfigKey.REDIS,

@@ -96,6 +96,19 @@ public final class NodeConfigLoader {
             : new LoadedConfig.Refused(ofFile));
   }
 
+  /** Loads and validates an issuer's configuration. The parameters are those of {@link #load}. */
+  public static LoadedIssuerConfig loadIssuer(
+      String file, Map<String, String> flags, Map<String, String> environment) {
+    NodeConfigLoader loader = new NodeConfigLoader();
+    String path = file.isEmpty() ? environment.getOrDefault(FILE_VARIABLE, "") : file;
+    if (!path.isEmpty() && !loader.takeFile(path, file.isEmpty() ? FILE_VARIABLE : "--config")) {
+      return new LoadedIssuerConfig(null, loader.errors, Map.of());
+    }
+    loader.takeVariables(environment);
+    loader.takeFlags(flags);
+    return new IssuerConfigCheck(loader.settings, loader.errors, loader.misspelt).result();
+  }
+
   /** Returns whether the file was read to its end. */
   private boolean takeFile(String path, String origin) {
     Path file;

@@ -44,6 +44,28 @@ final class PeerTlsCheck {
    * @return {@link PeerTls#OFF} if TLS is disabled or a setting is invalid
    */
   PeerTls result(@Nullable NodeName node) {
+    return checked(
+        (file, certificate) -> {
+          if (node != null) {
+            requireNamed(file, certificate, node);
+          }
+        });
+  }
+
+  /** Like {@link #result}, but the certificate must be an issuer's. */
+  PeerTls resultForIssuer() {
+    return checked(
+        (file, certificate) -> {
+          if (!NodeUri.isIssuer(certificate)) {
+            error(
+                ConfigKey.PEER_TLS_CERTIFICATE,
+                "%s is not an issuer's certificate; it needs the subject alternative name URI:%s, and 'tidemark certs issue --issuer' makes one with it"
+                    .formatted(file, NodeUri.ISSUER));
+          }
+        });
+  }
+
+  private PeerTls checked(BiConsumer<Path, X509Certificate> checkName) {
     PeerTlsMode mode = mode();
     Path certificate = path(ConfigKey.PEER_TLS_CERTIFICATE);
     Path key = path(ConfigKey.PEER_TLS_KEY);
@@ -78,8 +100,8 @@ final class PeerTlsCheck {
       chain =
           chain.stream().sorted(Comparator.comparing(one -> NodeUri.in(one).isEmpty())).toList();
     }
-    if (chain != null && node != null) {
-      requireNamed(certificate, chain.getFirst(), node);
+    if (chain != null) {
+      checkName.accept(certificate, chain.getFirst());
     }
     if (chain != null && authorities != null) {
       requireValidChain(certificate, chain, authority, authorities);
