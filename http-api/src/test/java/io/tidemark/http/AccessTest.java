@@ -43,6 +43,7 @@ final class AccessTest {
           "GET /health",
           "GET /health/liveness",
           "GET /health/readiness",
+          "GET /health/issuing",
           "GET /openapi.json",
           "GET /v1/access/proof",
           "POST /v1/access/root-key");

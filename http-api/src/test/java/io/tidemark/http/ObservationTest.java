@@ -282,6 +282,16 @@ final class ObservationTest {
         reply);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true,200,503", "false,503,200"})
+  void issuingIsReportedApartFromReadiness(boolean issuing, int status, int readiness)
+      throws Exception {
+    server.node.health = new Health(true, !issuing, List.of());
+    server.node.issuingHealth = new Health(true, issuing, List.of());
+    assertEquals(status, server.get("/health/issuing").status());
+    assertEquals(readiness, server.get("/health/readiness").status());
+  }
+
   @Test
   void metricsAreTheRegistrysScrape() throws Exception {
     server.registry.counter("tidemark.ids.issued", "kind", "uuid7").increment(3);

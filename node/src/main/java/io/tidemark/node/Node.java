@@ -311,6 +311,11 @@ public final class Node implements NodeServices {
     return ClusterStatusService.health(member, trouble());
   }
 
+  @Override
+  public Health issuingHealth() {
+    return ClusterStatusService.health(member, trouble(Serving::issuingTrouble));
+  }
+
   /** Returns the serving part, or null until access control is initialized. */
   private @Nullable Serving servingIfInitialized() {
     Serving open = serving;
@@ -332,6 +337,10 @@ public final class Node implements NodeServices {
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
   private String trouble() {
+    return trouble(Serving::trouble);
+  }
+
+  private String trouble(Function<Serving, String> whileServing) {
     if (isDraining()) {
       return "draining";
     }
@@ -342,7 +351,7 @@ public final class Node implements NodeServices {
     }
     Serving open = serving;
     ClockWatch watch = clock;
-    return open == null || watch == null ? progress : watch.explained(open.trouble());
+    return open == null || watch == null ? progress : watch.explained(whileServing.apply(open));
   }
 
   /** Returns whether this node is stopping or was drained by an operator. */

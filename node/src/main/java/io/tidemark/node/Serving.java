@@ -355,6 +355,17 @@ public final class Serving {
     return issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
   }
 
+  /** Like {@link #trouble}, but a lost majority counts only once the confirmation has expired. */
+  String issuingTrouble() {
+    if (!issuance.isOpen()) {
+      return trouble();
+    }
+    if (!issuance.confirmation().isLive(nanos.getAsLong())) {
+      return "no majority of the voters has confirmed its rules";
+    }
+    return issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
+  }
+
   /**
    * Rejects new requests, lets pending ones finish and returns unused ranges. Also waits for
    * compensation calls in flight, because the next leader would have to repeat them. Every wait is

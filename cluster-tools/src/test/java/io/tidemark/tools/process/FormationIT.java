@@ -149,6 +149,7 @@ final class FormationIT {
       assertEquals("not_ready", answer.code());
       assertTrue(answer.json().path("detail").asText().contains(missing), answer::body);
       assertFalse(node.get("/health/readiness").ok());
+      assertEquals(503, node.get("/health/issuing").status());
       assertTrue(node.get("/health/liveness").ok(), "it waits; a restart would not help");
     }
   }

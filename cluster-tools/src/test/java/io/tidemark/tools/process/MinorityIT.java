@@ -41,6 +41,8 @@ final class MinorityIT {
         .atMost(RealCluster.PATIENCE)
         .until(() -> alone.cluster().path("leader").isNull());
 
+    assertEquals(200, alone.get("/health/issuing").status(), "its confirmation still lasts");
+
     Latencies refusals = new Latencies();
     for (int i = 0; i < REFUSALS; i++) {
       long asked = System.nanoTime();

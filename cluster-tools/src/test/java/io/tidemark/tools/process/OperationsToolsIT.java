@@ -119,6 +119,7 @@ final class OperationsToolsIT {
     assertEquals("draining", refused.code());
     assertFalse(refused.header("Retry-After").isEmpty());
     assertEquals(503, drained.get("/health/readiness").status());
+    assertEquals(503, drained.get("/health/issuing").status());
     assertEquals(200, drained.get("/health/liveness").status());
     assertEquals(0, metric(drained, "tidemark_buffer_values"));
     assertEquals(1, metric(drained, "tidemark_draining"));

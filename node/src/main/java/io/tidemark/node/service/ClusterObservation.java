@@ -21,6 +21,14 @@ public interface ClusterObservation {
   Health health();
 
   /**
+   * Returns this node's health, in which {@code ready} doesn't depend on a leader: it is true while
+   * the node has caught up, isn't drained and its confirmation lasts. Never blocks.
+   */
+  default Health issuingHealth() {
+    return health();
+  }
+
+  /**
    * The cluster as this node sees it.
    *
    * @param clusterId empty before the cluster is formed

@@ -41,25 +41,32 @@ final class HealthResource {
   @Get
   @NonBlocking
   HttpResponse<Health> getHealth() {
-    return respond(health -> health.live() && health.ready());
+    return respond(node.health(), health -> health.live() && health.ready());
   }
 
   /** Check whether the process is live. */
   @Get("/liveness")
   @NonBlocking
   HttpResponse<Health> getLiveness() {
-    return respond(ClusterObservation.Health::live);
+    return respond(node.health(), ClusterObservation.Health::live);
   }
 
   /** Check whether the node can issue IDs. */
   @Get("/readiness")
   @NonBlocking
   HttpResponse<Health> getReadiness() {
-    return respond(ClusterObservation.Health::ready);
+    return respond(node.health(), ClusterObservation.Health::ready);
   }
 
-  private HttpResponse<Health> respond(Predicate<ClusterObservation.Health> isUp) {
-    ClusterObservation.Health health = node.health();
+  /** Check whether the node can issue the IDs that it holds, even without a majority. */
+  @Get("/issuing")
+  @NonBlocking
+  HttpResponse<Health> getIssuing() {
+    return respond(node.issuingHealth(), ClusterObservation.Health::ready);
+  }
+
+  private HttpResponse<Health> respond(
+      ClusterObservation.Health health, Predicate<ClusterObservation.Health> isUp) {
     boolean up = isUp.test(health);
     return HttpResponse.status(up ? HttpStatus.OK : HttpStatus.SERVICE_UNAVAILABLE)
         .body(Health.of(up, node.self(), health));
