@@ -18,7 +18,7 @@ public final class NodeOptions {
   @Option(
       names = "--name",
       paramLabel = "NAME",
-      description = "This node's name. It must appear in --peers.")
+      description = "This node's name. It must appear in --peers, unless --advertise is given.")
   private @Nullable String name;
 
   @Option(
@@ -48,6 +48,14 @@ public final class NodeOptions {
   private @Nullable String raft;
 
   @Option(
+      names = "--advertise",
+      paramLabel = "HOST:PORT",
+      description =
+          "The Raft address by which the others reach this node. The node then need not be in"
+              + " --peers; if it isn't, it waits to be added.")
+  private @Nullable String advertise;
+
+  @Option(
       names = "--peers",
       paramLabel = "NAME=HOST:PORT,...",
       description =
@@ -59,9 +67,18 @@ public final class NodeOptions {
       names = "--join",
       paramLabel = "CLUSTER",
       description =
-          "The id of the cluster to join, or 'existing' for the one that the peers belong"
-              + " to (default: form a new cluster). Ignored once the data directory has data.")
+          "The id of the cluster to join, 'existing' for the one that the peers belong to, or"
+              + " 'auto' to join theirs if they have one and form it otherwise (default: form a new"
+              + " cluster). With 'auto', a node that was removed waits to be added again.")
   private @Nullable String join;
+
+  @Option(
+      names = "--cluster-id-file",
+      paramLabel = "FILE",
+      description =
+          "If this file holds a cluster id, an empty node only joins that cluster and never forms a"
+              + " new one. Keep it outside the data directory.")
+  private @Nullable String clusterIdFile;
 
   @Option(
       names = "--root-key-file",
@@ -232,7 +249,9 @@ public final class NodeOptions {
     put(flags, "redis", redis);
     put(flags, "raft", raft);
     put(flags, "peers", peers);
+    put(flags, "advertise", advertise);
     put(flags, "join", join);
+    put(flags, "cluster_id_file", clusterIdFile);
     put(flags, "root_key_file", rootKeyFile);
     put(flags, "encryption_key_file", encryptionKeyFile);
     put(flags, "encryption_key_command", encryptionKeyCommand);

@@ -21,11 +21,13 @@ record ConfigKey(String path) {
   static final ConfigKey HTTP = new ConfigKey("http");
   static final ConfigKey REDIS = new ConfigKey("redis");
   static final ConfigKey RAFT = new ConfigKey("raft");
+  static final ConfigKey ADVERTISE = new ConfigKey("advertise");
   static final ConfigKey PEERS = new ConfigKey("peers");
   static final ConfigKey CORS_ORIGINS = new ConfigKey("cors_origins");
   static final ConfigKey ZONE = new ConfigKey("zone");
   static final ConfigKey PREFERRED_LEADER_ZONE = new ConfigKey("preferred_leader_zone");
   static final ConfigKey JOIN = new ConfigKey("join");
+  static final ConfigKey CLUSTER_ID_FILE = new ConfigKey("cluster_id_file");
   static final String TLS = "tls";
   static final ConfigKey TLS_CERTIFICATE = new ConfigKey(TLS + ".certificate");
   static final ConfigKey TLS_KEY = new ConfigKey(TLS + ".key");
@@ -80,8 +82,10 @@ record ConfigKey(String path) {
                 HTTP,
                 REDIS,
                 RAFT,
+                ADVERTISE,
                 PEERS,
                 JOIN,
+                CLUSTER_ID_FILE,
                 ROOT_KEY_FILE,
                 ENCRYPTION_KEY_FILE,
                 ENCRYPTION_KEY_COMMAND,

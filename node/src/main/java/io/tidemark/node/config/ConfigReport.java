@@ -58,8 +58,15 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     }
     if (key.equals(ConfigKey.PEERS)) {
       return config.peers().entrySet().stream()
+          .filter(peer -> config.discovery().founder() || !peer.getKey().equals(config.name()))
           .map(peer -> peer.getKey() + "=" + peer.getValue())
           .collect(Collectors.joining(","));
+    }
+    if (key.equals(ConfigKey.ADVERTISE)) {
+      return String.valueOf(config.peers().get(config.name()));
+    }
+    if (key.equals(ConfigKey.CLUSTER_ID_FILE)) {
+      return Objects.toString(config.discovery().clusterIdFile(), "");
     }
     if (key.equals(ConfigKey.SKIP_ENTRY)) {
       return config

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param peers all members of a new cluster, or some members of the cluster to join, with their
  *     advertised addresses; includes this node
  * @param join the id of an existing cluster to join, as a canonical UUID; {@link #JOIN_EXISTING}
- *     for the peers' cluster; null to form a new one. Has no effect once the directory belongs to a
- *     cluster
+ *     for the peers' cluster; {@link #JOIN_AUTO}; null to form a new one. Has no effect once the
+ *     directory belongs to a cluster
  * @param limits timeouts and size limits
  * @param backup the backup schedule; null for no scheduled backups
  * @param tls the certificate and key for HTTPS; null for plaintext
@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param redis the listen address for the Redis protocol; null to disable it
  * @param outboundCaFile CAs that outgoing HTTPS requests trust besides the JDK's; null for none
  * @param masterKeys the source of the master keys for encryption at rest
+ * @param zones the availability zones of this node and of the preferred leader
+ * @param discovery what else keeps an empty node from forming a cluster
  */
 public record NodeConfig(
     NodeName name,
@@ -56,10 +58,14 @@ public record NodeConfig(
     @Nullable HostPort redis,
     @Nullable Path outboundCaFile,
     MasterKeyConfig masterKeys,
-    Zones zones) {
+    Zones zones,
+    Discovery discovery) {
 
   /** Joins the cluster that the peers belong to. */
   public static final String JOIN_EXISTING = "existing";
+
+  /** Joins the peers' cluster if they have one, and otherwise forms it. Rejoins after a removal. */
+  public static final String JOIN_AUTO = "auto";
 
   /**
    * @throws IllegalArgumentException if this node is not among the peers
@@ -103,7 +109,8 @@ public record NodeConfig(
         null,
         null,
         MasterKeyConfig.NONE,
-        Zones.NONE);
+        Zones.NONE,
+        Discovery.FOUNDER);
   }
 
   /**
@@ -113,6 +120,21 @@ public record NodeConfig(
   public HostPort httpAddress() {
     HostPort self = peers.get(name);
     return http.isWildcard() && self != null ? new HostPort(self.host(), http.port()) : http;
+  }
+
+  /** Returns the cluster id in {@link #join}; null if that is not set, or is a keyword. */
+  public @Nullable String clusterToJoin() {
+    return join != null && Discovery.isClusterId(join) ? join : null;
+  }
+
+  /** Returns whether this node may found a cluster if it is empty and knows of none. */
+  public boolean mayForm() {
+    return discovery.founder() && (join == null || joinsAutomatically());
+  }
+
+  /** Returns whether {@link #join} is {@link #JOIN_AUTO}. */
+  public boolean joinsAutomatically() {
+    return JOIN_AUTO.equals(join);
   }
 
   /** Returns a copy with the given peer TLS settings. */
@@ -136,7 +158,8 @@ public record NodeConfig(
         redis,
         outboundCaFile,
         masterKeys,
-        zones);
+        zones,
+        discovery);
   }
 
   /** Returns a copy that skips the given entry. */
@@ -160,7 +183,8 @@ public record NodeConfig(
         redis,
         outboundCaFile,
         masterKeys,
-        zones);
+        zones,
+        discovery);
   }
 
   /** Returns a copy that allows the given move. */
@@ -184,7 +208,8 @@ public record NodeConfig(
         redis,
         outboundCaFile,
         masterKeys,
-        zones);
+        zones,
+        discovery);
   }
 
   /** Returns a copy with the given source of master keys. */
@@ -208,7 +233,8 @@ public record NodeConfig(
         redis,
         outboundCaFile,
         source,
-        zones);
+        zones,
+        discovery);
   }
 
   /** Returns a copy with the given root key file. */
@@ -232,7 +258,8 @@ public record NodeConfig(
         redis,
         outboundCaFile,
         masterKeys,
-        zones);
+        zones,
+        discovery);
   }
 
   /** Returns a copy with other zones. */
@@ -256,6 +283,7 @@ public record NodeConfig(
         redis,
         outboundCaFile,
         masterKeys,
-        changed);
+        changed,
+        discovery);
   }
 }

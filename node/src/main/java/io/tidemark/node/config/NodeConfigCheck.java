@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -54,8 +53,10 @@ final class NodeConfigCheck {
         settings.containsKey(ConfigKey.JOIN.path())
             ? parsed(ConfigKey.JOIN, NodeConfigCheck::clusterId, CLUSTER_ID_EXAMPLE)
             : null;
-    SortedMap<NodeName, HostPort> peers =
-        new PeersCheck(settings, misspelt, errors, warnings).result();
+    PeersCheck peersCheck = new PeersCheck(settings, misspelt, errors, warnings);
+    SortedMap<NodeName, HostPort> peers = peersCheck.result();
+    Discovery discovery = new Discovery(name != null && peers.containsKey(name), clusterIdFile());
+    peersCheck.addSelf(name, peers);
     HostPort raft = raft(name, peers);
     NodeLimits limits = new LimitsCheck(settings, errors).limits();
     LogPosition skipEntry =
@@ -74,12 +75,6 @@ final class NodeConfigCheck {
         settings.containsKey(ConfigKey.ROOT_KEY_FILE.path())
             ? parsed(ConfigKey.ROOT_KEY_FILE, NodeConfigCheck::path, "--root-key-file root.key")
             : null;
-    if (name != null && !peers.isEmpty() && !peers.containsKey(name)) {
-      errors.add(
-          ConfigKey.NAME,
-          "'%s' is not among the peers %s (from %s); name one of them, or add %s=HOST:PORT to the peers"
-              .formatted(name, peers.keySet(), errors.origin(ConfigKey.PEERS), name));
-    }
     HostPort redis =
         settings.containsKey(ConfigKey.REDIS.path())
             ? parsed(ConfigKey.REDIS, HostPort::parse, "127.0.0.1:6379")
@@ -133,7 +128,8 @@ final class NodeConfigCheck {
               redis,
               outboundCaFile,
               masterKeys,
-              zones),
+              zones,
+              discovery),
           warnings);
     }
     return new LoadedConfig.Refused(errors.texts());
@@ -152,20 +148,20 @@ final class NodeConfigCheck {
   }
 
   private static String clusterId(String text) {
-    if (text.equals(NodeConfig.JOIN_EXISTING)) {
+    if (text.equals(NodeConfig.JOIN_EXISTING)
+        || text.equals(NodeConfig.JOIN_AUTO)
+        || Discovery.isClusterId(text)) {
       return text;
     }
-    try {
-      UUID id = UUID.fromString(text);
-      if (id.toString().equals(text)) {
-        return text;
-      }
-    } catch (IllegalArgumentException e) {
-      // // Reported below, together with the allowed values.
-    }
     throw new IllegalArgumentException(
-        "'%s' is neither '%s' nor a cluster id, which 'tidemark cluster status -o json' prints"
-            .formatted(text, NodeConfig.JOIN_EXISTING));
+        "'%s' is neither '%s', '%s' nor a cluster id, which 'tidemark cluster status -o json' prints"
+            .formatted(text, NodeConfig.JOIN_AUTO, NodeConfig.JOIN_EXISTING));
+  }
+
+  private @Nullable Path clusterIdFile() {
+    return settings.containsKey(ConfigKey.CLUSTER_ID_FILE.path())
+        ? parsed(ConfigKey.CLUSTER_ID_FILE, NodeConfigCheck::path, "/etc/tidemark/cluster-id")
+        : null;
   }
 
   private static LogPosition position(String text) {

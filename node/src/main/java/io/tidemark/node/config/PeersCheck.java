@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Parses the peer list and reports all of its errors. */
 final class PeersCheck {
@@ -62,6 +63,45 @@ final class PeersCheck {
               .formatted(setting.origin(), peers.size(), peers.size() - 1));
     }
     return peers;
+  }
+
+  /** Adds this node to the peers at its advertised address, unless it is among them. */
+  void addSelf(@Nullable NodeName name, SortedMap<NodeName, HostPort> peers) {
+    Setting advertise = settings.get(ConfigKey.ADVERTISE.path());
+    if (name == null || peers.isEmpty()) {
+      return;
+    }
+    if (advertise != null) {
+      try {
+        addAdvertised(name, HostPort.parse(advertise.value()), peers);
+      } catch (IllegalArgumentException e) {
+        errors.add(ConfigKey.ADVERTISE, "%s; for example 10.0.0.4:7400".formatted(e.getMessage()));
+      }
+    } else if (!peers.containsKey(name)) {
+      errors.add(
+          ConfigKey.NAME,
+          "'%s' is not among the peers %s (from %s); name one of them, or add %s=HOST:PORT to the peers"
+              .formatted(name, peers.keySet(), errors.origin(ConfigKey.PEERS), name));
+    }
+  }
+
+  private void addAdvertised(NodeName name, HostPort address, SortedMap<NodeName, HostPort> peers) {
+    HostPort listed = peers.get(name);
+    if (address.isWildcard()) {
+      errors.add(
+          ConfigKey.ADVERTISE,
+          "%s can't be reached by the others; give the address by which they reach this node"
+              .formatted(address));
+    } else if (listed != null && !listed.equals(address)) {
+      errors.add(
+          ConfigKey.ADVERTISE,
+          "is %s, but the peers have %s=%s; make them equal".formatted(address, name, listed));
+    } else if (listed == null && peers.containsValue(address)) {
+      errors.add(
+          ConfigKey.ADVERTISE,
+          "%s is the address of one of the peers; every node needs its own".formatted(address));
+    }
+    peers.putIfAbsent(name, address);
   }
 
   /** Returns whether the entry could be parsed. */

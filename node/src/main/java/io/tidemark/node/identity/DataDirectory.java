@@ -3,9 +3,11 @@ package io.tidemark.node.identity;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.identity.StartRefusedException.Kind;
+import io.tidemark.replica.disk.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>At most one process has it open.
- *   <li>It permanently belongs to the node and cluster in its identity file.
+ *   <li>It belongs to the node and cluster in its identity file, unless its data is {@linkplain
+ *       #setAside set aside}.
  *   <li>A directory with member data but no identity file is never treated as empty.
  *   <li>A refused open changes nothing on disk.
  * </ol>
@@ -29,6 +32,11 @@ public final class DataDirectory implements AutoCloseable {
   private static final String RAFT = "raft";
   private static final String REPLICA = "replica";
   private static final String SIGHTINGS = "sightings";
+  private static final String ADDRESSES = "addresses";
+  private static final String SET_ASIDE = "removed";
+
+  /** Exists while data is being set aside. The next open completes that. */
+  private static final String SETTING_ASIDE = "removing";
 
   private final Path root;
   private final IdentityFile file;
@@ -87,7 +95,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns the file with former addresses of members and any move in progress. */
   public Path addresses() {
-    return root.resolve("addresses");
+    return root.resolve(ADDRESSES);
   }
 
   /**
@@ -131,6 +139,46 @@ public final class DataDirectory implements AutoCloseable {
     return after;
   }
 
+  /**
+   * Moves all member data into a subdirectory, in place of any earlier one, so that this directory
+   * counts as empty. Atomic, even if the process crashes.
+   *
+   * @return the subdirectory
+   */
+  public synchronized Path setAside() throws IOException {
+    claim();
+    deleteSetAside();
+    PrivateFiles.createDirectory(root.resolve(SETTING_ASIDE));
+    DurableFile.fsyncDirectory(root);
+    finishSettingAside(root);
+    identity = null;
+    return root.resolve(SET_ASIDE);
+  }
+
+  /** Deletes the data that was set aside, if any. */
+  public synchronized void deleteSetAside() throws IOException {
+    if (Files.exists(root.resolve(SET_ASIDE))) {
+      DurableFiles.deleteTree(root.resolve(SET_ASIDE));
+    }
+  }
+
+  /** The identity goes last, so that the directory never has data without one. */
+  private static void finishSettingAside(Path root) throws IOException {
+    Path target = root.resolve(SETTING_ASIDE);
+    if (!Files.isDirectory(target)) {
+      return;
+    }
+    for (String name : List.of(RAFT, REPLICA, SIGHTINGS, ADDRESSES, IdentityFile.NAME)) {
+      if (Files.exists(root.resolve(name))) {
+        Files.move(root.resolve(name), target.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.fsyncDirectory(target);
+        DurableFile.fsyncDirectory(root);
+      }
+    }
+    Files.move(target, root.resolve(SET_ASIDE), StandardCopyOption.ATOMIC_MOVE);
+    DurableFile.fsyncDirectory(root);
+  }
+
   /** Releases the lock. */
   @Override
   public void close() throws IOException {
@@ -142,6 +190,7 @@ public final class DataDirectory implements AutoCloseable {
       throws StartRefusedException, IOException {
     boolean opened = false;
     try {
+      finishSettingAside(root);
       Identity identity = readIdentity(root, node).orElse(null);
       opened = true;
       return new DataDirectory(root, lock, identity);

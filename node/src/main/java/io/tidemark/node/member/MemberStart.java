@@ -1,8 +1,6 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.access.RootKey;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
@@ -22,6 +20,7 @@ import io.tidemark.node.member.start.MembershipCheck;
 import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.ProbeRounds;
 import io.tidemark.node.member.start.RaftStorageFiles;
+import io.tidemark.node.member.start.RemovalCheck;
 import io.tidemark.node.member.start.RootCause;
 import io.tidemark.node.member.start.SkipAgreement;
 import io.tidemark.node.member.start.StartExchange;
@@ -34,7 +33,6 @@ import io.tidemark.replica.disk.DamagedLogException;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.StoredLog;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -84,6 +82,12 @@ public final class MemberStart {
    * @throws InterruptedException if the thread was interrupted; all resources are released
    */
   public RaftMember run() throws StartRefusedException, InterruptedException {
+    RaftMember member = attempt();
+    return member != null ? member : new MemberStart(config, ports, progress).run();
+  }
+
+  /** Returns null if the node had been removed, and must start again now that it is empty. */
+  private @Nullable RaftMember attempt() throws StartRefusedException, InterruptedException {
     StartExchange exchange =
         new StartExchange(config, new TransportReport(ports.self(), transport), ports.masterKeys());
     DataDirectory directory = null;
@@ -93,7 +97,16 @@ public final class MemberStart {
       try (ExchangeServer server = bind(exchange);
           ExchangeClient client = new ExchangeClient(transport, peerIdentity)) {
         directory = DataDirectory.open(config.dataDir(), config.name());
-        setup = prepare(directory, exchange, client);
+        try {
+          setup = prepare(directory, exchange, client);
+        } catch (StartRefusedException | IOException e) {
+          // A removed node's directory can fail any check, for example for a retired master key.
+          if (config.joinsAutomatically()
+              && new RemovalCheck(config, client).setAsideIfRemoved(directory)) {
+            return null;
+          }
+          throw e;
+        }
         LOG.info("node {} hands port {} over to Raft", config.name(), server.port());
       }
       RaftMember member = RaftMember.start(setup);
@@ -144,9 +157,7 @@ public final class MemberStart {
       }
     }
     PeerProgressStore book = PeerProgressStore.open(directory.peerProgress());
-    boolean founding = existing.isEmpty() && config.join() == null;
-    RootKey rootKey = founding ? rootKey() : null;
-    exchange.setRootKey(rootKey);
+
     if (move != Move.NONE) {
       requireNoDuplicate(directory.identity().orElseThrow(), exchange, client);
     }
@@ -166,13 +177,8 @@ public final class MemberStart {
       clusterMove.agree(exchange);
     }
     clusterMove.awaitConfirmation();
-    FirstStart first =
-        new FirstStart(config, directory, client, progress, () -> randomUuid().toString());
-    if (existing.isEmpty() && config.join() != null) {
-      first.awaitAdmission(config.join(), exchange);
-    } else {
-      first.form(rootKey, MasterKeyCheck.ids(ports.masterKeys()));
-    }
+    new FirstStart(config, directory, client, progress, () -> randomUuid().toString())
+        .run(exchange, MasterKeyCheck.ids(ports.masterKeys()));
     Identity identity = directory.identity().orElseThrow();
     peerIdentity.setCluster(identity.clusterId());
     RaftStorageFiles files = storageOf(directory, identity);
@@ -229,10 +235,8 @@ public final class MemberStart {
   }
 
   private void requireSameCluster(Identity identity) throws StartRefusedException {
-    @Nullable String join = config.join();
-    if (join != null
-        && !join.equals(NodeConfig.JOIN_EXISTING)
-        && !join.equals(identity.clusterId())) {
+    @Nullable String join = config.clusterToJoin();
+    if (join != null && !join.equals(identity.clusterId())) {
       throw new StartRefusedException(
           Kind.CONFLICT,
           "data directory %s belongs to cluster %s, but this node is configured to join cluster %s; give it an empty directory, or leave --join out"
@@ -281,20 +285,6 @@ public final class MemberStart {
           Kind.CONFLICT,
           "node %s of cluster %s is already running at %s; stop that process first, or give this one a name and a directory of its own"
               .formatted(config.name(), identity.clusterId(), known));
-    }
-  }
-
-  /** Reads the root key for a cluster that this node founds. Later starts don't need the file. */
-  private @Nullable RootKey rootKey() throws StartRefusedException {
-    Path file = config.rootKeyFile();
-    try {
-      return file == null ? null : KeyFile.readRoot(file);
-    } catch (IllegalArgumentException e) {
-      throw new StartRefusedException(
-          Kind.USAGE,
-          "root_key_file: %s; the data directory is empty, so the node would form a cluster with that key; if its cluster exists, start it with --join existing"
-              .formatted(e.getMessage()),
-          e);
     }
   }
 

@@ -29,6 +29,8 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.REDIS, "none"),
           entry(ConfigKey.RAFT, "this node's entry in `peers`"),
           entry(ConfigKey.PEERS, "required"),
+          entry(ConfigKey.CLUSTER_ID_FILE, "none"),
+          entry(ConfigKey.ADVERTISE, "this node's entry in `peers`"),
           entry(ConfigKey.BACKUP_DIR, "off"),
           entry(ConfigKey.BACKUP_INTERVAL, "`" + BackupSchedule.INTERVAL_DEFAULT + "`"),
           entry(ConfigKey.BACKUP_RETAIN, Integer.toString(BackupSchedule.RETAIN_DEFAULT)),

@@ -3,6 +3,7 @@ package io.tidemark.node.member.start;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Probe;
@@ -13,8 +14,10 @@ import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -30,11 +33,17 @@ public final class FirstStart {
 
   private static final Logger LOG = LoggerFactory.getLogger(FirstStart.class);
 
+  /** A node may wait for admission for days, so it probes less often than a founder. */
+  private static final int JOIN_PAUSES = 5;
+
   private final NodeConfig config;
   private final DataDirectory directory;
   private final ExchangeClient client;
   private final StartProgress progress;
   private final Supplier<String> uuids;
+
+  /** The cluster that a peer was seen to belong to. From then on, this node never forms one. */
+  private @Nullable String found;
 
   /**
    * @param uuids generates random UUIDs in canonical form
@@ -53,34 +62,93 @@ public final class FirstStart {
   }
 
   /**
-   * Forms a cluster with the peers, unless this node already belongs to one.
+   * Returns once this node belongs to a cluster. An empty node that knows of a cluster waits until
+   * the leader admits it. It must not run Raft earlier: if it lost its disk and is still a voter,
+   * it would vote without remembering its earlier votes.
    *
-   * @param rootKey the new cluster's root key; null for a cluster without authentication
    * @param masterKeys the ids of this node's master keys, the primary first
    */
-  public void form(@Nullable RootKey rootKey, List<String> masterKeys)
+  public void run(StartExchange exchange, List<String> masterKeys)
       throws IOException, StartRefusedException, InterruptedException {
     SortedMap<NodeName, HostPort> peers =
         directory.identity().map(Identity::peers).orElse(config.peers());
     ProbeRounds rounds = new ProbeRounds(config.name(), peers, client);
+    while (!isFormed()) {
+      Optional<Identity> own = directory.identity();
+      String named;
+      try {
+        named = namedCluster(own);
+      } catch (IOException e) {
+        exchange.setClusterToJoin(null);
+        pause(
+            "node %s can't use cluster_id_file %s: %s; correct the file"
+                .formatted(config.name(), config.discovery().clusterIdFile(), e),
+            JOIN_PAUSES);
+        continue;
+      }
+      if (own.isEmpty() && (named != null || found != null || !config.mayForm())) {
+        applyToJoin(named, rounds, exchange);
+      } else if (own.isPresent() && named != null && !named.equals(own.get().clusterId())) {
+        pause(
+            "node %s has begun to form cluster %s, but %s names cluster %s; empty the data directory, or that file"
+                .formatted(config.name(), own.get().clusterId(), source(), named),
+            JOIN_PAUSES);
+      } else {
+        form(peers, rounds, exchange, masterKeys);
+      }
+    }
+  }
+
+  /** Returns the cluster that the settings name. A restore makes a new one on purpose. */
+  private @Nullable String namedCluster(Optional<Identity> own) throws IOException {
+    if (own.filter(identity -> identity.phase() == Identity.Phase.RESTORED).isPresent()) {
+      return null;
+    }
+    String join = config.clusterToJoin();
+    return join != null ? join : config.discovery().readClusterId().orElse(null);
+  }
+
+  /** Runs one round of formation. */
+  private void form(
+      SortedMap<NodeName, HostPort> peers,
+      ProbeRounds rounds,
+      StartExchange exchange,
+      List<String> masterKeys)
+      throws IOException, StartRefusedException, InterruptedException {
+    SortedMap<NodeName, ProbeRounds.ProbeResult> responses = rounds.probeAll();
+    RootKey rootKey = null;
+    if (directory.identity().isEmpty()) {
+      if (config.joinsAutomatically()) {
+        found = clusterOfPeers(null, responses);
+        if (found != null) {
+          return;
+        }
+      }
+      rootKey = rootKey();
+      exchange.offerToFound(rootKey);
+    }
     Formation formation =
         new Formation(config.name(), peers, new DirectoryDisk(directory), uuids, rootKey);
-    while (!isFormed()) {
-      Step step =
-          formation.advance(
-              rounds.observations(rounds.probeAll(), formation.rootKey(), masterKeys));
-      LOG.debug("forming: {}", step);
-      switch (step) {
-        case Step.Wait(String reason) -> {
-          directory.claim();
-          progress.waiting(reason);
-          TimeUnit.MILLISECONDS.sleep(ProbeRounds.ROUND_PAUSE_MILLIS);
-        }
-        case Step.Refuse(String reason) -> throw new StartRefusedException(Kind.CONFLICT, reason);
-        case Step.GenerateId ignored -> {}
-        case Step.Adopt ignored -> {}
-        case Step.Form ignored -> {}
-      }
+    Step step = formation.advance(rounds.observations(responses, formation.rootKey(), masterKeys));
+    LOG.debug("forming: {}", step);
+    switch (step) {
+      case Step.Wait(String reason) -> pause(reason, 1);
+      case Step.Refuse(String reason) -> throw new StartRefusedException(Kind.CONFLICT, reason);
+      case Step.GenerateId _, Step.Adopt _, Step.Form _ -> {}
+    }
+  }
+
+  /** Reads the root key for a cluster that this node founds. Later starts don't need the file. */
+  private @Nullable RootKey rootKey() throws StartRefusedException {
+    Path file = config.rootKeyFile();
+    try {
+      return file == null ? null : KeyFile.readRoot(file);
+    } catch (IllegalArgumentException e) {
+      throw new StartRefusedException(
+          Kind.USAGE,
+          "root_key_file: %s; the data directory is empty, so the node would form a cluster with that key; if its cluster exists, start it with --join existing"
+              .formatted(e.getMessage()),
+          e);
     }
   }
 
@@ -95,28 +163,62 @@ public final class FirstStart {
         .isPresent();
   }
 
-  /**
-   * Waits until the leader admits this node. It must not run Raft earlier: if it lost its disk and
-   * is still a voter, it would vote without remembering its earlier votes.
-   *
-   * @param join the id of the cluster, or {@link NodeConfig#JOIN_EXISTING}
-   */
-  public void awaitAdmission(String join, StartExchange exchange)
+  /** Runs one round of waiting for admission. */
+  private void applyToJoin(@Nullable String named, ProbeRounds rounds, StartExchange exchange)
       throws IOException, StartRefusedException, InterruptedException {
-    ProbeRounds rounds = new ProbeRounds(config.name(), config.peers(), client);
-    @Nullable String wanted = join.equals(NodeConfig.JOIN_EXISTING) ? null : join;
-    exchange.setClusterToJoin(wanted);
-    while (!isFormed()) {
-      wanted = clusterOfPeers(wanted, rounds.probeAll());
-      exchange.setClusterToJoin(wanted);
-      directory.claim();
-      progress.waiting(
-          wanted == null
+    exchange.setClusterToJoin(named != null ? named : found);
+    SortedMap<NodeName, ProbeRounds.ProbeResult> responses = rounds.probeAll();
+    if (named == null) {
+      found = clusterOfPeers(found, responses);
+      exchange.setClusterToJoin(found);
+      pause(
+          found == null
               ? "node %s waits for a member of the cluster to join among %s; start them"
                   .formatted(config.name(), config.peers())
-              : "node %s waits to be added to cluster %s; run: tidemark member add %s %s"
-                  .formatted(
-                      config.name(), wanted, config.name(), config.peers().get(config.name())));
+              : waitsToBeAdded(found),
+          JOIN_PAUSES);
+    } else if (named.equals(config.clusterToJoin())) {
+      var _ = clusterOfPeers(named, responses);
+      pause(waitsToBeAdded(named), JOIN_PAUSES);
+    } else {
+      pause(waitsForClusterInFile(named, clusterOfPeers(null, responses)), JOIN_PAUSES);
+    }
+  }
+
+  private String waitsToBeAdded(String clusterId) {
+    return "node %s waits to be added to cluster %s; run: tidemark member add %s %s%s"
+        .formatted(
+            config.name(),
+            clusterId,
+            config.name(),
+            config.peers().get(config.name()),
+            config.joinsAutomatically()
+                ? " (if it is still a member: tidemark member rejoin %s), or tidemark cluster reconcile"
+                    .formatted(config.name())
+                : "");
+  }
+
+  /** The file can be corrected while the node runs, so a mismatch does not end the start. */
+  private String waitsForClusterInFile(String named, @Nullable String ofPeers) {
+    if (ofPeers == null) {
+      return "node %s is empty and only joins cluster %s, which %s names, but none of its peers responds as a member; start the members. If their data is lost, restore a backup. Emptying that file forms a new cluster, which issues the same IDs again"
+          .formatted(config.name(), named, source());
+    }
+    return ofPeers.equals(named)
+        ? waitsToBeAdded(named)
+        : "node %s only joins cluster %s, which %s names, but its peers belong to cluster %s; if that is the right one, as after a restore, write its id to the file"
+            .formatted(config.name(), named, source(), ofPeers);
+  }
+
+  private String source() {
+    return "cluster_id_file " + config.discovery().clusterIdFile();
+  }
+
+  /** Waits for some round pauses, or until the node is admitted. */
+  private void pause(String reason, int pauses) throws IOException, InterruptedException {
+    directory.claim();
+    progress.waiting(reason);
+    for (int i = 0; i < pauses && !isFormed(); i++) {
       TimeUnit.MILLISECONDS.sleep(ProbeRounds.ROUND_PAUSE_MILLIS);
     }
   }

@@ -46,6 +46,7 @@ public final class StartExchange implements PeerExchange {
   private volatile boolean probedBySelf;
   private volatile Move move = Move.NONE;
   private volatile @Nullable RootKey founding;
+  private volatile Probe.Phase whileEmpty = Probe.Phase.STARTING;
 
   private record Opened(DataDirectory directory, PeerProgressStore book) {}
 
@@ -62,14 +63,17 @@ public final class StartExchange implements PeerExchange {
     opened = new Opened(directory, book);
   }
 
-  /** Sets the root key for a cluster that this node founds. Must be called before {@link #open}. */
-  public void setRootKey(@Nullable RootKey rootKey) {
+  /** Offers this node, while it is empty, as a founder of a cluster with the given root key. */
+  synchronized void offerToFound(@Nullable RootKey rootKey) {
+    wanted = null;
     founding = rootKey;
+    whileEmpty = Probe.Phase.EMPTY;
   }
 
   /** Sets the cluster that this node wants to join; null while that is unknown. */
-  void setClusterToJoin(@Nullable String clusterId) {
+  synchronized void setClusterToJoin(@Nullable String clusterId) {
     wanted = clusterId;
+    whileEmpty = Probe.Phase.APPLICANT;
   }
 
   /** Makes the node apply for admission at its new address, although it already has an identity. */
@@ -109,9 +113,7 @@ public final class StartExchange implements PeerExchange {
     }
     @Nullable Identity identity = now.directory().identity().orElse(null);
     if (identity == null) {
-      return config.join() == null
-          ? fromConfig(Probe.Phase.EMPTY, null)
-          : fromConfig(Probe.Phase.APPLICANT, wanted);
+      return fromConfig(whileEmpty, wanted);
     }
     Move moving = move;
     if (moving != Move.NONE && identity.phase() == Identity.Phase.FORMED) {
@@ -264,6 +266,7 @@ public final class StartExchange implements PeerExchange {
     }
     // A node that moves keeps its log until the new identity is durable; MemberStart discards it.
     if (directory.identity().isEmpty()) {
+      directory.deleteSetAside();
       new DirectoryDisk(directory).formatRaft(request.clusterId());
     }
     directory.record(

@@ -1,0 +1,54 @@
+package io.tidemark.node.config;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides, together with the setting {@code join}, whether an empty node may form a cluster.
+ *
+ * @param founder whether the node is in the setting {@code peers}; any other node can only join
+ * @param clusterIdFile a file outside the data directory that names the cluster once it exists;
+ *     null for none
+ */
+public record Discovery(boolean founder, @Nullable Path clusterIdFile) {
+
+  /** A node that is among its peers and has no cluster id file. */
+  public static final Discovery FOUNDER = new Discovery(true, null);
+
+  private static final Pattern CLUSTER_ID =
+      Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+  private static final int FILE_BYTES_MAX = 1_024;
+
+  /**
+   * Reads the cluster id file.
+   *
+   * @return empty if there is no such file, or it is blank
+   * @throws IOException if it can't be read, or holds anything but a cluster id
+   */
+  public Optional<String> readClusterId() throws IOException {
+    if (clusterIdFile == null) {
+      return Optional.empty();
+    }
+    String text;
+    try (InputStream in = Files.newInputStream(clusterIdFile)) {
+      text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    }
+    if (!text.isEmpty() && !isClusterId(text)) {
+      throw new IOException("its content is not a cluster id");
+    }
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+
+  static boolean isClusterId(String text) {
+    return CLUSTER_ID.matcher(text).matches();
+  }
+}
