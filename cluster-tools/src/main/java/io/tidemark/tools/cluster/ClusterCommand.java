@@ -1,11 +1,14 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.tools.cluster.reconcile.ReconcileCommand;
 import picocli.CommandLine.Command;
 
 /** Groups the cluster-wide commands. */
 @Command(
     name = "cluster",
-    description = "Inspect the cluster, transfer leadership, or restart it node by node.",
+    description =
+        "Inspect the cluster, transfer leadership, reconcile its voters, or restart it node by"
+            + " node.",
     synopsisSubcommandLabel = "COMMAND",
     footer = {"", "Example:", "  tidemark cluster status"},
     subcommands = {
@@ -13,6 +16,7 @@ import picocli.CommandLine.Command;
       ClusterHealthCommand.class,
       LimitsCommand.class,
       TransferLeaderCommand.class,
+      ReconcileCommand.class,
       RollingRestartCommand.class
     })
 public final class ClusterCommand {}

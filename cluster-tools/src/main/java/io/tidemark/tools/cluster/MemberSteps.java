@@ -4,12 +4,12 @@ import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.MemberChangeResponse;
-import io.tidemark.http.api.cluster.ReplaceRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.client.MemberCalls;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -31,7 +31,7 @@ import picocli.CommandLine.ParseResult;
 final class MemberSteps {
 
   private static final long PAUSE_MILLIS = 500;
-  private static final String PATH = "/v1/cluster/members";
+
   private static final String NOT_READY = "member_not_ready";
 
   private final CommandSpec spec;
@@ -77,9 +77,7 @@ final class MemberSteps {
   }
 
   Ended add(String name, String address, boolean listener, long expectedIndex) {
-    return send(
-        ApiCall.idempotent(
-            "POST", PATH + at(expectedIndex), new AddRequest(name, address, role(listener))));
+    return send(MemberCalls.add(name, address, role(listener), expectedIndex));
   }
 
   /**
@@ -89,7 +87,8 @@ final class MemberSteps {
   Ended checkMove(String name, String address, boolean listener) {
     ApiResult result =
         client.call(
-            ApiCall.idempotent("POST", PATH, new AddRequest(name, address, role(listener))));
+            ApiCall.idempotent(
+                "POST", MemberCalls.PATH, new AddRequest(name, address, role(listener))));
     return result instanceof ApiResult.Response response
             && (response.succeeded()
                 || response
@@ -102,7 +101,7 @@ final class MemberSteps {
   }
 
   Ended promote(String name, long expectedIndex) {
-    return send(withoutFields(PATH + "/" + name + "/promote" + at(expectedIndex)));
+    return send(MemberCalls.promote(name, expectedIndex));
   }
 
   static String role(boolean listener) {
@@ -113,25 +112,16 @@ final class MemberSteps {
    * @param address the new node's Raft address; null if it is already a listener
    */
   Ended replace(String name, String by, @Nullable String address, long expectedIndex) {
-    String path = PATH + "/" + name + "/replace" + at(expectedIndex);
-    return send(ApiCall.idempotent("POST", path, new ReplaceRequest(by, address)));
+    return send(MemberCalls.replace(name, by, address, expectedIndex));
   }
 
   Ended remove(String name, long expectedIndex) {
-    return send(ApiCall.idempotent("DELETE", PATH + "/" + name + at(expectedIndex), null));
+    return send(MemberCalls.remove(name, expectedIndex));
   }
 
   /** Drains a node. */
   Ended drain(String name) {
-    return send(withoutFields(PATH + "/" + name + "/drain"));
-  }
-
-  private static String at(long expectedIndex) {
-    return "?configuration_index=" + expectedIndex;
-  }
-
-  private static ApiCall withoutFields(String path) {
-    return new ApiCall("POST", path, "{}", "application/json", true);
+    return send(MemberCalls.drain(name));
   }
 
   private Ended send(ApiCall call) {

@@ -13,6 +13,7 @@ import io.tidemark.node.exchange.Inquiry;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Pending;
+import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.peer.DrainControl;
@@ -94,11 +95,23 @@ final class PeerSurvey implements Peers {
                   voters.containsKey(name) ? MemberStatus.Role.VOTER : MemberStatus.Role.LISTENER;
               statuses.add(
                   inquire(name, address, true, timeoutMillis)
-                      .thenApply(this::requireSameCluster)
-                      .thenApply(
+                      .thenCompose(
                           response ->
-                              status(name, role, address, response, sinceMillis(sentNanos) / 2))
-                      .exceptionally(thrown -> silent(name, role, address)));
+                              division.clusterId().equals(response.clusterId())
+                                  ? CompletableFuture.completedFuture(
+                                      status(
+                                          name,
+                                          role,
+                                          address,
+                                          response,
+                                          sinceMillis(sentNanos) / 2))
+                                  : awaitsRejoin(
+                                          name,
+                                          address,
+                                          response,
+                                          timeoutMillis - sinceMillis(sentNanos))
+                                      .thenApply(awaits -> down(name, role, address, awaits)))
+                      .exceptionally(thrown -> down(name, role, address, false)));
             });
     return all(statuses);
   }
@@ -271,6 +284,21 @@ final class PeerSurvey implements Peers {
     return inquiries;
   }
 
+  /** Returns whether a node without a cluster waits to join this one. */
+  private CompletableFuture<Boolean> awaitsRejoin(
+      NodeName name, HostPort address, Inquiry.Response status, long timeoutMillis) {
+    if (status.clusterId() != null) {
+      return CompletableFuture.completedFuture(false);
+    }
+    return client
+        .call(
+            name, address, PeerRpc.PROBE, new Probe.Request(division.self().value()), timeoutMillis)
+        .thenApply(
+            probe ->
+                probe.phase() == Probe.Phase.APPLICANT
+                    && division.clusterId().equals(probe.clusterId()));
+  }
+
   private Inquiry.Response requireSameCluster(Inquiry.Response response) {
     if (!division.clusterId().equals(response.clusterId())) {
       throw new IllegalStateException("it belongs to cluster " + response.clusterId());
@@ -324,7 +352,8 @@ final class PeerSurvey implements Peers {
         response.vitals());
   }
 
-  private static MemberStatus silent(NodeName name, MemberStatus.Role role, HostPort address) {
+  private static MemberStatus down(
+      NodeName name, MemberStatus.Role role, HostPort address, boolean awaitsRejoin) {
     return new MemberStatus(
         name,
         role,
@@ -338,9 +367,10 @@ final class PeerSurvey implements Peers {
         -1,
         null,
         false,
-        "",
+        awaitsRejoin ? "its data directory is empty; run: tidemark member rejoin " + name : "",
         -1,
-        null);
+        null,
+        awaitsRejoin);
   }
 
   private static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> futures) {

@@ -46,6 +46,8 @@ public final class ClusterStatusService {
           -1,
           Optional.empty());
     }
+    // Read first: a change that is based on these statuses must fail if the members changed since.
+    long membersIndex = member.read(view -> view.cluster().members().index());
     CompletableFuture<Optional<PendingMember>> pending = member.peers().pending(STATUS_MILLIS_MAX);
     List<MemberStatus> members = member.peers().statuses(STATUS_MILLIS_MAX).join();
     ClusterRecord cluster = member.read(view -> view.cluster());
@@ -55,7 +57,7 @@ public final class ClusterStatusService {
         Optional.ofNullable(member.leader()),
         member.raftState().term(),
         cluster.replicatedTimeMillis(),
-        cluster.members().index(),
+        membersIndex,
         config.name(),
         members,
         cluster.current(),

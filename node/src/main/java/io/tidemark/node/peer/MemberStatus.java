@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param clockMillis its wall clock at the time the status requests were sent, accurate to half the
  *     round trip; -1 if unknown
  * @param vitals null if unknown
+ * @param awaitsRejoin whether an empty node waits to join in the place of this member, which counts
+ *     as down
  */
 public record MemberStatus(
     NodeName name,
@@ -35,7 +37,44 @@ public record MemberStatus(
     boolean ready,
     String trouble,
     long clockMillis,
-    @Nullable Vitals vitals) {
+    @Nullable Vitals vitals,
+    boolean awaitsRejoin) {
+
+  /** Creates the status of a member that does not wait to be rejoined. */
+  public MemberStatus(
+      NodeName name,
+      Role role,
+      State state,
+      String raftAddress,
+      @Nullable String httpAddress,
+      @Nullable String raftRole,
+      @Nullable NodeName leader,
+      long term,
+      long commitIndex,
+      long appliedIndex,
+      @Nullable String version,
+      boolean ready,
+      String trouble,
+      long clockMillis,
+      @Nullable Vitals vitals) {
+    this(
+        name,
+        role,
+        state,
+        raftAddress,
+        httpAddress,
+        raftRole,
+        leader,
+        term,
+        commitIndex,
+        appliedIndex,
+        version,
+        ready,
+        trouble,
+        clockMillis,
+        vitals,
+        false);
+  }
 
   /** Returns whether the member responded and is ready to issue IDs. */
   public boolean serves() {

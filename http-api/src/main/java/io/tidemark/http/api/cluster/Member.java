@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the release that it runs
  * @param ready whether it can issue IDs
  * @param draining whether it is drained
+ * @param awaitsRejoin whether it has lost its data and waits to be rejoined
  * @param trouble what is wrong with it, if anything
  * @param clock its wall-clock time
  * @param incarnation identifies the current run of its process
@@ -59,6 +60,7 @@ public record Member(
     @Nullable String version,
     Boolean ready,
     boolean draining,
+    @Nullable Boolean awaitsRejoin,
     @Nullable String trouble,
     @Nullable Instant clock,
     @Nullable Long incarnation,
@@ -99,6 +101,7 @@ public record Member(
         member.version(),
         member.ready(),
         member.isDraining(),
+        member.awaitsRejoin(),
         ApiJson.emptyToNull(member.trouble()),
         Unknowns.time(member.clockMillis()),
         incarnation == null ? null : Unknowns.number(incarnation.value()),
