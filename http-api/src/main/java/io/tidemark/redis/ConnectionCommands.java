@@ -4,7 +4,6 @@ import io.tidemark.access.Permission;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
@@ -94,14 +93,14 @@ final class ConnectionCommands {
   }
 
   boolean isStarting() {
-    return node.serving() instanceof Result.Failure<ServingNode>(Problem problem)
-        && problem.code() == Problem.Code.NOT_READY;
+    Problem problem = node.outOfService();
+    return problem != null && problem.code() == Problem.Code.NOT_READY;
   }
 
   /** Returns the error for a command that requires authentication first. */
   String authenticationError(Session session, Verb verb) {
-    if (node.serving() instanceof Result.Failure<ServingNode>(Problem problem)
-        && problem.code() == Problem.Code.NOT_READY) {
+    Problem problem = node.outOfService();
+    if (problem != null && problem.code() == Problem.Code.NOT_READY) {
       return ErrorText.of(problem); // The node has not loaded the access rules yet.
     }
     return refused(session, verb, session.context().caller());
@@ -256,7 +255,7 @@ final class ConnectionCommands {
 
   /** Builds the {@code INFO} text. Some clients wait until it reports that loading has finished. */
   private String info() {
-    boolean serves = node.serving() instanceof Result.Success<ServingNode>;
+    boolean serves = node.outOfService() == null;
     return """
     # Server
     redis_version:%s

@@ -2,9 +2,9 @@ package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
@@ -94,7 +94,7 @@ final class KeyCommands {
     private final RequestContext context;
 
     private @Nullable Problem problem;
-    private @Nullable Listed stored;
+    private @Nullable CounterStatus stored;
     private boolean created;
 
     /** The state of the key as the next response sees it. */
@@ -185,11 +185,11 @@ final class KeyCommands {
       return action instanceof Read ? Permission.READ : Permission.ISSUE;
     }
 
-    private void observe(Listed listed) {
-      stored = listed;
+    private void observe(CounterStatus status) {
+      stored = status;
       exists = true;
       if (requests.stream().anyMatch(request -> request.action() == Read.VALUE)) {
-        switch (PlainRule.last(listed)) {
+        switch (PlainRule.last(status)) {
           case Result.Success<OptionalLong>(OptionalLong last) -> value = last;
           case Result.Failure<OptionalLong>(Problem unknown) -> problem = unknown;
         }

@@ -1,14 +1,16 @@
 package io.tidemark.redis;
 
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -38,26 +40,25 @@ final class PlainRule {
   }
 
   /** Returns why a namespace can't serve as a key, or null if it can. */
-  static @Nullable Problem unfit(NamespaceRecord namespace) {
-    NamespaceRule rule = namespace.rule();
-    SequenceRule sequence = rule.sequence();
-    if (rule.kind() != Kind.SEQUENCE || sequence == null) {
-      return unfit(namespace, "is of kind " + rule.kind().name().toLowerCase(Locale.ROOT));
+  static @Nullable Problem unfit(CounterStatus counter) {
+    Long step = counter.step();
+    if (step == null) {
+      return unfit(counter, "is of kind " + counter.kind());
     }
-    if (sequence.template() != null) {
-      return unfit(namespace, "has a template");
+    if (counter.templated()) {
+      return unfit(counter, "has a template");
     }
-    if (sequence.step() != 1) {
-      return unfit(namespace, "has a step of " + sequence.step());
+    if (step != 1) {
+      return unfit(counter, "has a step of " + step);
     }
-    return sequence.mode() == SequenceMode.GAPLESS ? unfit(namespace, "is gapless") : null;
+    return hasMode(counter, SequenceMode.GAPLESS) ? unfit(counter, "is gapless") : null;
   }
 
-  private static Problem unfit(NamespaceRecord namespace, String why) {
+  private static Problem unfit(CounterStatus counter, String why) {
     return Problem.refused(
         Problem.Code.WRONG_KIND,
         "namespace %s %s, but a key counts 1, 2, 3; get its IDs over HTTP with POST /generate"
-            .formatted(namespace.name(), why));
+            .formatted(counter.name(), why));
   }
 
   /**
@@ -65,41 +66,47 @@ final class PlainRule {
    * number, returns the value that {@code SET} created the key with, because clients read it back.
    * Empty if the sequence starts at 0 and has issued nothing.
    */
-  static Result<OptionalLong> last(Listed listed) {
-    Problem unfit = unfit(listed.namespace());
+  static Result<OptionalLong> last(CounterStatus counter) {
+    Problem unfit = unfit(counter);
     if (unfit != null) {
       return Result.failure(unfit);
     }
-    SequenceRule rule = listed.namespace().rule().sequence();
-    if (!isMonotonic(rule)) {
+    if (!hasMode(counter, SequenceMode.MONOTONIC)) {
       return Result.failure(
           Problem.refused(
               Problem.Code.WRONG_KIND,
               ("the last number of %s is unknown: in mode range each node issues from its"
                       + " own range; GET /v1/namespaces/%s over HTTP returns the first unreserved"
                       + " number")
-                  .formatted(listed.namespace().name(), listed.namespace().name())));
+                  .formatted(counter.name(), counter.name())));
     }
-    long next = listed.highWaterMark().orElse(0);
+    long next = mark(counter);
     return Result.of(next == 0 ? OptionalLong.empty() : OptionalLong.of(next - 1));
   }
 
   /** Returns whether the next number to be issued is exactly {@code last + 1}. */
-  static boolean isAt(Listed listed, long last) {
-    return unfit(listed.namespace()) == null
-        && listed.highWaterMark().orElse(-1) == last + 1
-        && issuesFromMark(listed);
+  static boolean isAt(CounterStatus counter, long last) {
+    return unfit(counter) == null && mark(counter) == last + 1 && issuesFromMark(counter);
   }
 
   /**
    * Returns whether the next number is the high-water mark. In mode range a node may hold lower
    * ones.
    */
-  static boolean issuesFromMark(Listed listed) {
-    return !listed.namespace().reserved() || isMonotonic(listed.namespace().rule().sequence());
+  static boolean issuesFromMark(CounterStatus counter) {
+    return !counter.frozen() || hasMode(counter, SequenceMode.MONOTONIC);
   }
 
-  private static boolean isMonotonic(@Nullable SequenceRule rule) {
-    return rule != null && rule.mode() == SequenceMode.MONOTONIC;
+  /** Returns the first value that was never reserved, or 0 if there is no single counter. */
+  static long mark(CounterStatus counter) {
+    return Objects.requireNonNullElse(counter.highWaterMark(), 0L);
+  }
+
+  static NamespaceKey key(CounterStatus counter) {
+    return new NamespaceKey(new TenantId(counter.tenant()), new NamespaceName(counter.name()));
+  }
+
+  private static boolean hasMode(CounterStatus counter, SequenceMode mode) {
+    return ApiNames.of(mode).equals(counter.mode());
   }
 }

@@ -81,7 +81,8 @@ public final class RedisServer {
     this.requestIds = new RequestIds(content.random());
     this.executor = new BlockingExecutor(content.waiting());
     CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
-    Sequences sequences = new Sequences(content.node(), executor);
+    Sequences sequences =
+        new Sequences(content.node(), new MemberCounters(content.node()), executor);
     this.increaseCommands = new IncrementCommands(sequences, commandLog);
     this.keyCommands = new KeyCommands(sequences, commandLog);
     this.connectionCommands = new ConnectionCommands(content.node(), executor, commandLog);

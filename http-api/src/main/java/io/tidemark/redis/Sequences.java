@@ -1,26 +1,24 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.redis.Counters.Client;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -47,12 +45,14 @@ final class Sequences {
   private static final int KNOWN_MAX = 100_000;
 
   private final NodeServices node;
+  private final Counters counters;
   private final BlockingExecutor executor;
 
   /** The namespaces known to be plain sequences with a frozen rule. */
   private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
 
-  Sequences(NodeServices node, BlockingExecutor executor) {
+  Sequences(NodeServices node, Counters counters, BlockingExecutor executor) {
+    this.counters = counters;
     this.node = node;
     this.executor = executor;
   }
@@ -104,7 +104,7 @@ final class Sequences {
                 context.requestId(),
                 Set.of(Permission.ISSUE),
                 name,
-                authorized -> issueBlocking(authorized, name, count)),
+                client -> issueBlocking(client, name, count)),
         Result::failure);
   }
 
@@ -121,7 +121,7 @@ final class Sequences {
    *
    * @param permissions the caller needs all of them
    */
-  CompletionStage<Result<Optional<Listed>>> find(
+  CompletionStage<Result<Optional<CounterStatus>>> find(
       Credential credential,
       String requestId,
       Set<Permission> permissions,
@@ -134,21 +134,21 @@ final class Sequences {
                 requestId,
                 permissions,
                 name,
-                context -> find(context, name, consistency)),
+                client -> find(client, name, consistency)),
         Result::failure);
   }
 
-  private Result<Optional<Listed>> find(
-      RequestContext context, NamespaceName name, Consistency consistency) {
+  private Result<Optional<CounterStatus>> find(
+      Client client, NamespaceName name, Consistency consistency) {
     return withNamespace(
-        context,
+        client,
         name,
         consistency,
-        listed -> Result.of(Optional.of(listed)),
+        counter -> Result.of(Optional.of(counter)),
         () ->
             consistency == Consistency.LINEARIZABLE
                 ? Result.of(Optional.empty())
-                : find(context, name, Consistency.LINEARIZABLE));
+                : find(client, name, Consistency.LINEARIZABLE));
   }
 
   /**
@@ -156,7 +156,7 @@ final class Sequences {
    *
    * @param succeeded whether it created the key or, without {@code NX}, found it at that value
    */
-  record SetResult(boolean succeeded, Listed stored) {}
+  record SetResult(boolean succeeded, CounterStatus stored) {}
 
   /** Creates a namespace whose first number follows the given one, unless it exists. */
   CompletionStage<Result<SetResult>> begin(
@@ -168,29 +168,28 @@ final class Sequences {
                 requestId,
                 Set.of(Permission.ISSUE),
                 name,
-                context -> begin(context, name, create)),
+                client -> begin(client, name, create)),
         Result::failure);
   }
 
-  private Result<SetResult> begin(
-      RequestContext context, NamespaceName name, KeyRequest.Create create) {
-    Function<Listed, Result<SetResult>> ifPresent =
-        listed ->
+  private Result<SetResult> begin(Client client, NamespaceName name, KeyRequest.Create create) {
+    Function<CounterStatus, Result<SetResult>> ifPresent =
+        counter ->
             Result.of(
-                new SetResult(!create.ifAbsent() && PlainRule.isAt(listed, create.last()), listed));
-    Function<Function<Listed, Result<SetResult>>, Result<SetResult>> readBack =
-        then ->
-            withNamespace(context, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
+                new SetResult(
+                    !create.ifAbsent() && PlainRule.isAt(counter, create.last()), counter));
+    Function<Function<CounterStatus, Result<SetResult>>, Result<SetResult>> readBack =
+        then -> withNamespace(client, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
     return withNamespace(
-        context,
+        client,
         name,
         Consistency.LINEARIZABLE,
         ifPresent,
         () ->
-            switch (createNamespace(context, name, create.last() + 1)) {
-              case Result.Success<Change>(Change change) ->
-                  readBack.apply(listed -> setResult(change, listed, create));
-              case Result.Failure<Change>(Problem problem) ->
+            switch (createNamespace(client, name, create.last() + 1)) {
+              case Result.Success<Boolean>(Boolean frozen) ->
+                  readBack.apply(counter -> setResult(frozen, counter, create));
+              case Result.Failure<Boolean>(Problem problem) ->
                   isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Result.failure(problem);
             });
   }
@@ -204,9 +203,9 @@ final class Sequences {
    * key that continues higher is reported as created only for the value 0.
    */
   private static Result<SetResult> setResult(
-      Change change, Listed created, KeyRequest.Create create) {
-    long mark = created.highWaterMark().orElse(0);
-    boolean usedSince = !change.namespace().reserved() && created.namespace().reserved();
+      boolean createdFrozen, CounterStatus created, KeyRequest.Create create) {
+    long mark = PlainRule.mark(created);
+    boolean usedSince = !createdFrozen && created.frozen();
     boolean higher = mark > create.last();
     if (PlainRule.isAt(created, create.last())
         || (higher && (usedSince || (create.expiring() && create.last() == 0)))) {
@@ -220,41 +219,43 @@ final class Sequences {
             Problem.Code.PRECONDITION_FAILED,
             ("namespace %s exists now, but continues at %d: lower numbers may already have"
                     + " been issued")
-                .formatted(created.namespace().name(), mark)));
+                .formatted(created.name(), mark)));
   }
 
-  private Result<IssuedIds> issueBlocking(RequestContext context, NamespaceName name, int count) {
+  private Result<IssuedIds> issueBlocking(Client client, NamespaceName name, int count) {
     Supplier<Result<IssuedIds>> issue =
-        () -> node.issue(request(context, name, count), BlockingRunner.CALLING_THREAD).join();
-    Problem unfit = prepare(context, name);
+        () ->
+            node.issue(request(client.context(), name, count), BlockingRunner.CALLING_THREAD)
+                .join();
+    Problem unfit = prepare(client, name);
     Result<IssuedIds> result = unfit == null ? issue.get() : Result.failure(unfit);
     if (unfit == null && isMissing(result)) {
-      known.remove(new NamespaceKey(context.tenant(), name));
-      unfit = prepare(context, name);
+      known.remove(new NamespaceKey(client.context().tenant(), name));
+      unfit = prepare(client, name);
       return unfit == null ? issue.get() : Result.failure(unfit);
     }
     return result;
   }
 
   /** Creates the namespace if needed and checks its rule. Returns the error, or null on success. */
-  private @Nullable Problem prepare(RequestContext context, NamespaceName name) {
-    if (known.contains(new NamespaceKey(context.tenant(), name))) {
+  private @Nullable Problem prepare(Client client, NamespaceName name) {
+    if (known.contains(new NamespaceKey(client.context().tenant(), name))) {
       return null;
     }
     Result<Boolean> checked =
         withNamespace(
-            context,
+            client,
             name,
             Consistency.LOCAL,
             this::checkAndCache,
             () -> {
-              if (createNamespace(context, name, SequenceRule.DEFAULT.start())
-                      instanceof Result.Failure<Change>(Problem problem)
+              if (createNamespace(client, name, SequenceRule.DEFAULT.start())
+                      instanceof Result.Failure<Boolean>(Problem problem)
                   && !isConcurrentCreate(problem)) {
                 return Result.failure(problem);
               }
               return withNamespace(
-                  context,
+                  client,
                   name,
                   Consistency.LINEARIZABLE,
                   this::checkAndCache,
@@ -269,23 +270,23 @@ final class Sequences {
             Problem.Code.NO_QUORUM, "namespace %s was deleted concurrently".formatted(name)));
   }
 
-  private Result<Boolean> checkAndCache(Listed listed) {
-    Problem unfit = PlainRule.unfit(listed.namespace());
+  private Result<Boolean> checkAndCache(CounterStatus counter) {
+    Problem unfit = PlainRule.unfit(counter);
     if (unfit != null) {
       return Result.failure(unfit);
     }
-    if (listed.namespace().isFrozen()) {
+    if (counter.frozen()) {
       if (known.size() >= KNOWN_MAX) {
         known.clear();
       }
-      known.add(listed.namespace().key());
+      known.add(PlainRule.key(counter));
     }
     return Result.of(true);
   }
 
-  private Result<Change> createNamespace(RequestContext context, NamespaceName name, long start) {
-    NamespaceKey key = new NamespaceKey(context.tenant(), name);
-    Problem refusal = node.admission().refusal(context.caller(), Permission.MANAGE, name);
+  private Result<Boolean> createNamespace(Client client, NamespaceName name, long start) {
+    NamespaceKey key = new NamespaceKey(client.context().tenant(), name);
+    Problem refusal = node.admission().refusal(client.context().caller(), Permission.MANAGE, name);
     if (refusal != null) {
       return Result.failure(
           Problem.refused(
@@ -293,13 +294,8 @@ final class Sequences {
               "namespace %s does not exist, and %s; an administrator can create it with: %s"
                   .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
     }
-    Result<Change> created =
-        whenServing(
-            serving ->
-                serving
-                    .namespaces()
-                    .put(context, name, PlainRule.startingAt(start), new Precondition.Absent()));
-    if (created instanceof Result.Failure<Change>(Problem problem)
+    Result<Boolean> created = counters.create(client, name, start);
+    if (created instanceof Result.Failure<Boolean>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
       return Result.failure(
           Problem.refused(
@@ -321,7 +317,7 @@ final class Sequences {
       String requestId,
       Set<Permission> permissions,
       NamespaceName name,
-      Function<RequestContext, Result<T>> action) {
+      Function<Client, Result<T>> action) {
     Admission admission = node.admission();
     for (Permission permission : permissions) {
       Problem stale = admission.confirm(permission);
@@ -338,31 +334,24 @@ final class Sequences {
             yield Result.failure(refusal);
           }
         }
-        yield action.apply(new RequestContext(caller, requestId));
+        yield action.apply(new Client(new RequestContext(caller, requestId), credential));
       }
     };
   }
 
   /** Reads a namespace and continues with {@code ifPresent} or {@code ifMissing}. Blocks. */
   private <T> Result<T> withNamespace(
-      RequestContext context,
+      Client client,
       NamespaceName name,
       Consistency consistency,
-      Function<Listed, Result<T>> ifPresent,
+      Function<CounterStatus, Result<T>> ifPresent,
       Supplier<Result<T>> ifMissing) {
-    return switch (whenServing(serving -> serving.namespaces().get(context, name, consistency))) {
-      case Result.Success<Listed>(Listed listed) -> ifPresent.apply(listed);
-      case Result.Failure<Listed>(Problem problem) ->
+    return switch (counters.get(client, name, consistency)) {
+      case Result.Success<CounterStatus>(CounterStatus counter) -> ifPresent.apply(counter);
+      case Result.Failure<CounterStatus>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND
               ? ifMissing.get()
               : Result.failure(problem);
-    };
-  }
-
-  private <T> Result<T> whenServing(Function<ServingNode, Result<T>> action) {
-    return switch (node.serving()) {
-      case Result.Success<ServingNode>(ServingNode serving) -> action.apply(serving);
-      case Result.Failure<ServingNode>(Problem problem) -> Result.failure(problem);
     };
   }
 

@@ -3,7 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.service.request.Problem;
 
 /**
@@ -16,16 +16,16 @@ final class SetAdvice {
   private SetAdvice() {}
 
   /** Returns the error for {@code SET key last} on a key that has another value. */
-  static String existing(Listed stored, long last) {
-    NamespaceKey key = stored.namespace().key();
+  static String existing(CounterStatus stored, long last) {
+    NamespaceKey key = PlainRule.key(stored);
     String refusal =
         "ERR namespace %s exists, and SET can't change it, because numbers could repeat; "
             .formatted(key.name());
-    Problem unfit = PlainRule.unfit(stored.namespace());
+    Problem unfit = PlainRule.unfit(stored);
     if (unfit != null) {
       return refusal + unfit.detail();
     }
-    long mark = stored.highWaterMark().orElse(0);
+    long mark = PlainRule.mark(stored);
     if (mark > last && PlainRule.issuesFromMark(stored)) {
       return refusal + "its next number is %d, which is already above %d".formatted(mark, last);
     }

@@ -53,6 +53,7 @@ final class RequestContextTest {
         "PATCH  | /v1/namespaces/default             | {\"description\":\"d\"}",
         "POST   | /v1/namespaces/default/raise       | {\"to\":7}",
         "POST   | /v1/namespaces/default/continue    | {\"after\":\"7\"}",
+        "GET    | /v1/namespaces/default/counter     | -",
         "GET    | /v1/namespaces/default/hold        | -",
         "POST   | /v1/namespaces/default/resume      | {}",
         "POST   | /v1/namespaces/default/preview     | {}",

@@ -28,7 +28,7 @@ final class TestConnection implements AutoCloseable {
 
   TestConnection(FakeSequences node) {
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
-    Sequences sequences = new Sequences(node, executor);
+    Sequences sequences = new Sequences(node, new MemberCounters(node), executor);
     channel =
         new EmbeddedChannel(
             new ConnectionHandler(

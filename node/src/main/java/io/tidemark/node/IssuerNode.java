@@ -288,6 +288,15 @@ public final class IssuerNode implements NodeServices {
     return Result.failure(LocalIssuing.FOR_VOTERS);
   }
 
+  @Override
+  public @Nullable Problem outOfService() {
+    if (draining) {
+      return Problem.unavailable(
+          Problem.Code.DRAINING, "issuer %s is stopping".formatted(config.name()));
+    }
+    return open == null ? notReady() : null;
+  }
+
   /** Only a voter knows the state of the cluster. */
   @Override
   public Overview overview(RequestContext context) {

@@ -1,6 +1,7 @@
 package io.tidemark.node.service;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,13 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
    *     waiting for
    */
   Result<ServingNode> serving();
+
+  /**
+   * Returns why this node serves no clients, because it is starting or stopping; null if it does.
+   */
+  default @Nullable Problem outOfService() {
+    return serving() instanceof Result.Failure<ServingNode>(Problem problem) ? problem : null;
+  }
 
   /** Returns where to send all requests other than plain ones for IDs; null on a member. */
   default @Nullable Forwarding forwarding() {

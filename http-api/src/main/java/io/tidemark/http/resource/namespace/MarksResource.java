@@ -21,6 +21,7 @@ import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.http.api.namespace.ContinuedLine;
+import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.HoldPage;
 import io.tidemark.http.api.namespace.LineEnd;
 import io.tidemark.http.api.namespace.RaiseRequest;
@@ -35,6 +36,7 @@ import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Marks.Raised;
+import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -43,7 +45,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Moves the high-water marks of a sequence. */
+/** Reads and moves the high-water marks of a sequence. */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "Namespaces")
 final class MarksResource {
@@ -52,6 +54,23 @@ final class MarksResource {
 
   MarksResource(Services services) {
     this.services = services;
+  }
+
+  /** Get a namespace's counter. Issuer nodes call this for their Redis port. */
+  @Get("/{name}/counter")
+  @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
+  @Errors(Code.NAMESPACE_NOT_FOUND)
+  CounterStatus getCounter(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(defaultValue = "linearizable") Consistency consistency)
+      throws ApiErrorException {
+    return CounterStatus.of(
+        valueOrThrow(
+            services
+                .open()
+                .namespaces()
+                .get(exchange.context(), Requests.namespace(name), consistency)));
   }
 
   /** Raise a sequence's high-water mark. */

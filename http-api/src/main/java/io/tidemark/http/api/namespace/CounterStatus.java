@@ -1,0 +1,51 @@
+package io.tidemark.http.api.namespace;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.service.Namespaces.Listed;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the Redis port needs to know to use a namespace as a counter.
+ *
+ * @param tenant the namespace's tenant
+ * @param name the namespace
+ * @param kind the kind of ID
+ * @param mode how a sequence is issued; null for other kinds
+ * @param step the increment between a sequence's values; null for other kinds
+ * @param templated whether a template formats the values
+ * @param frozen whether the settings that could cause duplicates have become immutable
+ * @param highWaterMark the first value that was never reserved; null without a single counter
+ */
+public record CounterStatus(
+    String tenant,
+    String name,
+    @Schema(oneOf = Kind.class) String kind,
+    @Schema(oneOf = SequenceMode.class) @Nullable String mode,
+    @LongAsString @Nullable Long step,
+    Boolean templated,
+    Boolean frozen,
+    @LongAsString @Nullable Long highWaterMark) {
+
+  /** Converts the result of a read. */
+  public static CounterStatus of(Listed listed) {
+    NamespaceRecord stored = listed.namespace();
+    SequenceRule sequence = stored.rule().sequence();
+    OptionalLong mark = listed.highWaterMark();
+    return new CounterStatus(
+        stored.tenant().value(),
+        stored.name().value(),
+        ApiNames.of(stored.rule().kind()),
+        sequence == null ? null : ApiNames.of(sequence.mode()),
+        sequence == null ? null : sequence.step(),
+        sequence != null && sequence.template() != null,
+        stored.isFrozen(),
+        mark.isPresent() ? mark.getAsLong() : null);
+  }
+}

@@ -1,0 +1,29 @@
+package io.tidemark.redis;
+
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+
+/**
+ * Reads and creates the namespaces behind Redis keys, for a caller that is already authorized.
+ * Thread-safe; the methods block.
+ */
+interface Counters {
+
+  /** The authorized caller, and the credential that authenticated it. */
+  record Client(RequestContext context, Credential credential) {}
+
+  /** Reads a namespace of any kind. Fails with {@code NAMESPACE_NOT_FOUND} if there is none. */
+  Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency);
+
+  /**
+   * Creates a sequence with the rule {@link PlainRule#startingAt}. Fails with {@code
+   * PRECONDITION_FAILED} if the namespace exists.
+   *
+   * @return whether it is frozen from the start, as it is if it had issued before its deletion
+   */
+  Result<Boolean> create(Client client, NamespaceName name, long start);
+}
