@@ -428,3 +428,132 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 6m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkWrongPeer", alertstate="firing", job="tidemark", node="n1", severity="warning"}', value: 1}]
+
+  - name: voters in three zones and issuers in one are quiet
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n2", role="member", zone="b"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n3", role="member", zone="c"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_zone_preferred{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader{job="tidemark", node="n2"}', values: '0x200'}
+      - {series: 'tidemark_zone_preferred{job="tidemark", node="n2"}', values: '0x200'}
+      - {series: 'tidemark_issuers{job="tidemark", node="n1"}', values: '2x200'}
+      - {series: 'tidemark_issuers_max{job="tidemark", node="n1"}', values: '2000x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i1", role="issuer", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i1"}', values: '50x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i2", role="issuer", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i2"}', values: '50x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: []}
+
+  - name: voters without zones are quiet
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n2", role="member"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n3", role="member"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_zone_preferred{job="tidemark", node="n1"}', values: 'NaN+0x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: []}
+
+  - name: a single voter in a zone is quiet
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member", zone="a"}', values: '1x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 45m, exp_samples: []}
+
+  - name: two of three voters in one zone
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n1", role="member", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n2", role="member", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x200'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x200'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '3x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="n3", role="member", zone="b"}', values: '1x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 14m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 16m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkZoneHoldsMajority", alertstate="firing", severity="warning", zone="a"}', value: 1}]
+
+  - name: a leader outside the preferred zone
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_raft_leader{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_zone_preferred{job="tidemark", node="n1"}', values: '0x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 29m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 31m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkLeaderOutsideZone", alertstate="firing", severity="warning", job="tidemark", node="n1"}', value: 1}]
+
+  - name: an issuer that is cut off
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i1", role="issuer", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i1"}', values: '50x8 0x32'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i2", role="issuer", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i2"}', values: '50x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 4m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkIssuerCutOff", alertstate="firing", severity="warning", job="tidemark", node="i1"}', value: 1}]
+
+  - name: issuers do not hide or repeat the loss of the leader
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x8 0x32'}
+      - {series: 'tidemark_node_info{job="tidemark", node="i1", role="issuer", zone="a"}', values: '1x200'}
+      - {series: 'tidemark_confirmed_seconds{job="tidemark", node="i1"}', values: '50x12 0x28'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 6m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkNoLeader", alertstate="firing", severity="critical"}', value: 1}]
+
+  - name: issuers near their limit
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_issuers{job="tidemark", node="n1"}', values: '100x8 1700x32'}
+      - {series: 'tidemark_issuers_max{job="tidemark", node="n1"}', values: '2000x200'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 5m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkIssuersNearLimit", alertstate="firing", severity="warning"}', value: 1}]

@@ -8,7 +8,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} does not respond"
-          action: "Check its log and exit code; see docs/operations/disk-failures.md."
+          action: "Check its log and exit code; for a member, see docs/operations/disk-failures.md."
 
       - alert: TidemarkNoLeader
         expr: (max(tidemark_raft_leader_known{job="tidemark"}) or vector(0)) == 0
@@ -182,3 +182,44 @@ groups:
         annotations:
           summary: "{{ $labels.node }} has been drained for an hour"
           action: "tidemark node undrain {{ $labels.node }}"
+
+      - alert: TidemarkZoneHoldsMajority
+        # Half is enough, because the other half is no majority. Never fires without zones.
+        expr: >-
+          count by (zone) (max by (zone, node) (tidemark_node_info{job="tidemark", role="member", zone!=""})
+          and on (node) tidemark_raft_voter{job="tidemark"} == 1)
+          >= scalar(max(tidemark_raft_voters{job="tidemark"}) >= 3) / 2
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "zone {{ $labels.zone }} holds {{ $value }} voters: its loss would stop all reservations"
+          action: "Move a voter to another zone; see docs/operations/zones.md."
+
+      - alert: TidemarkLeaderOutsideZone
+        # Never fires without a preferred leader zone.
+        expr: tidemark_raft_leader{job="tidemark"} == 1 and on (node) tidemark_zone_preferred{job="tidemark"} == 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has led from outside the preferred zone for half an hour"
+          action: "tidemark check zones; see docs/operations/zones.md, Prefer a zone for the leader."
+
+      - alert: TidemarkIssuerCutOff
+        # Without a leader, TidemarkNoLeader fires instead.
+        expr: >-
+          tidemark_confirmed_seconds{job="tidemark"} == 0
+          and on (node) tidemark_node_info{job="tidemark", role="issuer"}
+          and on () max(tidemark_raft_leader_known{job="tidemark"}) == 1
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "issuer {{ $labels.node }} has not reached a majority of the voters, and has stopped issuing"
+          action: "Let it reach the voters on their Raft port; its log gives the cause."
+
+      - alert: TidemarkIssuersNearLimit
+        expr: max(tidemark_issuers{job="tidemark"}) / max(tidemark_issuers_max{job="tidemark"}) > 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the issuer leases are taken; at the limit no issuer can start"
+          action: "A killed issuer keeps its lease for five minutes: look for issuers that restart in a loop."

@@ -21,26 +21,18 @@ import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Backups;
-import io.tidemark.node.service.Backups.Backup;
 import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.ClusterMembership;
-import io.tidemark.node.service.ClusterObservation.Check;
-import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.ClusterOperations;
-import io.tidemark.node.service.ClusterOperations.Commit;
-import io.tidemark.node.service.ClusterOperations.DrainChange;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Decoding;
-import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Documents;
 import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
-import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
@@ -51,9 +43,6 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Namespaces.Change;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
@@ -637,7 +626,8 @@ final class FakeNode
             Optional.empty(),
             -1,
             -1,
-            Optional.empty());
+            Optional.empty(),
+            List.of());
   }
 
   @Override

@@ -12,11 +12,13 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.node.config.Zones;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
 import io.tidemark.node.peer.Vitals;
+import io.tidemark.node.service.ClusterObservation;
 import io.tidemark.node.service.ClusterObservation.Check;
 import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.ClusterObservation.Overview;
@@ -196,6 +198,7 @@ final class ObservationTest {
                     "",
                     1_700_000_000_005L,
                     new Vitals(true, 300, 1_000, 16, 4_096)
+                        .withZones(new Zones("a", "b"))
                         .withTls(new TlsState("prefer", 1_700_000_000_000L))
                         .withHistory(new HistoryReport(List.of(), List.of("n3")))),
                 new MemberStatus(
@@ -224,7 +227,16 @@ final class ObservationTest {
                     1_234)),
             5_000,
             10_000_000,
-            Optional.of(AccessMode.REPORT));
+            Optional.of(AccessMode.REPORT),
+            List.of(
+                new ClusterObservation.IssuerStatus(
+                    new NodeName("i1"),
+                    new IncarnationNumber(14),
+                    "127.0.0.1:8090",
+                    "",
+                    "1.2.3",
+                    1_700_000_000_000L,
+                    1_700_000_300_000L)));
     assertJson(
         """
         {"cluster_id":"c-1","epoch":2,"leader":"n2","term":7,
@@ -235,14 +247,17 @@ final class ObservationTest {
            "draining":true,"awaits_rejoin":false,"trouble":null,"clock":"2023-11-14T22:13:20.005Z",
            "clock_offset_millis":0,"disk_usable_bytes":300,"disk_total_bytes":1000,
            "map_used_bytes":16,"map_bytes":4096,"peer_tls":"prefer",
-           "peer_certificate_ends":"2023-11-14T22:13:20Z","incarnation":12,"history_differs_from":["n3"]},
+           "peer_certificate_ends":"2023-11-14T22:13:20Z","incarnation":12,"history_differs_from":["n3"],
+           "zone":"a","preferred_leader_zone":"b"},
           {"name":"n3","role":"listener","state":"down","raft_address":"127.0.0.1:7402",
            "http_address":null,"raft_role":null,"leader":null,"term":null,"commit_index":null,
            "applied_index":null,"lag":null,"version":null,"ready":false,
            "draining":false,"awaits_rejoin":false,"trouble":"no answer","clock":null,
            "clock_offset_millis":null,"disk_usable_bytes":null,"disk_total_bytes":null,
            "map_used_bytes":null,"map_bytes":null,"peer_tls":null,"peer_certificate_ends":null,
-           "history_differs_from":null,"incarnation":null}],
+           "history_differs_from":null,"incarnation":null,"zone":null,"preferred_leader_zone":null}],
+         "issuers":[{"name":"i1","incarnation":14,"http_address":"127.0.0.1:8090","zone":null,"version":"1.2.3",
+          "started_at":"2023-11-14T22:13:20Z","lease_expires_at":"2023-11-14T22:18:20Z"}],
          "pending":{"name":"n4","role":"voter","raft_address":"127.0.0.1:7403","in_place_of":"n3",
           "lag":1234}}
         """,
@@ -254,7 +269,7 @@ final class ObservationTest {
     assertJson(
         """
         {"cluster_id":null,"epoch":0,"leader":null,"term":null,"replicated_time":null,
-         "configuration_index":null,"self":"n1","access":null,"rows":null,"rows_max":null,"members":[],"pending":null}
+         "configuration_index":null,"self":"n1","access":null,"rows":null,"rows_max":null,"members":[],"pending":null,"issuers":[]}
         """,
         server.get("/v1/cluster"));
   }

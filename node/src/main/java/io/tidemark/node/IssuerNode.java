@@ -26,6 +26,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.meter.NodeMeters;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ClockWatch;
 import io.tidemark.node.schedule.Recurring;
@@ -111,6 +112,7 @@ public final class IssuerNode implements NodeServices {
           }
         };
     this.config = config;
+    NodeMeters.ofIssuer(registry, config.zone());
     this.environment = new Environment(registry, untilLeft, wall, nanos);
     this.voters = new Voters(config, new PeerTransport(config.peerTls(), wall), untilLeft, nanos);
     this.log = new RemoteLog(voters, state, processNonce, untilLeft, nanos);
@@ -313,7 +315,8 @@ public final class IssuerNode implements NodeServices {
         Optional.empty(),
         -1,
         -1,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   @Override

@@ -21,11 +21,13 @@ import io.tidemark.node.member.MemberStart;
 import io.tidemark.node.member.RaftMember;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.meter.HistoryMeters;
+import io.tidemark.node.meter.NodeMeters;
 import io.tidemark.node.meter.RaftEventMeters;
 import io.tidemark.node.meter.RaftMeters;
 import io.tidemark.node.meter.VitalsMeters;
 import io.tidemark.node.operate.ClusterStatusService;
 import io.tidemark.node.operate.DrainService;
+import io.tidemark.node.operate.LeaderZoneService;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
@@ -180,6 +182,7 @@ public final class Node implements NodeServices {
             nanos,
             new SecureRandom());
     VitalsMeters.register(registry, ports.self()::vitals);
+    NodeMeters.ofMember(registry, config.zones());
     HistoryMeters.register(registry, stores, history);
     RaftMember started = new MemberStart(config, ports, this::waiting).run();
     member = started;
@@ -203,6 +206,8 @@ public final class Node implements NodeServices {
         new DrainService(config, begun.issuance(), started, started.peers(), drainThread);
     service.start();
     drainService = service;
+    new LeaderZoneService(config.name(), config.zones(), started, started.peers(), nanos)
+        .start(drainThread);
     Recurring.run(
         drainThread,
         "compare the clock and the history",
@@ -426,7 +431,8 @@ public final class Node implements NodeServices {
           .withUpgrade(
               new UpgradeState(
                   FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated))
-          .withHistory(history.report());
+          .withHistory(history.report())
+          .withZones(config.zones());
     }
   }
 

@@ -19,7 +19,8 @@ import picocli.CommandLine.Command;
       CheckLagCommand.class,
       CheckDiskCommand.class,
       CheckClockCommand.class,
-      CheckEncryptionCommand.class
+      CheckEncryptionCommand.class,
+      CheckZonesCommand.class
     },
     footer = {"", "Example:", "  tidemark check quorum --endpoints http://10.0.0.1:8080"})
 public final class CheckCommand {}

@@ -1,6 +1,7 @@
 package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.IssuerProcess;
 import io.tidemark.http.api.cluster.JoiningMember;
 import io.tidemark.http.api.cluster.Member;
 import io.tidemark.node.config.HostPort;
@@ -8,6 +9,7 @@ import io.tidemark.node.service.ClockOffset;
 import io.tidemark.tools.certs.PeerTlsOverview;
 import io.tidemark.tools.output.Columns;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -18,13 +20,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param troubles human-readable problems; empty if the cluster is healthy
  * @param notes lines below the table: clock offsets on serving nodes, disabled access control,
- *     expiring certificates, the next TLS migration step, and the node being added
+ *     expiring certificates, the next TLS migration step, the node being added, and the issuers
  */
-record ClusterTable(List<List<String>> rows, List<String> troubles, String notes) {
+record ClusterTable(
+    List<String> header, List<List<String>> rows, List<String> troubles, String notes) {
   private static final List<String> HEADER =
       List.of(
           "NODE", "ROLE", "LEADER", "TERM", "COMMIT", "APPLIED", "LAG", "RAFT", "HTTP", "VERSION",
           "HEALTH");
+  private static final List<String> ISSUER_HEADER =
+      List.of("ISSUER", "INCARNATION", "HTTP", "VERSION", "STARTED", "ZONE");
   private static final String PEER_TLS = "PEER TLS";
   private static final String UNKNOWN = Columns.NOTHING;
   private static final String HEALTHY = "ok";
@@ -38,6 +43,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
   private static final String DRAINING = "draining";
 
   ClusterTable {
+    header = List.copyOf(header);
     rows = List.copyOf(rows);
     troubles = List.copyOf(troubles);
   }
@@ -47,6 +53,14 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     List<String> troubles = new ArrayList<>();
     StringBuilder notes = new StringBuilder();
     PeerTlsOverview tls = new PeerTlsOverview(cluster);
+    boolean zoned = hasZones(cluster);
+    List<String> header = new ArrayList<>(HEADER);
+    if (tls.isInUse()) {
+      header.add(PEER_TLS);
+    }
+    if (zoned) {
+      header.add("ZONE");
+    }
     if (cluster.leader() == null) {
       troubles.add("there is no leader: a majority of the voters must be up and reach one another");
     }
@@ -62,7 +76,7 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
         notes.append("%s: %s%n".formatted(text(member.name()), clock));
         health = health.equals(HEALTHY) ? CLOCK_OFF : health;
       }
-      rows.add(row(member, health, tls.isInUse()));
+      rows.add(row(member, health, tls.isInUse(), zoned));
     }
     if (rows.isEmpty()) {
       troubles.add("the response lists no members");
@@ -71,7 +85,30 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
     tls.expiringCertificates(Instant.now()).forEach(line -> notes.append(line).append('\n'));
     notes.append(tls.nextStep().isEmpty() ? "" : tls.nextStep() + "\n");
     notes.append(pending(cluster.pending()));
-    return new ClusterTable(rows, troubles, notes.toString());
+    notes.append(issuers(cluster.issuers()));
+    return new ClusterTable(header, rows, troubles, notes.toString());
+  }
+
+  /** Returns whether any member reports a zone. */
+  static boolean hasZones(Cluster cluster) {
+    return cluster.members().stream().anyMatch(member -> member.zone() != null);
+  }
+
+  /** Returns a table of the issuers after a blank line, or an empty string if there are none. */
+  private static String issuers(List<IssuerProcess> issuers) {
+    List<List<String>> rows =
+        issuers.stream()
+            .map(
+                issuer ->
+                    List.of(
+                        issuer.name(),
+                        number(issuer.incarnation()),
+                        issuer.httpAddress(),
+                        issuer.version(),
+                        issuer.startedAt().truncatedTo(ChronoUnit.SECONDS).toString(),
+                        text(issuer.zone())))
+            .toList();
+    return rows.isEmpty() ? "" : "\n" + Columns.aligned(ISSUER_HEADER, rows);
   }
 
   /** Returns a warning if access control is off and a node has a non-loopback HTTP address. */
@@ -105,11 +142,17 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
             leaving.equals(UNKNOWN) ? "" : ", in place of " + leaving);
   }
 
-  /** Returns a member's row. The peer TLS column is appended only if some member uses TLS. */
-  private static List<String> row(Member member, String health, boolean withTls) {
+  /**
+   * Returns a member's row. The columns for peer TLS and the zone are appended only if they are in
+   * use.
+   */
+  private static List<String> row(Member member, String health, boolean withTls, boolean withZone) {
     List<String> row = new ArrayList<>(row(member, health));
     if (withTls) {
       row.add(text(member.peerTls()));
+    }
+    if (withZone) {
+      row.add(text(member.zone()));
     }
     return row;
   }
@@ -164,10 +207,6 @@ record ClusterTable(List<List<String>> rows, List<String> troubles, String notes
 
   /** Returns the aligned table with its header, followed by the notes. */
   String table() {
-    List<String> header = new ArrayList<>(HEADER);
-    if (!rows.isEmpty() && rows.getFirst().size() > HEADER.size()) {
-      header.add(PEER_TLS);
-    }
     return Columns.aligned(header, rows) + notes;
   }
 

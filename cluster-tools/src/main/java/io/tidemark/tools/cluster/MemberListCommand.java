@@ -7,7 +7,9 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,26 +37,33 @@ final class MemberListCommand implements Callable<Integer> {
         || client.output() == ClientOptions.Output.JSON) {
       return CommandOutput.print(spec, result);
     }
-    ClusterRoster roster = ClusterRoster.of(response.as(Cluster.class));
-    List<List<String>> rows =
-        roster.members().stream()
-            .map(
-                member ->
-                    List.of(
-                        member.name(),
-                        member.role(),
-                        member.isUp() ? "up" : "down",
-                        member.lag() < 0 ? Columns.NOTHING : String.valueOf(member.lag()),
-                        member.raftAddress(),
-                        member.httpAddress().equals("null")
-                            ? Columns.NOTHING
-                            : member.httpAddress()))
-            .toList();
+    Cluster cluster = response.as(Cluster.class);
+    ClusterRoster roster = ClusterRoster.of(cluster);
+    List<String> header = new ArrayList<>(HEADER);
+    List<List<String>> rows = roster.members().stream().map(MemberListCommand::row).toList();
+    if (ClusterTable.hasZones(cluster)) {
+      header.add("ZONE");
+      for (int i = 0; i < rows.size(); i++) {
+        rows.get(i)
+            .add(Objects.requireNonNullElse(cluster.members().get(i).zone(), Columns.NOTHING));
+      }
+    }
     CommandOutput.print(
         spec,
         client.output() == ClientOptions.Output.PLAIN
             ? Columns.tabbed(rows)
-            : Columns.aligned(HEADER, rows) + roster.pending());
+            : Columns.aligned(header, rows) + roster.pending());
     return ExitCode.OK.code();
+  }
+
+  private static List<String> row(ClusterRoster.Entry member) {
+    return new ArrayList<>(
+        List.of(
+            member.name(),
+            member.role(),
+            member.isUp() ? "up" : "down",
+            member.lag() < 0 ? Columns.NOTHING : String.valueOf(member.lag()),
+            member.raftAddress(),
+            member.httpAddress().equals("null") ? Columns.NOTHING : member.httpAddress()));
   }
 }

@@ -7,6 +7,8 @@ import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.FakeNode;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The monitoring plug-ins, against fake nodes. */
 final class CheckCommandsTest {
@@ -200,5 +202,42 @@ final class CheckCommandsTest {
         "{\"check\":\"lag\",\"level\":\"ok\",\"summary\":\"the largest lag is 7, of"
             + " n2\",\"measures\":[{\"label\":\"n1\",\"value\":0,\"unit\":\"\",\"warning\":1000,\"critical\":10000},{\"label\":\"n2\",\"value\":7,\"unit\":\"\",\"warning\":1000,\"critical\":10000}]}\n",
         check(up(7, 0, 900), "lag", "-o", "json").out());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "- - -|0|OK - no voter reports a zone",
+        "- - down|0|OK - no voter reports a zone",
+        "a b c|0|OK - the voters are in a (n1), b (n2), c (n3)",
+        "a>c a>c b>c b>c c>c|0|OK - the voters are in a (n1, n2), b (n3, n4), c (n5)",
+        "a a b|1|WARNING - zone a holds 2 of 3 voters, so its loss would leave no majority",
+        "a a b c|1|WARNING - zone a holds 2 of 4 voters, so its loss would leave no majority",
+        "a b -|1|WARNING - no zone is set on n3",
+        "a>c b>c down|1|WARNING - nothing known of n3",
+        "a>a b>b c>b|1|WARNING - the voters prefer different leader zones: a (n1), b (n2, n3)",
+        "a>a b c>a|1|WARNING - no preferred leader zone is set on n2",
+        "a>d b>d c>d|1|WARNING - no voter is in the preferred leader zone d"
+      })
+  void theVotersMustSurviveTheLossOfAZone(String voters, int exit, String line) {
+    StringBuilder members =
+        new StringBuilder("{\"name\":\"l\",\"role\":\"listener\",\"state\":\"up\",\"zone\":\"a\"}");
+    int number = 0;
+    for (String voter : voters.split(" ", -1)) {
+      String fields =
+          switch (voter) {
+            case "down" -> "'state':'down'";
+            case "-" -> "'state':'up'";
+            default ->
+                "'state':'up','zone':'%s'"
+                    .formatted(voter.replace(">", "','preferred_leader_zone':'"));
+          };
+      members.append(
+          ",{'name':'n%d','role':'voter',%s}".formatted(++number, fields).replace('\'', '"'));
+    }
+    assertEquals(
+        new CommandRun(exit, "TIDEMARK ZONES " + line + "\n", ""),
+        check("{\"members\":[%s]}".formatted(members), "zones"));
   }
 }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the deleted object
  * @param deleted true
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Deleted(

@@ -2,6 +2,7 @@ package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.NodeName;
@@ -56,6 +57,12 @@ public final class RaftMeters {
         .register(registry);
     Gauge.builder("tidemark.state.rows.max", member, m -> m.read(view -> view.cluster().rowsMax()))
         .description("Row limit; new objects are rejected from 80% of it")
+        .register(registry);
+    Gauge.builder("tidemark.issuers", member, m -> m.read(view -> IssuerRecord.live(view).size()))
+        .description("Issuers with a lease, including killed ones until it expires")
+        .register(registry);
+    Gauge.builder("tidemark.issuers.max", IssuerRecord.TABLE::userRowsMax)
+        .description("Issuers that can have a lease at the same time")
         .register(registry);
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {
       if (table.id().hasBudget()) {

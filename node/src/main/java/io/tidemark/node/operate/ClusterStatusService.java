@@ -1,6 +1,8 @@
 package io.tidemark.node.operate;
 
+import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StoredAccess;
 import io.tidemark.node.config.HostPort;
@@ -11,6 +13,7 @@ import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.service.ClusterObservation.Check;
 import io.tidemark.node.service.ClusterObservation.Health;
+import io.tidemark.node.service.ClusterObservation.IssuerStatus;
 import io.tidemark.node.service.ClusterObservation.Overview;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +47,8 @@ public final class ClusterStatusService {
           Optional.empty(),
           -1,
           -1,
-          Optional.empty());
+          Optional.empty(),
+          List.of());
     }
     // Read first: a change that is based on these statuses must fail if the members changed since.
     long membersIndex = member.read(view -> view.cluster().members().index());
@@ -64,7 +68,26 @@ public final class ClusterStatusService {
         pending.join(),
         cluster.rows(),
         cluster.rowsMax(),
-        Optional.of(new StoredAccess(member::read, member.rootKey() != null).access().mode()));
+        Optional.of(new StoredAccess(member::read, member.rootKey() != null).access().mode()),
+        member.read(ClusterStatusService::issuers));
+  }
+
+  private static List<IssuerStatus> issuers(View view) {
+    long now = view.cluster().replicatedTimeMillis();
+    List<IssuerStatus> issuers = new ArrayList<>();
+    IssuerRecord.live(view)
+        .forEach(
+            (number, issuer) ->
+                issuers.add(
+                    new IssuerStatus(
+                        issuer.name(),
+                        number,
+                        issuer.httpAddress(),
+                        issuer.zone(),
+                        issuer.version(),
+                        issuer.registeredMillis(),
+                        now + issuer.leaseLeftMillis(view))));
+    return issuers;
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.tidemark.node.peer;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.Zones;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,11 @@ public record MemberStatus(
   /** Returns whether the member is drained or stopping. */
   public boolean isDraining() {
     return vitals != null && vitals.draining();
+  }
+
+  /** Returns the member's zone settings; none if it did not respond or predates zones. */
+  public Zones zones() {
+    return vitals == null || vitals.zones() == null ? Zones.NONE : vitals.zones();
   }
 
   /** The member's role in the quorum. */

@@ -1,5 +1,6 @@
 package io.tidemark.node.peer;
 
+import io.tidemark.node.config.Zones;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls its peer TLS state; null if unknown
  * @param history its totals of the history; null if unknown
  * @param upgrade its supported feature level and upgrade mode; null if unknown
+ * @param zones its zone settings; null if unknown
  */
 public record Vitals(
     boolean draining,
@@ -23,7 +25,8 @@ public record Vitals(
     long mapBytes,
     @Nullable TlsState tls,
     @Nullable HistoryReport history,
-    @Nullable UpgradeState upgrade) {
+    @Nullable UpgradeState upgrade,
+    @Nullable Zones zones) {
 
   /** Creates vitals without the optional parts. */
   public Vitals(
@@ -32,24 +35,62 @@ public record Vitals(
       long diskTotalBytes,
       long mapUsedBytes,
       long mapBytes) {
-    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null, null, null);
+    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null, null, null, null);
   }
 
   /** Returns a copy with the given peer TLS state. */
   public Vitals withTls(TlsState state) {
     return new Vitals(
-        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, state, history, upgrade);
+        draining,
+        diskUsableBytes,
+        diskTotalBytes,
+        mapUsedBytes,
+        mapBytes,
+        state,
+        history,
+        upgrade,
+        zones);
   }
 
   /** Returns a copy with the given history report. */
   public Vitals withHistory(@Nullable HistoryReport report) {
     return new Vitals(
-        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, tls, report, upgrade);
+        draining,
+        diskUsableBytes,
+        diskTotalBytes,
+        mapUsedBytes,
+        mapBytes,
+        tls,
+        report,
+        upgrade,
+        zones);
   }
 
   /** Returns a copy with the given upgrade state. */
   public Vitals withUpgrade(UpgradeState state) {
     return new Vitals(
-        draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, tls, history, state);
+        draining,
+        diskUsableBytes,
+        diskTotalBytes,
+        mapUsedBytes,
+        mapBytes,
+        tls,
+        history,
+        state,
+        zones);
+  }
+
+  /** Returns a copy with the given zone settings. */
+  public Vitals withZones(Zones settings) {
+    return new Vitals(
+        draining,
+        diskUsableBytes,
+        diskTotalBytes,
+        mapUsedBytes,
+        mapBytes,
+        tls,
+        history,
+        upgrade,
+        settings);
   }
 }

@@ -40,6 +40,7 @@ public interface ClusterObservation {
    * @param rows the number of rows in the replicated state; -1 if unknown
    * @param rowsMax the row limit; the state refuses to grow at 80 % of it; -1 if unknown
    * @param access the access mode; empty if unknown
+   * @param issuers the issuers that have a lease, oldest first
    */
   record Overview(
       Optional<String> clusterId,
@@ -54,7 +55,8 @@ public interface ClusterObservation {
       Optional<PendingMember> pending,
       long rows,
       long rowsMax,
-      Optional<AccessMode> access) {
+      Optional<AccessMode> access,
+      List<IssuerStatus> issuers) {
 
     /**
      * Returns the median of the clocks that voters reported (the lower one for an even count), or
@@ -85,4 +87,18 @@ public interface ClusterObservation {
 
   /** The result of one health check. */
   record Check(String name, boolean ok, String detail) {}
+
+  /**
+   * One issuer process. Times are replicated time.
+   *
+   * @param zone empty if it has none
+   */
+  record IssuerStatus(
+      NodeName name,
+      IncarnationNumber incarnation,
+      String httpAddress,
+      String zone,
+      String version,
+      long startedMillis,
+      long leaseEndMillis) {}
 }

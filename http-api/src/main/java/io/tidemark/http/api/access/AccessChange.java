@@ -10,8 +10,8 @@ import java.util.List;
  * A change of the access mode.
  *
  * @param mode whether credentials are required
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  */
 public record AccessChange(
     @Schema(oneOf = AccessMode.class) String mode,

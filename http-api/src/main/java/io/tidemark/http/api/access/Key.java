@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param lastUsed when the key was last used
  * @param formerSecretUntil when the previous secret expires, after a rotation
  * @param warnings issues that an operator should fix; omitted if there are none
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  */
 public record Key(
     @JsonInclude(NON_NULL) @Nullable String key,

@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param id the key id
  * @param revoked true
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  */
 public record RevokedKey(
     String id, boolean revoked, List<String> inForceOn, List<HoldingNode> stillHolding) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param limits the tenant's quotas
  * @param keys number of API keys
  * @param createdAt when the tenant was created
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  */
 public record Tenant(
     String name,

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param grants the roles granted, and their namespaces
  * @param keysChangedAt when its public keys last changed
  * @param warnings issues that an operator should fix; omitted if there are none
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  */
 @Schema(name = "TokenIssuer")
 public record TokenIssuerResponse(

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param rowsMax row capacity; the state stops growing at 80% of it
  * @param members all members
  * @param pending the member that is being added
+ * @param issuers the issuers that have a lease
  */
 public record Cluster(
     @Nullable String clusterId,
@@ -38,7 +39,8 @@ public record Cluster(
     @Nullable Long rows,
     @Nullable Long rowsMax,
     @JsonSetter(nulls = Nulls.AS_EMPTY) List<Member> members,
-    @Nullable JoiningMember pending) {
+    @Nullable JoiningMember pending,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<IssuerProcess> issuers) {
 
   /** Converts the node's result. */
   public static Cluster of(Overview overview) {
@@ -54,6 +56,7 @@ public record Cluster(
         Unknowns.number(overview.rows()),
         Unknowns.number(overview.rowsMax()),
         overview.members().stream().map(member -> Member.of(member, overview)).toList(),
-        overview.pending().map(JoiningMember::of).orElse(null));
+        overview.pending().map(JoiningMember::of).orElse(null),
+        overview.issuers().stream().map(IssuerProcess::of).toList());
   }
 }

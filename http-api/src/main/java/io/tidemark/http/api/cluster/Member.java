@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param peerTls its TLS mode for traffic between nodes
  * @param peerCertificateEnds when its peer certificate expires
  * @param historyDiffersFrom the members whose history differs from its own at the same log index
+ * @param zone its availability zone
+ * @param preferredLeaderZone the zone to which it hands over leadership
  */
 public record Member(
     String name,
@@ -71,7 +73,9 @@ public record Member(
     @Nullable Long mapBytes,
     @Nullable String peerTls,
     @Nullable Instant peerCertificateEnds,
-    @Nullable List<String> historyDiffersFrom) {
+    @Nullable List<String> historyDiffersFrom,
+    @Nullable String zone,
+    @Nullable String preferredLeaderZone) {
 
   private static final Vitals NO_VITALS = new Vitals(false, 0, 0, -1, 0);
 
@@ -112,6 +116,8 @@ public record Member(
         mapKnown ? vitals.mapBytes() : null,
         tls == null ? null : tls.mode(),
         tls == null ? null : Unknowns.time(tls.certificateEndMillis()),
-        history == null ? null : history.differsFrom());
+        history == null ? null : history.differsFrom(),
+        ApiJson.emptyToNull(member.zones().own()),
+        ApiJson.emptyToNull(member.zones().preferredLeader()));
   }
 }

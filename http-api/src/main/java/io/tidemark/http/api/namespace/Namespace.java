@@ -49,8 +49,8 @@ import org.jspecify.annotations.Nullable;
  * @param changedAt when the rule last changed
  * @param mark present in the response to a read
  * @param usage present in the response to a read of a sequence
- * @param inForceOn nodes that have applied the change
- * @param stillHolding nodes that may still use the previous state
+ * @param inForceOn members and issuers that have applied the change
+ * @param stillHolding members and issuers that may still use the previous state
  * @param warnings risks of the stored rule, each with a remedy; only in the response to a change
  */
 public record Namespace(
