@@ -15,6 +15,9 @@ public final class IssuerPoll {
   /** The {@code sinceIndex} of an issuer that has nothing yet. */
   public static final long FIRST = -1;
 
+  /** How many namespaces, and how many keys that it doesn't have yet, an issuer may request. */
+  public static final int MISSING_MAX = 1_000;
+
   private IssuerPoll() {}
 
   /**

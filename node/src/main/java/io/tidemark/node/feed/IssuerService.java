@@ -24,6 +24,7 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -161,9 +162,7 @@ public final class IssuerService implements IssuerExchange {
   public CompletableFuture<IssuerWatch.Response> watch(IssuerWatch.Request request) {
     if (state.read(view -> find(view, request.incarnation(), request.processNonce()) != null)) {
       acknowledgements.add(request.incarnation(), request.appliedIndex());
-      request.staleTokenIssuers().stream()
-          .limit(Math.max(0, TokenIssuerRecord.TABLE.rowsMax() - staleTokenIssuers.size()))
-          .forEach(staleTokenIssuers::add);
+      noteStale(request.staleTokenIssuers());
     }
     return feed.awaitChange(request.appliedIndex(), bounded(request.waitMillis()))
         .thenApplyAsync(
@@ -177,6 +176,21 @@ public final class IssuerService implements IssuerExchange {
                   httpAddress);
             },
             Thread::startVirtualThread);
+  }
+
+  /** Keeps only the names that exist, because nothing would ever take the others. */
+  private void noteStale(List<String> tokenIssuers) {
+    if (tokenIssuers.isEmpty()) {
+      return;
+    }
+    Set<String> known = new HashSet<>();
+    state.read(
+        view -> {
+          view.table(TokenIssuerRecord.TABLE).scanAll((name, _) -> known.add(name.value()));
+          return known;
+        });
+    staleTokenIssuers.addAll(tokenIssuers);
+    staleTokenIssuers.retainAll(known);
   }
 
   private static @Nullable IssuerRecord find(View view, long incarnation, String processNonce) {

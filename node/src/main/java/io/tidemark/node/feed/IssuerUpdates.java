@@ -51,8 +51,11 @@ final class IssuerUpdates {
         RecordEncoding.encode(view.cluster()),
         holdMillisMax,
         rules(view, changes.namespaces().stream()),
-        rules(view, request.namespaces().stream().map(namespaces::decodeKey)),
+        rules(
+            view,
+            request.namespaces().stream().limit(IssuerPoll.MISSING_MAX).map(namespaces::decodeKey)),
         request.keys().stream()
+            .distinct()
             .map(KeyId::new)
             .map(id -> Row.of(KeyRecord.TABLE, id, view.table(KeyRecord.TABLE).get(id)))
             .toList(),

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe; one thread at a time stores rows.
  */
 final class OnDemand<K extends Comparable<? super K>, V> {
-  /** Bounds a poll. A request whose key is left out fails with a retryable error. */
-  private static final int MISSING_MAX = 1_000;
 
   private final TableId<K, V> table;
   private final int rowsMax;
@@ -31,7 +29,7 @@ final class OnDemand<K extends Comparable<? super K>, V> {
   /** Returns the row; null if it is absent, or not loaded until the next poll. */
   @Nullable V get(K key) {
     Optional<V> known = loaded.get(key);
-    if (known == null && missing.size() < MISSING_MAX) {
+    if (known == null && missing.size() < IssuerPoll.MISSING_MAX) {
       missing.add(key);
     }
     return known == null ? null : known.orElse(null);
@@ -42,8 +40,9 @@ final class OnDemand<K extends Comparable<? super K>, V> {
     return Optional.empty().equals(loaded.get(key));
   }
 
+  /** Returns the keys for the next poll. A request for any other fails with a retryable error. */
   Stream<K> missing() {
-    return missing.stream();
+    return missing.stream().limit(IssuerPoll.MISSING_MAX);
   }
 
   Stream<K> loaded() {
@@ -52,12 +51,20 @@ final class OnDemand<K extends Comparable<? super K>, V> {
 
   void store(List<IssuerPoll.Row> rows) {
     if (!rows.isEmpty() && loaded.size() > rowsMax) {
-      loaded.clear();
+      evict();
     }
     for (IssuerPoll.Row row : rows) {
       K key = row.keyIn(table);
       loaded.put(key, row.valueIn(table));
       missing.remove(key);
+    }
+  }
+
+  /** Absent rows go first, so that requests for made-up names can't evict the rows in use. */
+  private void evict() {
+    forgetAbsent();
+    if (loaded.size() > rowsMax) {
+      loaded.clear();
     }
   }
 

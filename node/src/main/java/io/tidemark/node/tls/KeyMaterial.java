@@ -82,6 +82,12 @@ final class KeyMaterial {
 
   /** Peers would refuse another node's certificate, or one for HTTPS. */
   private void requireSameNode(Loaded found) {
+    if (NodeUri.isIssuer(loaded.chain().getFirst())
+        && !NodeUri.isIssuer(found.chain().getFirst())) {
+      throw new IllegalArgumentException(
+          "%s is not an issuer's certificate; create one: tidemark certs issue --issuer"
+              .formatted(own.certificate()));
+    }
     Optional<NodeName> node = NodeUri.in(loaded.chain().getFirst());
     if (node.isPresent() && !node.equals(NodeUri.in(found.chain().getFirst()))) {
       throw new IllegalArgumentException(

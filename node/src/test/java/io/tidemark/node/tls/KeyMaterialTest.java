@@ -1,6 +1,7 @@
 package io.tidemark.node.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.PeerTls;
@@ -49,6 +50,22 @@ final class KeyMaterialTest {
     assertEquals(
         List.of(renewed, TlsFiles.certificates(authority.file()).getFirst()),
         material.current().chain());
+  }
+
+  @Test
+  void anIssuerLoadsOnlyAnotherIssuerCertificate(@TempDir Path directory) throws IOException {
+    TestingAuthority authority = new TestingAuthority(directory);
+    KeyMaterial material = new KeyMaterial(authority.issuedForIssuers());
+    KeyMaterial.Loaded before = material.current();
+
+    Files.writeString(
+        directory.resolve("issuer.pem"), joined(authority.issued(PeerTlsMode.REQUIRED, N1).own()));
+    assertEquals(before, material.current());
+
+    Files.delete(directory.resolve("issuer.pem"));
+    assertEquals(before, material.current());
+    authority.issuedForIssuers();
+    assertNotEquals(before, material.current());
   }
 
   private static String joined(TlsFiles files) throws IOException {

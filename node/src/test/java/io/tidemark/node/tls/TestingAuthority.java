@@ -76,4 +76,19 @@ public final class TestingAuthority {
             PemText.of(pair.getPrivate()) + PemText.of(certificate));
     return new TlsFiles(file, file);
   }
+
+  /** Issues the certificate that all issuers share. */
+  public PeerTls issuedForIssuers(Instant from, Duration life) throws IOException {
+    KeyPair pair = CertificateAuthority.newKey();
+    X509Certificate certificate = authority.issueForIssuers(pair.getPublic(), from, life);
+    Path file =
+        Files.writeString(
+            directory.resolve("issuer.pem"),
+            PemText.of(pair.getPrivate()) + PemText.of(certificate));
+    return new PeerTls(PeerTlsMode.REQUIRED, new TlsFiles(file, file), file());
+  }
+
+  public PeerTls issuedForIssuers() throws IOException {
+    return issuedForIssuers(Instant.now(), Duration.ofDays(1));
+  }
 }

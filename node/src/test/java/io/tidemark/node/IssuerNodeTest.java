@@ -1,0 +1,268 @@
+package io.tidemark.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.PeerTls;
+import io.tidemark.node.config.PeerTlsMode;
+import io.tidemark.node.log.RecordedFaults;
+import io.tidemark.node.service.AccessControl;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.NodeServices;
+import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.node.tls.TestingAuthority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Two issuers of one real voter, with peer TLS. */
+@Tag("slow")
+@Isolated
+@Timeout(120)
+final class IssuerNodeTest {
+  private static final NodeName N1 = new NodeName("n1");
+  private static final NodeName I1 = new NodeName("i1");
+  private static final NodeName I2 = new NodeName("i2");
+  private static final NamespaceName ORDERS = new NamespaceName("orders");
+  private static final IssueRequest.Source SEQUENCE = new IssueRequest.Source.OfNamespace(ORDERS);
+  private static final HostPort HTTP = new HostPort("127.0.0.1", 1);
+  private static final RequestContext ANYONE = RequestContext.ofNode();
+
+  @TempDir Path root;
+  private final RecordedFaults faults = new RecordedFaults();
+  private final AtomicLong skippedNanos = new AtomicLong();
+  private final Set<String> issued = new HashSet<>();
+  private NodeConfig config;
+  private Node voter;
+  private IssuerNode first;
+  private IssuerNode second;
+
+  @BeforeEach
+  void start() throws Exception {
+    TestingAuthority authority = new TestingAuthority(root.resolve("certs"));
+    HostPort raft;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      raft = new HostPort("127.0.0.1", free.getLocalPort());
+    }
+    config =
+        new NodeConfig(
+                N1,
+                root.resolve("n1"),
+                HTTP,
+                raft,
+                new TreeMap<>(Map.of(N1, raft)),
+                null,
+                NodeLimits.DEFAULT)
+            .withPeerTls(authority.issued(PeerTlsMode.REQUIRED, N1));
+    PeerTls tls = authority.issuedForIssuers();
+    first = startIssuer(I1, tls);
+    second = startIssuer(I2, tls);
+    startVoter();
+    await(() -> first.health().ready() && second.health().ready());
+  }
+
+  private void startVoter() throws Exception {
+    voter =
+        new Node(
+            config, new SimpleMeterRegistry(), faults, InstantSource.system(), System::nanoTime);
+    voter.run();
+    await(() -> voter.health().ready());
+  }
+
+  private IssuerNode startIssuer(NodeName name, PeerTls tls) {
+    IssuerNode issuer =
+        new IssuerNode(
+            new IssuerConfig(
+                name,
+                HTTP,
+                HTTP,
+                config.peers(),
+                "",
+                NodeLimits.DEFAULT,
+                tls,
+                null,
+                new TreeSet<>(),
+                null,
+                null),
+            new SimpleMeterRegistry(),
+            faults,
+            InstantSource.system(),
+            () -> System.nanoTime() + skippedNanos.get());
+    issuer.start();
+    return issuer;
+  }
+
+  @AfterEach
+  void stop() {
+    first.drain();
+    second.drain();
+    voter.drain();
+  }
+
+  @Test
+  void issuersFollowTheClusterAndStopWithoutIt() throws Exception {
+    idsAreUniqueAcrossNodes();
+    changesAreInForceOnIssuers();
+    RequestContext admin = aRevokedKeyStopsAtOnce();
+    withoutAVoterIssuersStopAndThenResume(admin);
+
+    assertTrue(second.drain());
+    assertEquals(List.of(I1, N1), put(admin, "last", NamespaceRule.of(Kind.ULID)).inForceOn());
+    assertEquals(List.of(), faults.causes());
+  }
+
+  private void idsAreUniqueAcrossNodes() {
+    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, codeOf(issue(first, ANYONE, SEQUENCE)));
+    put(ANYONE, "orders", NamespaceRule.of(SequenceRule.DEFAULT));
+    put(ANYONE, "ordered", NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC)));
+    for (int round = 0; round < 5; round++) {
+      for (NodeServices node : List.of(first, second, voter)) {
+        take(node, ANYONE, SEQUENCE);
+        take(node, ANYONE, new IssueRequest.Source.OfNamespace(new NamespaceName("ordered")));
+        take(node, ANYONE, new IssueRequest.Source.OfKind(Kind.UUID7));
+        take(node, ANYONE, new IssueRequest.Source.OfKind(Kind.SNOWFLAKE));
+      }
+    }
+  }
+
+  private void changesAreInForceOnIssuers() {
+    valueOf(services().marks().raise(ANYONE, ORDERS, Optional.empty(), 1_000_000_000));
+    Namespaces.Change later = put(ANYONE, "later", NamespaceRule.of(Kind.ULID));
+
+    assertEquals(List.of(I1, I2, N1), later.inForceOn());
+    assertEquals(List.of(), later.stillHolding());
+    assertTrue(Long.parseLong(take(first, ANYONE, SEQUENCE).getFirst()) >= 1_000_000_000);
+  }
+
+  private RequestContext aRevokedKeyStopsAtOnce() throws IOException {
+    AccessControl access = services().access();
+    String rootKey =
+        valueOf(access.resetRootKey(ANYONE, Files.readString(access.proofFile()).strip()))
+            .key()
+            .reveal();
+    RequestContext admin = as(voter, rootKey);
+    valueOf(access.setMode(admin, AccessMode.ENFORCE));
+    AccessControl.Issued key =
+        valueOf(
+            access.createKey(
+                admin,
+                "",
+                new Grants(List.of(new Grant(Role.ISSUER))),
+                List.of(),
+                0,
+                Optional.empty()));
+    take(first, as(first, key.key().reveal()), SEQUENCE);
+
+    assertEquals(
+        List.of(I1, I2, N1), valueOf(access.revokeKey(admin, key.record().id())).inForce().on());
+    assertEquals(
+        Problem.Code.CREDENTIALS_INVALID,
+        codeOf(issue(first, as(first, key.key().reveal()), SEQUENCE)));
+    return as(first, rootKey);
+  }
+
+  private void withoutAVoterIssuersStopAndThenResume(RequestContext admin) throws Exception {
+    IssueRequest.Source random = new IssueRequest.Source.OfKind(Kind.UUID4);
+    voter.drain();
+    take(first, admin, random);
+
+    skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(NodeLimits.DEFAULT.holdMillisMax()));
+    assertEquals(Problem.Code.NO_QUORUM, codeOf(issue(first, admin, random)));
+    assertFalse(first.health().ready());
+
+    startVoter();
+    await(() -> first.health().ready() && second.health().ready());
+    take(first, admin, SEQUENCE);
+    take(voter, admin, SEQUENCE);
+  }
+
+  private ServingNode services() {
+    return valueOf(voter.serving());
+  }
+
+  private Namespaces.Change put(RequestContext context, String name, NamespaceRule rule) {
+    return valueOf(
+        services().namespaces().put(context, new NamespaceName(name), rule, Precondition.none()));
+  }
+
+  private static RequestContext as(NodeServices node, String key) {
+    Credential credential = new Credential(key, InetAddress.getLoopbackAddress());
+    return new RequestContext(valueOf(node.admission().authenticate(credential)), "");
+  }
+
+  private static Result<IssuedIds> issue(
+      NodeServices node, RequestContext context, IssueRequest.Source source) {
+    return node.issue(
+            new IssueRequest(context, source, 10), IdIssuing.BlockingRunner.CALLING_THREAD)
+        .join();
+  }
+
+  private List<String> take(NodeServices node, RequestContext context, IssueRequest.Source source) {
+    List<String> ids = valueOf(issue(node, context, source)).ids();
+    ids.forEach(id -> assertTrue(issued.add(source + id), id));
+    return ids;
+  }
+
+  private static <T> T valueOf(Result<T> result) {
+    return switch (result) {
+      case Result.Success<T>(T value) -> value;
+      case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem);
+    };
+  }
+
+  private static Problem.Code codeOf(Result<?> result) {
+    return assertInstanceOf(Result.Failure.class, result).problem().code();
+  }
+
+  /** The class's timeout bounds the wait. */
+  private static void await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      Thread.sleep(20);
+    }
+  }
+}
