@@ -11,6 +11,8 @@ import io.tidemark.tools.server.HealthProbe;
 import io.tidemark.tools.server.Member;
 import io.tidemark.tools.server.Umask;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
@@ -43,11 +45,14 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws IOException, InterruptedException, StartRefusedException {
     readServerCommand();
     try (DemoDirectory directory = DemoDirectory.open(null);
         TrainingCluster cluster = new TrainingCluster(start, directory.path())) {
       ExitCode result = train(cluster);
+      if (result == ExitCode.OK) {
+        result = trainAll(List.of(cluster.startIssuer()));
+      }
       if (result == ExitCode.OK) {
         takeSnapshots(new ApiClient(cluster.endpoints()));
         cluster.stop();
@@ -82,6 +87,11 @@ final class TrainCommand implements Callable<Integer> {
     int umask = Umask.restrict();
     try {
       Tidemark.commandLine(refusing, Map.of(), server).execute(server);
+      // Refused, because the name is a voter's.
+      String[] issuer = {"issuer", "--name", "n1", "--peers", PEERS};
+      Tidemark.commandLine(refusing, Map.of(), issuer)
+          .setErr(new PrintWriter(Writer.nullWriter()))
+          .execute(issuer);
     } finally {
       Umask.set(umask);
     }

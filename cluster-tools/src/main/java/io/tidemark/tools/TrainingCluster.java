@@ -3,12 +3,16 @@ package io.tidemark.tools;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.PeerTls;
+import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.demo.DemoNode;
 import io.tidemark.tools.server.Member;
+import io.tidemark.tools.server.ServingMember;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -16,7 +20,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -119,5 +125,28 @@ final class TrainingCluster implements AutoCloseable {
         socket.close();
       }
     }
+  }
+
+  /**
+   * Starts an issuer for the running cluster, and returns its endpoint. It stops with the cluster.
+   */
+  Endpoint startIssuer() throws IOException, InterruptedException, StartRefusedException {
+    HostPort http = freeAddresses().getFirst();
+    IssuerConfig config =
+        new IssuerConfig(
+            new NodeName("issuer"),
+            http,
+            http,
+            configs.getFirst().peers(),
+            "",
+            NodeLimits.DEFAULT,
+            PeerTls.OFF,
+            null,
+            new TreeSet<>(),
+            null,
+            null);
+    // It stops first, while it can still return its IDs.
+    members.addFirst(ServingMember.startIssuer(config, Map.of()));
+    return Endpoint.parse(http.toString());
   }
 }

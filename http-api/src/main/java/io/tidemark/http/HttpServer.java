@@ -16,6 +16,7 @@ import io.tidemark.http.edge.Http2Connections;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
+import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.generate.GenerateRoute;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.http.resource.cluster.Diagnostics;
@@ -23,6 +24,7 @@ import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.NodeServices;
 import java.io.IOException;
 import java.net.SocketException;
@@ -140,6 +142,7 @@ public final class HttpServer {
     try {
       context.start();
       NettyEmbeddedServer server = context.getBean(NettyEmbeddedServer.class);
+      Forwarding voters = content.node().forwarding();
       server.register(
           new GenerateRoute(
               content.node(),
@@ -148,7 +151,8 @@ public final class HttpServer {
               context.getBean(BlockingExecutor.class),
               crossOrigin,
               content.wall(),
-              content.ticker()));
+              content.ticker(),
+              voters == null ? null : new Forwarder(content.node().self(), voters, crossOrigin)));
       Http2Connections http2 = new Http2Connections();
       server.register(http2);
       server.start();

@@ -42,6 +42,7 @@ import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.ClusterObservation.Overview;
+import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
@@ -274,6 +275,18 @@ public final class Node implements NodeServices {
     if (!scheduler.awaitTermination(SCHEDULE_END_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
       scheduler.shutdownNow();
     }
+  }
+
+  /**
+   * A starting node trusts its own machine, so it must not accept requests that an issuer there
+   * forwards.
+   */
+  @Override
+  public @Nullable ForwardingKey forwardingKey() {
+    RaftMember running = member;
+    return running == null || servingIfInitialized() == null
+        ? null
+        : running.issuers().forwardingKey();
   }
 
   @Override

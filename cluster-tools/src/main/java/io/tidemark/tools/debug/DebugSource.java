@@ -2,7 +2,9 @@ package io.tidemark.tools.debug;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Redaction;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Health;
 import io.tidemark.http.api.cluster.Member;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
@@ -85,7 +87,18 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
           endpoint.toString(), endpoint, endpoint + " did not respond with JSON");
     }
     views.put(endpoint, view.get());
-    return new DebugSource(view.map(Cluster::self).orElse(endpoint.toString()), endpoint, "");
+    return new DebugSource(
+        nameOf(endpoint).or(() -> view.map(Cluster::self)).orElse(endpoint.toString()),
+        endpoint,
+        "");
+  }
+
+  /** An issuer forwards the request for the cluster's status, which therefore names a voter. */
+  private static Optional<String> nameOf(Endpoint endpoint) {
+    return new ApiClient(List.of(endpoint)).call(ApiCall.get("/health/liveness"))
+            instanceof ApiResult.Response response
+        ? response.tryAs(Health.class).map(Health::node).filter(NodeName::isValid)
+        : Optional.empty();
   }
 
   private static DebugSource discovered(Endpoint via, String name, Member member) {

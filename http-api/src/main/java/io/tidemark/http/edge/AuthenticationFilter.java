@@ -2,6 +2,7 @@ package io.tidemark.http.edge;
 
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
+import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
@@ -13,9 +14,11 @@ import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
+import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +31,10 @@ final class AuthenticationFilter {
   private static final String TENANT = "tenant";
 
   private final Admission admission;
+  private final RequestContexts contexts;
 
-  AuthenticationFilter(Admission admission) {
+  AuthenticationFilter(Admission admission, RequestContexts contexts) {
+    this.contexts = contexts;
     this.admission = admission;
   }
 
@@ -54,7 +59,7 @@ final class AuthenticationFilter {
     if (stale != null) {
       throw ApiError.of(stale).asException();
     }
-    Caller caller = valueOrThrow(admission.authenticate(Credentials.of(exchange.request())));
+    Caller caller = valueOrThrow(admission.authenticate(credential(exchange)));
     TenantId tenant = tenant(exchange);
     if (tenant != null) {
       caller = valueOrThrow(admission.switchTenant(caller, tenant));
@@ -89,5 +94,19 @@ final class AuthenticationFilter {
     return permission.scope() == Permission.PermissionScope.NAMESPACE && name != null
         ? Requests.namespace(name.toString())
         : null;
+  }
+
+  private Credential credential(Exchange exchange) throws ApiErrorException {
+    Credential direct = Credentials.of(exchange.request());
+    InetAddress client =
+        exchange.request() instanceof NettyHttpRequest<?> netty
+            ? ForwardedClient.verify(netty.getNativeRequest(), contexts.forwardingKey())
+            : null;
+    return client == null
+        ? direct
+        : Credentials.of(
+            exchange.getHeaders().get(Credentials.AUTHORIZATION),
+            exchange.getHeaders().get(Credentials.API_KEY),
+            client);
   }
 }

@@ -78,7 +78,7 @@ public record CorsPolicy(Set<String> origins) {
     return headers;
   }
 
-  boolean allows(String origin) {
+  public boolean allows(String origin) {
     return origins.contains(ANY) || origins.contains(origin);
   }
 

@@ -6,16 +6,20 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.ForwardingKey;
+import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +34,21 @@ public final class RequestContexts {
 
   private final Admission admission;
 
-  /** Creates an instance that identifies callers through {@code admission}. */
+  private final Supplier<@Nullable ForwardingKey> forwardingKey;
+
+  /**
+   * Creates an instance that identifies callers through {@code admission}, and accepts no forwarded
+   * requests.
+   */
   public RequestContexts(Admission admission) {
     this.admission = admission;
+    this.forwardingKey = () -> null;
+  }
+
+  @Inject
+  RequestContexts(NodeServices node) {
+    this.admission = node.admission();
+    this.forwardingKey = node::forwardingKey;
   }
 
   /**
@@ -57,9 +73,13 @@ public final class RequestContexts {
     };
   }
 
+  Supplier<@Nullable ForwardingKey> forwardingKey() {
+    return forwardingKey;
+  }
+
   /** Returns a new cache for one connection. */
   public ConnectionCache connection() {
-    return new ConnectionCache(admission);
+    return new ConnectionCache(admission, forwardingKey);
   }
 
   /**
@@ -69,14 +89,20 @@ public final class RequestContexts {
   public static final class ConnectionCache {
 
     private static final long NEVER = Long.MIN_VALUE;
+    private static final RequestContext UNVERIFIED =
+        new RequestContext(Caller.unknown(false, "", ""), "");
 
     private final Admission admission;
+    private final Supplier<@Nullable ForwardingKey> forwardingKey;
+    private @Nullable InetAddress forwardedFor;
+    private @Nullable ApiError refusal;
     private @Nullable String authorization;
     private @Nullable String apiKey;
     private long generation = NEVER;
     private RequestContext last = ANYONE;
 
-    private ConnectionCache(Admission admission) {
+    private ConnectionCache(Admission admission, Supplier<@Nullable ForwardingKey> forwardingKey) {
+      this.forwardingKey = forwardingKey;
       this.admission = admission;
     }
 
@@ -86,10 +112,21 @@ public final class RequestContexts {
       String presented = headers.get(Credentials.AUTHORIZATION);
       String presentedKey = headers.get(Credentials.API_KEY);
       long now = admission.generation();
+      InetAddress client;
+      try {
+        client = ForwardedClient.verify(head, forwardingKey);
+        refusal = null;
+      } catch (ApiErrorException e) {
+        refusal = e.error();
+        return UNVERIFIED;
+      }
       if (generation != now
+          || !Objects.equals(client, forwardedFor)
           || !Objects.equals(presented, authorization)
           || !Objects.equals(presentedKey, apiKey)) {
-        Credential credential = Credentials.of(presented, presentedKey, address(from));
+        Credential credential =
+            Credentials.of(presented, presentedKey, client != null ? client : address(from));
+        forwardedFor = client;
         Caller caller = admission.authenticateCached(credential);
         last = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
         authorization = presented;
@@ -97,6 +134,11 @@ public final class RequestContexts {
         generation = caller == null ? NEVER : now;
       }
       return last;
+    }
+
+    /** Returns why the request last given to {@link #of} must be rejected unread, or null. */
+    public @Nullable ApiError refusal() {
+      return refusal;
     }
 
     /**

@@ -16,6 +16,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.tidemark.http.edge.ContinueResponse;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
@@ -202,7 +203,8 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   /**
    * Returns whether a message can be processed now. A body always can; a new request waits until
-   * the other side (this handler or Micronaut) has sent its responses.
+   * the other side (this handler or Micronaut) has sent its responses. On an issuer, Micronaut
+   * shares its side with the forwarded requests, so that side gets one at a time.
    */
   private boolean canTake(ChannelHandlerContext context, Object message) {
     if (reading != Reading.HEAD || lastRequestRead || !(message instanceof HttpRequest head)) {
@@ -210,7 +212,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
     return envelopes.handles(head)
         ? passed == 0 && !responses.isFull() && context.channel().isWritable()
-        : responses.isEmpty();
+        : responses.isEmpty() && (passed == 0 || service.forwarder() == null);
   }
 
   private void take(ChannelHandlerContext context, Object message) {
@@ -256,7 +258,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     envelope = begun;
     lastRequestRead = !begun.keepsConnection();
     boolean continues = HttpUtil.is100ContinueExpected(head);
-    HttpReply reply = begun.earlyResponse();
+    HttpReply reply = envelopes.earlyResponse(begun);
     if (reply == null) {
       reading = Reading.OWN_BODY;
       continueWanted = continues;
@@ -312,9 +314,11 @@ final class GenerateHandler extends ChannelDuplexHandler {
               current, requestReader.read(lastPart.content(), current, context.alloc()));
     } catch (ApiErrorException e) {
       requestReader.clear();
+      requestReader.takeBody();
       respond(context, current, HttpReply.problem(current, e.error()));
       return;
     }
+    byte[] body = requestReader.takeBody();
     HttpReply reply = service.tryIssue(current, request, context.alloc());
     if (reply != null) {
       if (reply.hasIds() && current.isRepeatable()) {
@@ -322,7 +326,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
       }
       respond(context, current, reply);
     } else {
-      await(context, current, request);
+      await(context, current, request, body);
     }
   }
 
@@ -336,12 +340,16 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void await(
-      ChannelHandlerContext context, RequestEnvelope current, GenerateRequest request) {
+      ChannelHandlerContext context,
+      RequestEnvelope current,
+      GenerateRequest request,
+      byte[] body) {
     ResponseQueue.Slot slot = responses.reserve(current, request.count(), lastRequestRead);
     service.issue(
         context,
         current,
         request,
+        body,
         reply -> {
           responses.fill(slot, reply);
           proceed(context);

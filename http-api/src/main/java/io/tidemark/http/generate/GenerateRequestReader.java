@@ -18,7 +18,11 @@ final class GenerateRequestReader {
   /** Requests with a longer query and body are not cached. */
   private static final int CACHED_BYTES_MAX = 256;
 
+  private static final byte[] NO_BYTES = new byte[0];
+
   private @Nullable ByteBuf collected;
+  private byte[] latestBytes = NO_BYTES;
+  private byte[] lastBytes = NO_BYTES;
   private String lastQuery = "";
   private ByteBuf lastBody = Unpooled.EMPTY_BUFFER;
   private GenerateRequest lastRequest = GenerateRequest.empty(RequestContexts.ANYONE, false);
@@ -96,15 +100,25 @@ final class GenerateRequestReader {
         && lastRequest.hasContext(envelope.context())
         && query.equals(lastQuery)
         && ByteBufUtil.equals(body, lastBody)) {
+      latestBytes = lastBytes;
       return lastRequest;
     }
     byte[] bytes = ByteBufUtil.getBytes(body);
     GenerateRequest request = GenerateRequest.read(envelope.context(), query, bytes, plain);
+    latestBytes = bytes;
     if (query.length() + bytes.length <= CACHED_BYTES_MAX) {
+      lastBytes = bytes;
       lastQuery = query;
       lastBody = Unpooled.wrappedBuffer(bytes);
       lastRequest = request;
     }
     return request;
+  }
+
+  /** Returns the body of the request that was just read, and forgets it. */
+  byte[] takeBody() {
+    byte[] bytes = latestBytes;
+    latestBytes = NO_BYTES;
+    return bytes;
   }
 }

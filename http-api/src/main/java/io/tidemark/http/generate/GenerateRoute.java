@@ -13,6 +13,8 @@ import io.tidemark.http.edge.MalformedHeadHandler;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
+import io.tidemark.http.forward.ForwardHandler;
+import io.tidemark.http.forward.Forwarder;
 import io.tidemark.node.service.IdIssuing;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class GenerateRoute implements NettyServerCustomizer {
 
   private static final String HANDLER = "generate";
+  private static final String FORWARDING = "forwarding";
   private static final String BROKEN_HEADS = "broken-heads";
   private static final String BROKEN_BODIES = "broken-bodies";
   private static final String GATHERING = "gathered-writes";
@@ -44,6 +47,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
    * @param crossOrigin the CORS policy
    * @param wall the clock for the {@code Date} header
    * @param ticker the clock for durations in the access log
+   * @param forwarder null on a voter
    */
   public GenerateRoute(
       IdIssuing issuing,
@@ -52,9 +56,10 @@ public final class GenerateRoute implements NettyServerCustomizer {
       BlockingExecutor executor,
       CorsPolicy crossOrigin,
       InstantSource wall,
-      Ticker ticker) {
+      Ticker ticker,
+      @Nullable Forwarder forwarder) {
     this(
-        new GenerateService(issuing, contexts, requestIds, executor, crossOrigin),
+        new GenerateService(issuing, contexts, requestIds, executor, crossOrigin, forwarder),
         new DateHeader(wall),
         ticker,
         null);
@@ -105,6 +110,11 @@ public final class GenerateRoute implements NettyServerCustomizer {
     if (pipeline.get(HttpServerCodec.class) != null) {
       pipeline.addBefore(HANDLER, BROKEN_HEADS, new MalformedHeadHandler());
       pipeline.addAfter(HANDLER, BROKEN_BODIES, new MalformedBodyHandler());
+    }
+    Forwarder forwarder = service.forwarder();
+    if (forwarder != null) {
+      pipeline.addAfter(
+          HANDLER, FORWARDING, new ForwardHandler(forwarder, service.requestIds(), ticker));
     }
     // HTTP/2 connections already coalesce their streams' writes. Responses that bypass the codec
     // must also pass through this handler, or they would overtake buffered ones.

@@ -14,6 +14,7 @@ import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
+import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.IdIssuing;
@@ -61,6 +62,7 @@ final class GenerateService {
   private final RequestIds requestIds;
   private final BlockingExecutor executor;
   private final CorsPolicy crossOrigin;
+  private final @Nullable Forwarder forwarder;
   private final CachedTimeFormat expiries = new CachedTimeFormat(DateTimeFormatter.ISO_INSTANT);
   private final FastThreadLocal<IdText> texts =
       new FastThreadLocal<>() {
@@ -76,11 +78,27 @@ final class GenerateService {
       RequestIds requestIds,
       BlockingExecutor executor,
       CorsPolicy crossOrigin) {
+    this(issuing, contexts, requestIds, executor, crossOrigin, null);
+  }
+
+  GenerateService(
+      IdIssuing issuing,
+      RequestContexts contexts,
+      RequestIds requestIds,
+      BlockingExecutor executor,
+      CorsPolicy crossOrigin,
+      @Nullable Forwarder forwarder) {
+    this.forwarder = forwarder;
     this.issuing = issuing;
     this.contexts = contexts;
     this.requestIds = requestIds;
     this.executor = executor;
     this.crossOrigin = crossOrigin;
+  }
+
+  /** Returns null on a voter. */
+  @Nullable Forwarder forwarder() {
+    return forwarder;
   }
 
   /** Returns a request factory for one connection. */
@@ -116,7 +134,8 @@ final class GenerateService {
   /** Serves a request from memory, or returns null if it has to wait. */
   @Nullable HttpReply tryIssue(
       RequestEnvelope envelope, GenerateRequest parsed, ByteBufAllocator allocator) {
-    if (parsed.request().idempotency() != null) {
+    if (parsed.request().idempotency() != null
+        || (forwarder != null && !parsed.request().isPlain())) {
       return null;
     }
     IdText text = beginBody(parsed);
@@ -155,13 +174,24 @@ final class GenerateService {
   /**
    * Serves a request that has to wait.
    *
+   * @param body the body of the request, in case it has to be forwarded
    * @param callback receives the response, on the connection's event loop
    */
   void issue(
       ChannelHandlerContext context,
       RequestEnvelope envelope,
       GenerateRequest parsed,
+      byte[] body,
       Consumer<HttpReply> callback) {
+    if (forwarder != null && !parsed.request().isPlain()) {
+      forwarder.send(
+          context.channel(),
+          envelope.head(),
+          envelope.id(),
+          body,
+          new ForwardedReply(envelope, callback));
+      return;
+    }
     var _ =
         start(envelope, parsed.request().named(envelope.id()))
             .handleAsync(

@@ -10,7 +10,9 @@ import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
+import io.tidemark.http.problem.ApiError;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the requests for {@link GenerateHandler} and identifies their callers. One instance per
@@ -65,6 +67,12 @@ final class RequestEnvelopes {
             begun.id(),
             begun.startNanos(),
             begun.crossOrigin());
+  }
+
+  /** Returns the response if the headers of the latest request determine it, or else null. */
+  @Nullable HttpReply earlyResponse(RequestEnvelope latest) {
+    ApiError refusal = contexts.refusal();
+    return refusal != null ? HttpReply.problem(latest, refusal) : latest.earlyResponse();
   }
 
   private Map<String, String> crossOrigin(HttpRequest head) {

@@ -19,7 +19,7 @@ final class RequestRunnerTest {
     RequestRunner exchanges =
         new RequestRunner(
             new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-            new AuthenticationFilter(new FakeAdmission()),
+            new AuthenticationFilter(new FakeAdmission(), new RequestContexts(new FakeAdmission())),
             (_, _) -> {},
             new ResponseFactory(() -> 0, CorsPolicy.NONE),
             () -> 0,

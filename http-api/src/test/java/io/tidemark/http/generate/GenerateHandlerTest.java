@@ -38,6 +38,7 @@ import io.tidemark.http.edge.MalformedHeadHandler;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
@@ -186,7 +187,8 @@ final class GenerateHandlerTest {
                 new BlockingExecutor(new BlockingLimit(1)),
                 CorsPolicy.NONE,
                 InstantSource.system(),
-                () -> 0)
+                () -> 0,
+                null)
             .specializeForChannel(connection, NettyServerCustomizer.ChannelRole.CONNECTION);
     route.onInitialPipelineBuilt();
     route.onStreamPipelineBuilt();

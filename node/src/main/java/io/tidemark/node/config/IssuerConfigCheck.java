@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds an issuer's configuration from settings, or reports all of their errors. */
 final class IssuerConfigCheck {
-  private static final ConfigKey ADVERTISE = new ConfigKey("advertise");
+
   private static final int NAME_LENGTH_MAX = 63;
 
   /** An issuer's settings, other than the limits. */
@@ -27,7 +27,7 @@ final class IssuerConfigCheck {
       Set.of(
           ConfigKey.NAME,
           ConfigKey.HTTP,
-          ADVERTISE,
+          ConfigKey.ADVERTISE,
           ConfigKey.REDIS,
           ConfigKey.PEERS,
           ConfigKey.ZONE,
@@ -140,8 +140,9 @@ final class IssuerConfigCheck {
   }
 
   private @Nullable HostPort advertised(HostPort http) {
-    if (isSet(ADVERTISE)) {
-      return shared.parsed(ADVERTISE, text -> address(text, http.port()), "10.0.0.7:8080");
+    if (isSet(ConfigKey.ADVERTISE)) {
+      return shared.parsed(
+          ConfigKey.ADVERTISE, text -> address(text, http.port()), "10.0.0.7:8080");
     }
     if (!http.isWildcard()) {
       return http;
@@ -200,7 +201,7 @@ final class IssuerConfigCheck {
     }
     values.put(ConfigKey.NAME.path(), config.name().value());
     values.put(ConfigKey.HTTP.path(), config.http().toString());
-    values.put(ADVERTISE.path(), config.advertisedHttp().toString());
+    values.put(ConfigKey.ADVERTISE.path(), config.advertisedHttp().toString());
     values.put(ConfigKey.PEER_TLS_MODE.path(), config.peerTls().mode().toString());
     return values;
   }

@@ -25,7 +25,7 @@ public interface IssuerExchange {
         @Override
         public CompletableFuture<IssuerWatch.Response> watch(IssuerWatch.Request request) {
           return CompletableFuture.completedFuture(
-              new IssuerWatch.Response(false, 0, null, false, ""));
+              new IssuerWatch.Response(false, 0, null, false, null));
         }
       };
 

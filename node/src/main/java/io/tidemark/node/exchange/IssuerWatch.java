@@ -26,12 +26,25 @@ public final class IssuerWatch {
    * @param changed whether the issuer should poll
    * @param leader the leader that the voter knows, if any
    * @param serving whether the voter accepts clients' requests
-   * @param httpAddress where it does
+   * @param http where it does; null unless the issuer is registered
    */
   public record Response(
       boolean changed,
       long replicatedMillis,
       @Nullable String leader,
       boolean serving,
-      String httpAddress) {}
+      @Nullable Http http) {}
+
+  /**
+   * How to forward requests to a voter.
+   *
+   * @param certificates the SHA-256 fingerprints of its HTTPS certificates; empty for plain HTTP
+   * @param key its forwarding key
+   */
+  public record Http(String address, List<String> certificates, String key) {
+    @Override
+    public String toString() {
+      return address;
+    }
+  }
 }

@@ -22,6 +22,7 @@ import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.service.ForwardingKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HashSet;
@@ -51,7 +52,7 @@ public final class IssuerService implements IssuerExchange {
   private final ChangeFeed feed;
   private final IssuerUpdates updates;
   private final Acknowledgements acknowledgements;
-  private final String httpAddress;
+  private final HttpPort http;
   private final BooleanSupplier serving;
   private final Set<String> staleTokenIssuers = ConcurrentHashMap.newKeySet();
 
@@ -72,7 +73,7 @@ public final class IssuerService implements IssuerExchange {
     this.feed = feed;
     this.updates = new IssuerUpdates(beginsClosed, config.limits().holdMillisMax());
     this.acknowledgements = new Acknowledgements(nanos);
-    this.httpAddress = config.httpAddress().toString();
+    this.http = new HttpPort(config.httpAddress(), config.tls(), nanos);
     this.serving = serving;
   }
 
@@ -89,6 +90,11 @@ public final class IssuerService implements IssuerExchange {
   /** Returns whether an issuer has seen an unknown key of this token issuer since the last call. */
   public boolean takeStale(IssuerName tokenIssuer) {
     return staleTokenIssuers.remove(tokenIssuer.value());
+  }
+
+  /** Returns the key that issuers sign forwarded requests with. */
+  public ForwardingKey forwardingKey() {
+    return http.key();
   }
 
   @Override
@@ -173,7 +179,10 @@ public final class IssuerService implements IssuerExchange {
                   state.read(view -> view.cluster().replicatedTimeMillis()),
                   leader == null ? null : leader.value(),
                   serving.getAsBoolean(),
-                  httpAddress);
+                  state.read(
+                          view -> find(view, request.incarnation(), request.processNonce()) != null)
+                      ? http.describe()
+                      : null);
             },
             Thread::startVirtualThread);
   }

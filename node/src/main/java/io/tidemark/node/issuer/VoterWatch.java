@@ -2,13 +2,16 @@ package io.tidemark.node.issuer;
 
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.IssuerWatch;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.service.Forwarding;
+import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.lang.annotation.Target;
+import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +46,14 @@ public final class VoterWatch implements Forwarding, Runnable {
 
   /** The voter that is known to serve. */
   private volatile @Nullable Chosen chosen;
+
+  /**
+   * The last voter that responded. If none is serving, it can still report the cluster's status.
+   */
+  private volatile @Nullable Target responsive;
+
+  /** The voters whose last watch failed. */
+  private final Set<NodeName> silent = ConcurrentHashMap.newKeySet();
 
   /** The watch in flight, which is abandoned when its voter is reported to have failed. */
   private volatile CompletableFuture<IssuerWatch.Response> running = new CompletableFuture<>();
@@ -81,6 +92,11 @@ public final class VoterWatch implements Forwarding, Runnable {
     IssuerWatch.Response response = send(voter);
     String leader = response == null ? null : response.leader();
     log.observeLeader(leader == null ? null : new NodeName(leader));
+    Target target = response == null ? null : target(voter, response.http());
+    Target before = responsive;
+    if (target != null || (before != null && before.name().equals(voter.name()))) {
+      responsive = target;
+    }
     if (response == null || leader == null) {
       leave(voter);
       return false;
@@ -89,12 +105,25 @@ public final class VoterWatch implements Forwarding, Runnable {
     boolean current =
         !response.changed()
             || log.readPoint(POLL_MILLIS_MAX).join() instanceof ReplicatedLog.ReadPoint.Reached;
-    if (response.serving()) {
-      choose(new Chosen(voter, new Target(voter.name(), response.httpAddress())));
-    } else {
+    if (!response.serving() || target == null) {
       leave(voter);
+      return false;
     }
-    return current && response.serving();
+    choose(new Chosen(voter, target));
+    return current;
+  }
+
+  /** Resolves the address here, because the threads that forward requests must not block. */
+  private static @Nullable Target target(Voters.Voter voter, IssuerWatch.@Nullable Http http) {
+    if (http == null) {
+      return null;
+    }
+    HostPort address = HostPort.parse(http.address());
+    return new Target(
+        voter.name(),
+        new InetSocketAddress(address.host(), address.port()),
+        http.certificates(),
+        new ForwardingKey(http.key()));
   }
 
   private IssuerWatch.@Nullable Response send(Voters.Voter voter) throws InterruptedException {
@@ -110,8 +139,13 @@ public final class VoterWatch implements Forwarding, Runnable {
     running =
         voters.call(voter, PeerRpc.ISSUER_WATCH, request, waitMillis + RESPONSE_MILLIS_MAX).copy();
     try {
-      return running.get();
-    } catch (ExecutionException | CancellationException e) {
+      IssuerWatch.Response response = running.get();
+      silent.remove(voter.name());
+      return response;
+    } catch (ExecutionException e) {
+      silent.add(voter.name());
+      return null;
+    } catch (CancellationException e) {
       return null;
     }
   }
@@ -141,7 +175,18 @@ public final class VoterWatch implements Forwarding, Runnable {
     }
     return request
         .completeOnTimeout(Result.failure(NO_VOTER), requestMillisMax, TimeUnit.MILLISECONDS)
-        .whenComplete((_, _) -> waiting.remove(request));
+        .whenComplete((_, _) -> waiting.remove(request))
+        .thenApply(this::orResponsive);
+  }
+
+  private Result<Target> orResponsive(Result<Target> found) {
+    Target fallback = responsive;
+    return found instanceof Result.Success || fallback == null ? found : Result.of(fallback);
+  }
+
+  @Override
+  public boolean isSilent(Target target) {
+    return silent.contains(target.name());
   }
 
   @Override

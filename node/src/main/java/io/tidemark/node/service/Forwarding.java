@@ -2,16 +2,31 @@ package io.tidemark.node.service;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.service.request.Result;
+import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Where an issuer sends the requests that it can't serve itself. Thread-safe; never blocks. */
 public interface Forwarding {
-  /** Completes with a voter that is serving, or with a failure within the request timeout. */
+  /**
+   * Completes within the request timeout, with a voter that is serving, or else with one that at
+   * least responds, or else with a failure.
+   */
   CompletableFuture<Result<Target>> target();
 
   /** Reports that a voter is unreachable or not serving, so that another one is chosen. */
   void failed(Target target);
 
-  /** A voter, and its HTTP address as {@code HOST:PORT}. */
-  record Target(NodeName name, String httpAddress) {}
+  /** Returns whether a voter has stopped responding, so that waiting for it is pointless. */
+  boolean isSilent(Target target);
+
+  /**
+   * A voter's HTTP port.
+   *
+   * @param address resolved, so that connecting never blocks
+   * @param certificates the SHA-256 fingerprints, in hexadecimal, of the certificates that it may
+   *     present; empty if it serves plain HTTP
+   */
+  record Target(
+      NodeName name, InetSocketAddress address, List<String> certificates, ForwardingKey key) {}
 }

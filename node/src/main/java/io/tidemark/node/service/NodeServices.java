@@ -34,4 +34,9 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
   default @Nullable Forwarding forwarding() {
     return null;
   }
+
+  /** Returns the key that forwarded requests must be signed with; null while none are accepted. */
+  default @Nullable ForwardingKey forwardingKey() {
+    return null;
+  }
 }

@@ -1,4 +1,4 @@
-package io.tidemark.http.generate;
+package io.tidemark.http.edge;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * The interim response to a request with {@code Expect: 100-continue} (RFC 9110 section 10.1.1).
  */
-final class ContinueResponse {
+public final class ContinueResponse {
 
   private static final FullHttpResponse CONTINUE =
       new DefaultFullHttpResponse(
@@ -29,7 +29,7 @@ final class ContinueResponse {
    * Sends {@code 100 Continue}. It bypasses the HTTP/1 codec, which would treat it as the final
    * response to the request.
    */
-  static void send(ChannelHandlerContext context) {
+  public static void send(ChannelHandlerContext context) {
     ChannelHandlerContext codec = context.pipeline().context(HttpServerCodec.class);
     var _ =
         codec == null

@@ -1,0 +1,18 @@
+package io.tidemark.http.forward;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpResponse;
+import io.tidemark.http.problem.ApiError;
+
+/**
+ * Receives the response to a forwarded request, on the client's event loop: {@link #head}, then
+ * {@link #content} until the last part. {@link #failed} can end it at any point.
+ */
+public interface ResponseSink {
+  void head(HttpResponse head);
+
+  /** Takes ownership of a part of the body. */
+  void content(ByteBuf part, boolean last);
+
+  void failed(ApiError error);
+}
