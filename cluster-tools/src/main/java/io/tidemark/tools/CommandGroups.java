@@ -13,7 +13,7 @@ final class CommandGroups implements IHelpSectionRenderer {
 
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Run Tidemark", List.of("demo", "server", "issuer", "config")),
+          new Group("Run Tidemark", List.of("demo", "server", "issuer", "config", "kubernetes")),
           new Group(
               "IDs and namespaces",
               List.of("generate", "decode", "namespace", "documents", "gaps")),

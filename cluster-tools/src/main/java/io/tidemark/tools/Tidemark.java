@@ -18,6 +18,7 @@ import io.tidemark.tools.encryption.EncryptionCommand;
 import io.tidemark.tools.event.EventsCommand;
 import io.tidemark.tools.ids.DecodeCommand;
 import io.tidemark.tools.ids.GenerateCommand;
+import io.tidemark.tools.kubernetes.KubernetesCommand;
 import io.tidemark.tools.lease.LeaseCommand;
 import io.tidemark.tools.namespace.GapsCommand;
 import io.tidemark.tools.namespace.NamespaceCommand;
@@ -136,6 +137,7 @@ public final class Tidemark implements Runnable {
       case "completion" -> new CompletionCommand();
       case "config" -> ConfigCommand.commandLine(environment);
       case "certs" -> new CertsCommand();
+      case "kubernetes" -> new KubernetesCommand();
       case "encryption" -> new EncryptionCommand();
       case "namespace" -> new NamespaceCommand();
       case "access" -> new AccessCommand();

@@ -1,0 +1,79 @@
+package io.tidemark.tools.kubernetes;
+
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.cluster.reconcile.Progress;
+import io.tidemark.tools.cluster.reconcile.Reconciler;
+import io.tidemark.tools.cluster.reconcile.Target;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tidemark kubernetes operate}. */
+@Command(
+    name = "operate",
+    description =
+        "Record the cluster id, supply the chart's API keys, and keep the voters as ordered. Runs"
+            + " until it is stopped.",
+    footer = {
+      "",
+      "Example:",
+      "  tidemark kubernetes operate --name tidemark --api-key monitor \\",
+      "      --domain tidemark-peers.ids.svc.cluster.local"
+    })
+final class OperateCommand extends PodCommand {
+  private static final long PAUSE_SECONDS = 2;
+
+  @Mixin private ReleaseOptions options;
+  @Mixin private ClientOptions client;
+
+  @Option(
+      names = "--domain",
+      required = true,
+      paramLabel = "DOMAIN",
+      description = "The full name of the voters' headless Service.")
+  private String domain = "";
+
+  @Option(
+      names = "--api-key",
+      paramLabel = "ROLE",
+      description = "Keep a key with this role in the Secret NAME-ROLE-key. Repeatable.")
+  private List<String> roles = new ArrayList<>();
+
+  private String reported = "";
+
+  @Override
+  void run() throws IOException, InterruptedException {
+    Operator operator = new Operator(options.connect(), domain, client::call, this::step);
+    while (true) {
+      try {
+        operator.round(roles);
+      } catch (IOException e) {
+        report(String.valueOf(e.getMessage()));
+      }
+      TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+    }
+  }
+
+  private boolean step(String voters) {
+    Progress progress =
+        new Reconciler(client::endpoints, System::nanoTime).step(Target.parse(voters, true));
+    report(
+        switch (progress) {
+          case Progress.Reached _ -> "reconciled: the voters are " + voters;
+          case Progress.Changed changed -> "done: " + changed.change().text();
+          case Progress.Waiting waiting -> "waiting: " + waiting.reason();
+        });
+    return progress instanceof Progress.Reached;
+  }
+
+  private void report(String news) {
+    if (!news.equals(reported)) {
+      print(news);
+      reported = news;
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package io.tidemark.tools.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.api.access.KeyRequest;
+import io.tidemark.http.api.access.RoleGrant;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Keeps a cluster as its record describes it. Nothing else in the chart changes the members, so a
+ * repair can't undo a scale-down.
+ */
+final class Operator {
+  private final Release release;
+  private final String domain;
+  private final Function<ApiCall, ApiResult> cluster;
+  private final Predicate<String> step;
+
+  /**
+   * @param step makes at most one change towards a list of voters, and returns whether the voters
+   *     equal it
+   */
+  Operator(
+      Release release,
+      String domain,
+      Function<ApiCall, ApiResult> cluster,
+      Predicate<String> step) {
+    this.release = release;
+    this.domain = domain;
+    this.cluster = cluster;
+    this.step = step;
+  }
+
+  /**
+   * Records the cluster id, takes a step towards the ordered voters, and supplies a key for each
+   * role.
+   */
+  void round(List<String> roles) throws IOException, InterruptedException {
+    String id = call(ApiCall.get("/v1/cluster")).path("cluster_id").asText("");
+    if (id.isEmpty()) {
+      throw new IOException("the cluster has not formed yet");
+    }
+    ClusterRecord record = ClusterRecord.read(release);
+    if (!record.hasCluster()) {
+      record.with(ClusterRecord.CLUSTER_ID, id).save();
+      record = ClusterRecord.read(release);
+    }
+    if (!record.get(ClusterRecord.CLUSTER_ID).equals(id)) {
+      throw new IOException(
+          "the voters belong to cluster %s, but ConfigMap %s-cluster names %s; nothing is changed until they agree"
+              .formatted(id, release.name(), record.get(ClusterRecord.CLUSTER_ID)));
+    }
+    reconcile(record);
+    for (String role : roles) {
+      supplyKey(role, id);
+    }
+  }
+
+  private void reconcile(ClusterRecord record) throws IOException, InterruptedException {
+    int voters = record.voters();
+    if (!step.test(release.peers(voters, domain))) {
+      return;
+    }
+    ClusterRecord reached =
+        record
+            .with(ClusterRecord.MEMBERS_MAX, voters)
+            .with(
+                ClusterRecord.PEERS,
+                release.peers(Math.min(voters, ClusterRecord.FOUNDERS_MAX), domain));
+    if (!reached.equals(record)) {
+      reached.save(); // Fails if another number was ordered during the round.
+    }
+  }
+
+  /** Creates a key, unless its Secret has one of this cluster. A restore revokes all keys. */
+  private void supplyKey(String role, String clusterId) throws IOException, InterruptedException {
+    Release.Secret secret =
+        release
+            .secret(role + "-key")
+            .orElseThrow(
+                () ->
+                    new IOException(
+                        "Secret %s-%s-key is missing; 'helm upgrade' creates it"
+                            .formatted(release.name(), role)));
+    if (secret.get(ClusterRecord.CLUSTER_ID).equals(clusterId)
+        && !secret.get("api.key").isEmpty()) {
+      return;
+    }
+    KeyRequest request =
+        new KeyRequest(
+            null, "Secret " + secret.name(), List.of(new RoleGrant(role, null)), null, null, null);
+    secret.put("api.key", call(ApiCall.mutation("POST", "/v1/keys", request)).path("key").asText());
+    secret.put(ClusterRecord.CLUSTER_ID, clusterId);
+    release.save(secret);
+  }
+
+  private JsonNode call(ApiCall call) throws IOException {
+    ApiResult result = cluster.apply(call);
+    if (result instanceof ApiResult.Response response && response.succeeded()) {
+      return ApiJson.MAPPER.readTree(response.text());
+    }
+    throw new IOException("%s %s failed: %s".formatted(call.method(), call.path(), result.why()));
+  }
+}

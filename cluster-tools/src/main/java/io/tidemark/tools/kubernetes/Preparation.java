@@ -1,0 +1,153 @@
+package io.tidemark.tools.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.access.ApiKeyGenerator;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** What must happen before Helm changes the pods. Every step is safe to repeat. */
+final class Preparation {
+  private static final long POLL_MILLIS = 250;
+
+  private final Release release;
+  private final Duration waitMax;
+  private final Consumer<String> log;
+
+  Preparation(Release release, Duration waitMax, Consumer<String> log) {
+    this.release = release;
+    this.waitMax = waitMax;
+    this.log = log;
+  }
+
+  /**
+   * Creates the cluster's record if it is missing.
+   *
+   * @param backup the backup to restore, or an empty string. A restored cluster has one founder,
+   *     because a volume with the backup may be reachable from only one zone.
+   */
+  void record(int voters, String domain, String backup)
+      throws IOException, InterruptedException, RefusedException {
+    Optional<ClusterRecord> found = ClusterRecord.find(release);
+    if (found.isPresent()) {
+      boolean restoring =
+          !found.get().hasCluster() && !found.get().get(ClusterRecord.RESTORED_FROM).isEmpty();
+      if ((restoring || !backup.isEmpty())
+          && !found.get().get(ClusterRecord.RESTORED_FROM).equals(backup)) {
+        throw leftOver("ConfigMap %s-cluster".formatted(release.name()));
+      }
+      return;
+    }
+    int membersMax = voters;
+    for (int ordinal = 0; ordinal < Release.VOTERS_MAX; ordinal++) {
+      if (release.api().get(Release.CLAIMS, release.claim(ordinal)).isPresent()) {
+        if (!backup.isEmpty()) {
+          throw leftOver("claim " + release.claim(ordinal));
+        }
+        membersMax = Math.max(membersMax, ordinal + 1);
+      }
+    }
+    int founders = backup.isEmpty() ? Math.min(voters, ClusterRecord.FOUNDERS_MAX) : 1;
+    ClusterRecord record =
+        new ClusterRecord(release, release.newObject("ConfigMap", "cluster"))
+            .with(ClusterRecord.CLUSTER_ID, "")
+            .with(ClusterRecord.PEERS, release.peers(founders, domain))
+            .with(ClusterRecord.VOTERS, voters)
+            .with(ClusterRecord.MEMBERS_MAX, membersMax)
+            .with(ClusterRecord.RESTORED_FROM, backup);
+    release.api().create("configmaps", record.object());
+  }
+
+  private RefusedException leftOver(String object) {
+    return new RefusedException(
+        "%s belongs to another cluster or restore, and a restore creates a new cluster; uninstall, delete ConfigMap %2$s-cluster and the claims data-%2$s-N, and install again"
+            .formatted(object, release.name()));
+  }
+
+  void rootKey() throws IOException, InterruptedException, RefusedException {
+    key("root", () -> ApiKeyGenerator.forNewCluster(new SecureRandom()).reveal());
+  }
+
+  void masterKey() throws IOException, InterruptedException, RefusedException {
+    key("master", () -> MasterKey.generate().reveal());
+  }
+
+  private void key(String kind, Supplier<String> generator)
+      throws IOException, InterruptedException, RefusedException {
+    String suffix = kind + "-key";
+    if (release.secret(suffix).isPresent()) {
+      return;
+    }
+    ClusterRecord record = ClusterRecord.read(release);
+    if (record.hasCluster()) {
+      throw new RefusedException(
+          "Secret %1$s-%2$s is missing, but cluster %3$s exists, and a new %4$s key would not fit its data; create the Secret from your copy: kubectl create secret generic %1$s-%2$s --from-file=%4$s.key"
+              .formatted(release.name(), suffix, record.get(ClusterRecord.CLUSTER_ID), kind));
+    }
+    if (release.createSecret(suffix, Map.of(kind + ".key", generator.get() + "\n"))) {
+      log.accept("created Secret %s-%s".formatted(release.name(), suffix));
+    }
+  }
+
+  /** Orders a number of voters, and returns when the StatefulSet may have that many pods. */
+  void scale(int voters) throws IOException, InterruptedException {
+    if (ClusterRecord.read(release).voters() != voters) {
+      await(
+          () -> ClusterRecord.read(release).hasCluster(),
+          "the cluster has not formed, so its number of voters can't change; keep the number, or uninstall and delete ConfigMap %s-cluster"
+              .formatted(release.name()));
+      ClusterRecord record = ClusterRecord.read(release);
+      for (int ordinal = record.membersMax(); ordinal < voters; ordinal++) {
+        discardVolume(ordinal);
+      }
+      record
+          .with(ClusterRecord.VOTERS, voters)
+          .with(ClusterRecord.MEMBERS_MAX, Math.max(voters, record.membersMax()))
+          .save();
+      log.accept("ordered %d voters instead of %d".formatted(voters, record.voters()));
+    }
+    await(
+        () -> ClusterRecord.read(release).membersMax() <= voters,
+        "the cluster may still have more than %d members, so their pods must stay; see the log of Deployment %s-reconciler. If you are reinstalling, use the previous number of voters first"
+            .formatted(voters, release.name()));
+  }
+
+  /** Deletes the claim of a removed member, whose data could never join again. */
+  private void discardVolume(int ordinal) throws IOException, InterruptedException {
+    String claim = release.claim(ordinal);
+    Optional<JsonNode> old = claimId(claim);
+    if (old.isPresent()) {
+      release.api().delete(Release.CLAIMS, claim);
+      release.api().delete("pods", release.voter(ordinal)); // A pod would hold the claim.
+      await(
+          () -> !claimId(claim).equals(old),
+          "claim %s of a removed member is still being deleted; try again when it is gone"
+              .formatted(claim));
+      log.accept("deleted claim %s of a removed member".formatted(claim));
+    }
+  }
+
+  private Optional<JsonNode> claimId(String claim) throws IOException, InterruptedException {
+    return release.api().get(Release.CLAIMS, claim).map(object -> object.at("/metadata/uid"));
+  }
+
+  private interface Condition {
+    boolean holds() throws IOException, InterruptedException;
+  }
+
+  private void await(Condition condition, String failure) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    while (!condition.holds()) {
+      if (System.nanoTime() - start >= waitMax.toNanos()) {
+        throw new IOException(failure);
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
+    }
+  }
+}

@@ -1,0 +1,12 @@
+package io.tidemark.tools.kubernetes;
+
+/**
+ * A step would endanger the cluster's data. Repeating it doesn't help; the message says what does.
+ */
+final class RefusedException extends Exception {
+  private static final long serialVersionUID = 1L;
+
+  RefusedException(String message) {
+    super(message);
+  }
+}

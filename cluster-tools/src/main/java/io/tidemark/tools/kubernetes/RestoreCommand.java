@@ -1,0 +1,105 @@
+package io.tidemark.tools.kubernetes;
+
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.config.KeyFile;
+import io.tidemark.tools.snapshot.SnapshotCommand;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark kubernetes restore}. */
+@Command(
+    name = "restore",
+    description = {
+      "Restore the first voter from a backup, and record the new cluster's id.",
+      "Does nothing once an id is recorded, because a second restore could issue IDs again."
+    },
+    footer = {
+      "",
+      "Example:",
+      "  tidemark kubernetes restore --name tidemark --data-dir /var/lib/tidemark/node \\",
+      "      --root-key-file root.key -- tidemark.snapshot --raise-by 1000000 --old-cluster-stopped"
+    })
+final class RestoreCommand extends PodCommand {
+  @Mixin private ReleaseOptions options;
+
+  @Option(
+      names = "--data-dir",
+      required = true,
+      paramLabel = "DIR",
+      description = "The data directory to create.")
+  private Path dataDir = Path.of("");
+
+  @Option(
+      names = "--root-key-file",
+      required = true,
+      paramLabel = "FILE",
+      description = "The file with the new cluster's root key.")
+  private Path rootKey = Path.of("");
+
+  @Parameters(
+      paramLabel = "ARGUMENT",
+      arity = "1..*",
+      description = "After --, the backup and the options for 'snapshot restore'.")
+  private List<String> arguments = List.of();
+
+  @Override
+  void run() throws IOException, InterruptedException, RefusedException {
+    restore(options.connect());
+  }
+
+  void restore(Release release) throws IOException, InterruptedException, RefusedException {
+    ClusterRecord record = ClusterRecord.read(release);
+    if (record.hasCluster()) {
+      print(
+          "cluster %s exists, so nothing is restored"
+              .formatted(record.get(ClusterRecord.CLUSTER_ID)));
+      return;
+    }
+    if (Files.exists(dataDir)) {
+      throw new RefusedException(
+          "claim %s has data, but no cluster id is recorded; uninstall, delete the claim and ConfigMap %s-cluster, and install again"
+              .formatted(release.claim(0), release.name()));
+    }
+    // The voter must never find half a restore.
+    Path staging = dataDir.resolveSibling("restoring");
+    deleteTree(staging);
+    List<String> words = new ArrayList<>(List.of("restore", "--output=json"));
+    words.add("--data-dir=" + staging);
+    words.add("--name=" + release.voter(0));
+    words.add("--peers=" + record.get(ClusterRecord.PEERS));
+    words.add("--root-key-hash=" + KeyFile.readRoot(rootKey).text());
+    words.addAll(arguments);
+    String report = capture(new SnapshotCommand(), words);
+    Files.move(staging, dataDir, StandardCopyOption.ATOMIC_MOVE);
+    try (FileChannel volume =
+        FileChannel.open(dataDir.resolveSibling("."), StandardOpenOption.READ)) {
+      volume.force(true);
+    }
+    record
+        .with(ClusterRecord.CLUSTER_ID, ApiJson.MAPPER.readTree(report).path("cluster_id").asText())
+        .save();
+    print(report);
+  }
+
+  private static void deleteTree(Path directory) throws IOException {
+    if (Files.exists(directory)) {
+      try (Stream<Path> files = Files.walk(directory)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
+    }
+  }
+}

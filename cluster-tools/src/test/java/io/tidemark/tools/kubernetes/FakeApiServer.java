@@ -1,0 +1,101 @@
+package io.tidemark.tools.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.tidemark.http.json.ApiJson;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** An API server on loopback that stores objects and checks tokens and resource versions. */
+final class FakeApiServer implements AutoCloseable {
+  static final String TOKEN = "first";
+  private static final String NAMESPACE = "/api/v1/namespaces/ids/";
+
+  final Map<String, ObjectNode> objects = new ConcurrentHashMap<>();
+  private final HttpServer server;
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final Path account;
+  private int version;
+
+  FakeApiServer(Path account) throws IOException {
+    this.account = account;
+    Files.writeString(account.resolve("namespace"), "ids");
+    Files.writeString(account.resolve("token"), TOKEN);
+    server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    server.createContext("/", this::handle);
+    server.start();
+  }
+
+  Release release() throws IOException {
+    return new Release(
+        new ApiServer(
+            http, URI.create("http://127.0.0.1:" + server.getAddress().getPort()), account),
+        "tm");
+  }
+
+  /** Stores an object under a path such as {@code secrets/NAME}. */
+  synchronized ObjectNode put(String path, ObjectNode object) {
+    String next = String.valueOf(++version);
+    ObjectNode metadata = object.withObjectProperty("metadata").put("resourceVersion", next);
+    metadata.putIfAbsent("uid", metadata.textNode(next));
+    objects.put(path, object);
+    return object;
+  }
+
+  private synchronized void handle(HttpExchange exchange) throws IOException {
+    String path = exchange.getRequestURI().getPath().replace(NAMESPACE, "").replace("/api/v1/", "");
+    boolean known =
+        ("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"));
+    int status =
+        known
+            ? apply(
+                exchange.getRequestMethod(),
+                path,
+                ApiJson.MAPPER.readTree(exchange.getRequestBody()))
+            : 401;
+    byte[] body =
+        (status == 200 ? String.valueOf(objects.get(path)) : "{}").getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(status, body.length);
+    exchange.getResponseBody().write(body);
+    exchange.close();
+  }
+
+  private int apply(String method, String path, JsonNode body) {
+    String target = method.equals("POST") ? path + "/" + body.at("/metadata/name").asText() : path;
+    ObjectNode old = objects.get(target);
+    if (method.equals("POST")) {
+      if (old != null) {
+        return 409;
+      }
+      put(target, (ObjectNode) body);
+      return 201;
+    }
+    if (old == null) {
+      return 404;
+    }
+    if (method.equals("PUT")) {
+      if (!old.at("/metadata/resourceVersion").equals(body.at("/metadata/resourceVersion"))) {
+        return 409;
+      }
+      put(target, (ObjectNode) body);
+    } else if (method.equals("DELETE")) {
+      objects.remove(target);
+    }
+    return 200;
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    http.shutdownNow();
+  }
+}

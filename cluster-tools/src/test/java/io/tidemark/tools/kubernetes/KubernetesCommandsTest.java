@@ -1,0 +1,299 @@
+package io.tidemark.tools.kubernetes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.config.NodeUri;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.Endpoint;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+final class KubernetesCommandsTest {
+  private static final String DOMAIN = "tm-peers";
+  private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
+
+  @TempDir Path directory;
+  private FakeApiServer kubernetes;
+  private Release release;
+  private Preparation preparation;
+  private String clusterId = "first";
+  private int keysCreated;
+
+  @BeforeEach
+  void start() throws IOException {
+    kubernetes = new FakeApiServer(directory);
+    release = kubernetes.release();
+    preparation = new Preparation(release, Duration.ZERO, _ -> {});
+  }
+
+  @AfterEach
+  void stop() {
+    kubernetes.close();
+  }
+
+  private void prepare(int voters) throws Exception {
+    preparation.record(voters, DOMAIN, "");
+    preparation.masterKey();
+    preparation.rootKey();
+    certificates(0).create();
+    certificates(0).renew();
+    preparation.scale(voters);
+  }
+
+  private Certificates certificates(int day) {
+    return new Certificates(release, NOW.plus(Duration.ofDays(day)), _ -> {});
+  }
+
+  private Operator operator(Predicate<String> step) {
+    return new Operator(
+        release,
+        DOMAIN,
+        call ->
+            new ApiResult.Response(
+                Endpoint.parse("http://127.0.0.1:1"),
+                200,
+                call.path().equals("/v1/keys")
+                    ? "{\"key\":\"key%d\"}".formatted(++keysCreated)
+                    : "{\"cluster_id\":\"%s\"}".formatted(clusterId)),
+        step);
+  }
+
+  private void install(int voters) throws Exception {
+    prepare(voters);
+    settle();
+  }
+
+  private void settle() throws Exception {
+    operator(_ -> true).round(List.of());
+  }
+
+  private Release.Secret secret(String suffix) throws Exception {
+    return release.secret(suffix).orElseThrow();
+  }
+
+  private static void assertFails(Class<? extends Exception> type, String part, Executable step) {
+    String message = String.valueOf(assertThrows(type, step).getMessage());
+    assertTrue(message.contains(part), message);
+  }
+
+  private void add(String path) {
+    kubernetes.put(path, ApiJson.MAPPER.createObjectNode());
+  }
+
+  @Test
+  void aSecondRunChangesNothing() throws Exception {
+    install(3);
+    Map<String, ObjectNode> before = Map.copyOf(kubernetes.objects);
+    install(3);
+    assertEquals(before, kubernetes.objects);
+    assertEquals(
+        Set.of(
+            "configmaps/tm-cluster",
+            "secrets/tm-root-key",
+            "secrets/tm-master-key",
+            "secrets/tm-authority",
+            "secrets/tm-voter-tls",
+            "secrets/tm-issuer-tls"),
+        before.keySet());
+  }
+
+  @Test
+  void eachSecretHoldsOnlyTheKeysOfItsPods() throws Exception {
+    prepare(3);
+    assertEquals(
+        Set.of("authority.crt", "issuer.crt", "issuer.key"),
+        secret("issuer-tls").object().path("data").properties().stream()
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet()));
+    assertEquals("", secret("voter-tls").get("authority.key"));
+    assertTrue(NodeUri.isIssuer(Certificates.certificate(secret("issuer-tls"), "issuer")));
+    assertEquals(
+        Optional.of(new NodeName("tm-4")),
+        NodeUri.in(Certificates.certificate(secret("voter-tls"), "tm-4")));
+  }
+
+  @Test
+  void aLostSecretOfAnExistingClusterIsNotInvented() throws Exception {
+    install(3);
+    for (String name : List.of("tm-authority", "tm-root-key", "tm-master-key")) {
+      kubernetes.objects.remove("secrets/" + name);
+      assertFails(RefusedException.class, name + " is missing", () -> prepare(3));
+      assertFalse(kubernetes.objects.containsKey("secrets/" + name));
+    }
+  }
+
+  @Test
+  void certificatesAreRenewedBeforeTheyExpireAndKeepTheirKeys() throws Exception {
+    prepare(3);
+    X509Certificate old = Certificates.certificate(secret("voter-tls"), "tm-0");
+    certificates(240).renew();
+    assertEquals(old, Certificates.certificate(secret("voter-tls"), "tm-0"));
+    certificates(250).renew();
+    X509Certificate renewed = Certificates.certificate(secret("voter-tls"), "tm-0");
+    renewed.verify(Certificates.certificate(secret("voter-tls"), "authority").getPublicKey());
+    assertEquals(old.getPublicKey(), renewed.getPublicKey());
+    assertEquals(NOW.plus(Duration.ofDays(250 + 365)), renewed.getNotAfter().toInstant());
+    assertEquals(
+        renewed.getNotAfter(),
+        Certificates.certificate(secret("issuer-tls"), "issuer").getNotAfter());
+  }
+
+  @Test
+  void votersAreNotAddedBeforeTheClusterIdIsRecorded() throws Exception {
+    prepare(3);
+    assertFails(IOException.class, "has not formed", () -> prepare(5));
+    assertEquals(3, ClusterRecord.read(release).voters());
+  }
+
+  @Test
+  void aScaleDownSucceedsOnlyAfterTheMembersAreRemoved() throws Exception {
+    install(5);
+    assertFails(IOException.class, "more than 3 members", () -> prepare(3));
+    List<String> targets = new ArrayList<>();
+    operator(voters -> !targets.add(voters)).round(List.of());
+    assertEquals(
+        List.of("tm-0=tm-0.tm-peers:7400,tm-1=tm-1.tm-peers:7400,tm-2=tm-2.tm-peers:7400"),
+        targets);
+    assertFails(IOException.class, "more than 3 members", () -> prepare(3));
+    settle();
+    prepare(3);
+  }
+
+  @Test
+  void aScaleUpDeletesOnlyTheClaimsOfRemovedMembers() throws Exception {
+    install(3);
+    add("persistentvolumeclaims/data-tm-2");
+    add("persistentvolumeclaims/data-tm-3");
+    prepare(5);
+    assertTrue(kubernetes.objects.containsKey("persistentvolumeclaims/data-tm-2"));
+    assertFalse(kubernetes.objects.containsKey("persistentvolumeclaims/data-tm-3"));
+    add("persistentvolumeclaims/data-tm-3");
+    prepare(5);
+    assertTrue(kubernetes.objects.containsKey("persistentvolumeclaims/data-tm-3"));
+  }
+
+  @Test
+  void aRoundThatMissedANewOrderRecordsNothing() throws Exception {
+    install(3);
+    ClusterRecord stale = ClusterRecord.read(release);
+    prepare(5);
+    assertFails(
+        IOException.class,
+        "changed meanwhile",
+        () -> stale.with(ClusterRecord.MEMBERS_MAX, 3).save());
+    assertEquals(5, ClusterRecord.read(release).membersMax());
+  }
+
+  @Test
+  void aSingleFounderLearnsOfTheOthersOnceTheyAreMembers() throws Exception {
+    install(1);
+    prepare(3);
+    assertEquals(release.peers(1, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
+    settle();
+    assertEquals(release.peers(3, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
+  }
+
+  @Test
+  void theRecordedClusterIdNeverChanges() throws Exception {
+    install(3);
+    clusterId = "second";
+    assertFails(IOException.class, "names first", this::settle);
+  }
+
+  @Test
+  void anApiKeyIsCreatedOncePerCluster() throws Exception {
+    install(3);
+    release.createSecret("monitor-key", Map.of("api.key", "revoked", "cluster-id", "earlier"));
+    operator(_ -> false).round(List.of("monitor"));
+    operator(_ -> true).round(List.of("monitor"));
+    assertEquals("key1", secret("monitor-key").get("api.key"));
+  }
+
+  @Test
+  void aRestoreRefusesWhatTheOldClusterLeft() throws Exception {
+    install(3);
+    assertFails(
+        RefusedException.class,
+        "ConfigMap tm-cluster belongs",
+        () -> preparation.record(3, DOMAIN, "a"));
+    kubernetes.objects.remove("configmaps/tm-cluster");
+    add("persistentvolumeclaims/data-tm-1");
+    assertFails(
+        RefusedException.class,
+        "claim data-tm-1 belongs",
+        () -> preparation.record(3, DOMAIN, "a"));
+  }
+
+  @Test
+  void aClusterThatWasRestoredIsNotRestoredAgain() throws Exception {
+    preparation.record(3, DOMAIN, "a");
+    assertEquals(release.peers(1, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
+    settle();
+    preparation.record(3, DOMAIN, "a");
+    RestoreCommand command = new RestoreCommand();
+    StringWriter out = new StringWriter();
+    new CommandLine(command)
+        .setOut(new PrintWriter(out))
+        .parseArgs(
+            "--name=tm",
+            "--data-dir=" + directory.resolve("node"),
+            "--root-key-file=none",
+            "--",
+            "a",
+            "--raise-by=1");
+    command.restore(release);
+    assertTrue(out.toString().contains("nothing is restored"));
+    assertFalse(Files.exists(directory.resolve("node")));
+  }
+
+  @Test
+  void theZoneIsTextEvenIfItLooksLikeANumber() throws Exception {
+    add("nodes/bare");
+    ObjectNode node = ApiJson.MAPPER.createObjectNode();
+    node.putObject("metadata").putObject("labels").put("topology.kubernetes.io/zone", "01");
+    kubernetes.put("nodes/labelled", node);
+    assertEquals("zone: \"01\"\n", ZoneCommand.settings(release.api(), "labelled"));
+    assertEquals("{}\n", ZoneCommand.settings(release.api(), "bare"));
+  }
+
+  @Test
+  void aRefusedRequestIsNotTakenForAMissingObject() throws Exception {
+    Files.writeString(directory.resolve("token"), "expired");
+    assertFails(IOException.class, "status 401", () -> release.secret("master-key"));
+  }
+
+  @Test
+  void onlyTheOldestBackupsAreDeleted() throws Exception {
+    Path oldest = Files.createFile(directory.resolve("tidemark-20291231T230000Z.snapshot"));
+    Path newest = Files.createFile(directory.resolve("tidemark-20300101T010000Z.snapshot"));
+    Path foreign = Files.createFile(directory.resolve("tidemark-0-manual.snapshot"));
+    assertEquals(List.of(newest), BackupCommand.prune(directory, 1));
+    assertFalse(Files.exists(oldest));
+    assertTrue(Files.exists(foreign));
+  }
+}

@@ -1,0 +1,197 @@
+# See docs/operations/kubernetes.md.
+
+image:
+  repository: tidemark
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# Begins the names of all objects. Default: the release's name, plus "-tidemark" unless it contains that. Never change it.
+fullnameOverride: ""
+# The DNS domain of the Kubernetes cluster. Never change it.
+clusterDomain: cluster.local
+
+# manual: "helm rollback" works until you run "tidemark upgrade finish". automatic: an upgrade finishes by itself.
+upgrade: manual
+# The zone in which the leader should be.
+preferredLeaderZone: ""
+# More options for the JVM of voters and issuers, such as -Xmx1g.
+javaOptions: ""
+# For the pods of voters and issuers.
+podAnnotations: {}
+podLabels: {}
+# For all pods. On OpenShift, set the three ids to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 65532
+  runAsGroup: 65532
+  fsGroup: 65532
+  # Otherwise every start would make the data readable by the group.
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: {type: RuntimeDefault}
+# How long a stopping pod keeps serving, while Services stop sending it requests.
+preStopSeconds: 5
+
+voters:
+  # 1, 3 or 5. Change it with "helm upgrade", never with "kubectl scale".
+  replicas: 3
+  resources:
+    requests: {cpu: 250m, memory: 768Mi}
+    limits: {memory: 768Mi}
+  # Kubernetes can't change these after the install. To grow a volume, edit its claim.
+  storage:
+    size: 10Gi
+    # Default: the default StorageClass.
+    className: ""
+  # How long a restarted voter must be ready before the next one restarts.
+  minReadySeconds: 10
+  # More variables, as in a container's "env"; see docs/reference/configuration.md.
+  env: []
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+# Nodes without a disk or a vote, behind the same Service as the voters.
+issuers:
+  enabled: false
+  # Without autoscaling.
+  replicas: 2
+  resources:
+    requests: {cpu: 250m, memory: 320Mi}
+    limits: {memory: 320Mi}
+  autoscaling:
+    # Needs a metrics server.
+    enabled: true
+    minReplicas: 2
+    maxReplicas: 10
+    # Percent of the requested resources; 0 ignores the resource.
+    cpuPercent: 70
+    memoryPercent: 85
+    # Per pod; 0 ignores the rate. Needs an adapter that serves requestsMetric in the custom metrics API.
+    requestsPerSecond: 0
+    requestsMetric: tidemark_requests_per_second
+  env: []
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+
+# The reconciler, the shipper, the Jobs and the init containers.
+tools:
+  resources:
+    requests: {cpu: 20m, memory: 128Mi}
+    limits: {memory: 320Mi}
+  nodeSelector: {}
+  tolerations: []
+  priorityClassName: ""
+  # How long an upgrade waits for members to be removed. Keep it below Helm's --timeout.
+  timeoutSeconds: 240
+
+zones:
+  # How a pod learns its zone.
+  #   node:     an init container reads the Node, which needs a ClusterRole.
+  #   podLabel: from the pod's label topology.kubernetes.io/zone, which the feature gate PodTopologyLabelsAdmission adds.
+  #   none:     it doesn't.
+  source: node
+  # true: a voter stays pending rather than unbalance the zones, and needs a node with a zone label.
+  # false: the scheduler prefers an even spread.
+  required: false
+
+rootKey:
+  # A Secret with "root.key", from "tidemark access draw". Default: generated once.
+  existingSecret: ""
+
+encryption:
+  enabled: true
+  # A Secret with "master.key", from "tidemark encryption keygen". Default: generated once.
+  existingSecret: ""
+
+# Default: a CA and certificates are generated once, and a CronJob renews the certificates.
+peerTls:
+  # A Secret with "authority.crt", and "POD.crt" and "POD.key" for every voter. You renew them.
+  existingSecret: ""
+  # With existingSecret and issuers: a Secret with "authority.crt", "issuer.crt" and "issuer.key".
+  existingIssuerSecret: ""
+  certManager:
+    enabled: false
+    # A CA that signs only for this cluster and supplies "ca.crt", such as {kind: Issuer, name: tidemark}.
+    issuerRef: {}
+  renewalSchedule: "17 3 * * *"
+
+https:
+  # A Secret with "tls.crt", "tls.key" and "ca.crt", as cert-manager writes it. The certificate must cover
+  # NAME.NAMESPACE.svc.DOMAIN and *.NAME-peers.NAMESPACE.svc.DOMAIN. Default: HTTP.
+  existingSecret: ""
+
+redis:
+  # Serves the Redis protocol on port 6379.
+  enabled: false
+
+service:
+  type: ClusterIP
+  clusterIP: ""
+  port: 8080
+  annotations: {}
+
+ingress:
+  enabled: false
+  className: ""
+  host: ""
+  # The Secret with the certificate for the host.
+  tlsSecret: ""
+  annotations: {}
+
+networkPolicy:
+  # Only voters and issuers can reach the Raft port.
+  enabled: true
+  # Who else can reach the HTTP and Redis ports, as in a rule's "from". Default: everybody.
+  clients: []
+
+# Both objects need the Prometheus operator.
+metrics:
+  # The "job" label of the series and the rules. Give each cluster its own.
+  job: tidemark
+  serviceMonitor:
+    enabled: false
+    interval: 15s
+    labels: {}
+  prometheusRule:
+    enabled: false
+    labels: {}
+
+backup:
+  enabled: false
+  schedule: "0 */6 * * *"
+  retain: 28
+  # Default: the claim NAME-backups, which is created once and which an uninstall keeps.
+  existingClaim: ""
+  storage:
+    size: 20Gi
+    className: ""
+
+# Creates a new cluster from a backup, on install. Read docs/operations/restore.md first.
+restore:
+  enabled: false
+  # The backup's path in the volume.
+  file: ""
+  # The volume with the backup, as in a pod's "volumes", without a name. Default: the claim of the backups.
+  volume: {}
+  # Give one bound: values per second since the backup, or values in total.
+  reservedAtMost: null
+  raiseBy: null
+  # Confirms that no node of the old cluster will ever run again.
+  oldClusterStopped: false
+  # More options for "tidemark snapshot restore", such as ["--hold", "invoices"].
+  extraArgs: []
+
+# Streams the audit events with "tidemark ship".
+shipper:
+  enabled: false
+  # postgresql://USER@HOST/DATABASE, kafka://HOST:PORT/TOPIC, or a directory in one of the volumes.
+  to: ""
+  extraArgs: []
+  # Such as PGPASSWORD from a Secret.
+  env: []
+  volumes: []
+  volumeMounts: []
