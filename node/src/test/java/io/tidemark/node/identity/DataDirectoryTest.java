@@ -1,6 +1,8 @@
 package io.tidemark.node.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -71,6 +73,25 @@ final class DataDirectoryTest {
             return before.formed();
           });
       assertEquals(Optional.of(first.formed()), directory.identity());
+    }
+  }
+
+  @Test
+  void theNextOpenCompletesSettingDataAside() throws Exception {
+    try (DataDirectory directory = DataDirectory.open(root, SELF)) {
+      directory.record(
+          Identity.restored("7c9e6679-7425-40de-944b-e07fc1f90ae7", SELF, new TreeMap<>())
+              .formed());
+      Files.createDirectory(directory.replica());
+    }
+    Files.createDirectories(root.resolve("removing/raft"));
+
+    try (DataDirectory directory = DataDirectory.open(root, SELF)) {
+      assertTrue(directory.identity().isEmpty());
+      assertFalse(Files.exists(directory.replica()));
+      for (String name : List.of("identity", "raft", "replica")) {
+        assertTrue(Files.exists(root.resolve("removed").resolve(name)), name);
+      }
     }
   }
 }
