@@ -13,8 +13,11 @@ import io.tidemark.node.service.request.Result;
  */
 interface Counters {
 
-  /** The authorized caller, and the credential that authenticated it. */
-  record Client(RequestContext context, Credential credential) {}
+  /** A connection's credential at the time of a command, and the counters as it reaches them. */
+  record Login(Credential credential, Counters counters) {}
+
+  /** The authorized caller, and the login that authenticated it. */
+  record Client(RequestContext context, Login login) {}
 
   /** Reads a namespace of any kind. Fails with {@code NAMESPACE_NOT_FOUND} if there is none. */
   Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency);

@@ -55,7 +55,7 @@ final class IncrementCommands {
     return sequences
         .issue(
             session.context().named(entry(session, batch).requestId()),
-            session.credential(),
+            session.login(),
             batch.name(),
             batch.count())
         .handle(

@@ -6,7 +6,6 @@ import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -90,7 +89,7 @@ final class KeyCommands {
     private final KeyRequest.Action first;
     private final NamespaceName name;
     private final CommandLog.Entry entry;
-    private final Credential credential;
+    private final Counters.Login login;
     private final RequestContext context;
 
     private @Nullable Problem problem;
@@ -111,7 +110,7 @@ final class KeyCommands {
       this.first = requests.getFirst().action();
       this.name = requests.getFirst().name();
       this.entry = commandLog.begin(session, verb.name(), name);
-      this.credential = session.credential();
+      this.login = session.login();
       this.context = session.context().named(entry.requestId());
     }
 
@@ -125,7 +124,7 @@ final class KeyCommands {
       // EXPIRE often follows every INCR, and is not worth a quorum round trip.
       Consistency consistency = reads ? Consistency.LINEARIZABLE : Consistency.LOCAL;
       return step(
-          sequences.find(credential, entry.requestId(), needed, name, consistency),
+          sequences.find(login, entry.requestId(), needed, name, consistency),
           found -> {
             found.ifPresent(this::observe);
             return done();
@@ -137,7 +136,7 @@ final class KeyCommands {
         return done();
       }
       return step(
-          sequences.begin(credential, entry.requestId(), name, create),
+          sequences.begin(login, entry.requestId(), name, create),
           result -> {
             observe(result.stored());
             created = result.succeeded();
@@ -154,7 +153,7 @@ final class KeyCommands {
         return done();
       }
       return step(
-          sequences.issue(context, credential, name, count),
+          sequences.issue(context, login, name, count),
           ids -> {
             IdText text = new IdText().begin(IdText.Shape.LINES);
             ids.writer().accept(text);

@@ -21,17 +21,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlainRule {
 
+  /** Like Redis, a key that a command creates is monotonic across the cluster. */
+  static final SequenceMode NEW_KEY_MODE = SequenceMode.MONOTONIC;
+
   private PlainRule() {}
 
-  /**
-   * Returns the rule for a key that a command creates. It is monotonic across the cluster, like
-   * Redis.
-   */
+  /** Returns the rule for a key that a command creates. */
   static NamespaceRule startingAt(long start) {
     SequenceRule defaults = SequenceRule.DEFAULT;
     return NamespaceRule.of(
         new SequenceRule(
-            SequenceMode.MONOTONIC,
+            NEW_KEY_MODE,
             start,
             defaults.step(),
             defaults.max(),

@@ -22,10 +22,13 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
+import io.tidemark.http.forward.Forwarder;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.NodeServices;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,6 +53,10 @@ public final class RedisServer {
 
   private final Dependencies content;
   private final @Nullable ServerCertificate certificate;
+
+  /** Null on a member. */
+  private final @Nullable Forwarder forwarder;
+
   private final RequestIds requestIds;
   private final BlockingExecutor executor;
   private final IncrementCommands increaseCommands;
@@ -78,11 +85,13 @@ public final class RedisServer {
   private RedisServer(Dependencies content, @Nullable ServerCertificate certificate) {
     this.content = content;
     this.certificate = certificate;
+    Forwarding voters = content.node().forwarding();
+    this.forwarder =
+        voters == null ? null : new Forwarder(content.node().self(), voters, CorsPolicy.NONE);
     this.requestIds = new RequestIds(content.random());
     this.executor = new BlockingExecutor(content.waiting());
     CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
-    Sequences sequences =
-        new Sequences(content.node(), new MemberCounters(content.node()), executor);
+    Sequences sequences = new Sequences(content.node(), executor);
     this.increaseCommands = new IncrementCommands(sequences, commandLog);
     this.keyCommands = new KeyCommands(sequences, commandLog);
     this.connectionCommands = new ConnectionCommands(content.node(), executor, commandLog);
@@ -174,6 +183,9 @@ public final class RedisServer {
               new ConnectionHandler(
                   new Session(
                       content.node().admission(),
+                      forwarder == null
+                          ? new MemberCounters(content.node())
+                          : new ForwardedCounters(forwarder, channel),
                       requestIds.series(),
                       address(channel.remoteAddress()),
                       lastConnection.incrementAndGet()),

@@ -14,11 +14,11 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Counters.Login;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,14 +45,13 @@ final class Sequences {
   private static final int KNOWN_MAX = 100_000;
 
   private final NodeServices node;
-  private final Counters counters;
+
   private final BlockingExecutor executor;
 
   /** The namespaces known to be plain sequences with a frozen rule. */
   private final Set<NamespaceKey> known = ConcurrentHashMap.newKeySet();
 
-  Sequences(NodeServices node, Counters counters, BlockingExecutor executor) {
-    this.counters = counters;
+  Sequences(NodeServices node, BlockingExecutor executor) {
     this.node = node;
     this.executor = executor;
   }
@@ -78,11 +77,11 @@ final class Sequences {
    * @param context the credential's caller and the request id
    */
   CompletionStage<Result<IssuedIds>> issue(
-      RequestContext context, Credential credential, NamespaceName name, int count) {
+      RequestContext context, Login login, NamespaceName name, int count) {
     if (!known.contains(new NamespaceKey(context.tenant(), name))
         || context.caller().pending() != null
         || !node.admission().isInForce(Permission.ISSUE)) {
-      return issueOnThread(context, credential, name, count);
+      return issueOnThread(context, login, name, count);
     }
     BlockingRunner blocking =
         task -> executor.<Result<IssuedIds>>run(task, Result::failure).toCompletableFuture();
@@ -90,17 +89,17 @@ final class Sequences {
         .thenCompose(
             result ->
                 isMissing(result)
-                    ? issueOnThread(context, credential, name, count)
+                    ? issueOnThread(context, login, name, count)
                     : CompletableFuture.completedStage(result));
   }
 
   /** Authenticates the credential again, and checks or creates the namespace before issuing. */
   private CompletionStage<Result<IssuedIds>> issueOnThread(
-      RequestContext context, Credential credential, NamespaceName name, int count) {
+      RequestContext context, Login login, NamespaceName name, int count) {
     return executor.run(
         () ->
             authorized(
-                credential,
+                login,
                 context.requestId(),
                 Set.of(Permission.ISSUE),
                 name,
@@ -122,7 +121,7 @@ final class Sequences {
    * @param permissions the caller needs all of them
    */
   CompletionStage<Result<Optional<CounterStatus>>> find(
-      Credential credential,
+      Login login,
       String requestId,
       Set<Permission> permissions,
       NamespaceName name,
@@ -130,11 +129,7 @@ final class Sequences {
     return executor.run(
         () ->
             authorized(
-                credential,
-                requestId,
-                permissions,
-                name,
-                client -> find(client, name, consistency)),
+                login, requestId, permissions, name, client -> find(client, name, consistency)),
         Result::failure);
   }
 
@@ -160,11 +155,11 @@ final class Sequences {
 
   /** Creates a namespace whose first number follows the given one, unless it exists. */
   CompletionStage<Result<SetResult>> begin(
-      Credential credential, String requestId, NamespaceName name, KeyRequest.Create create) {
+      Login login, String requestId, NamespaceName name, KeyRequest.Create create) {
     return executor.run(
         () ->
             authorized(
-                credential,
+                login,
                 requestId,
                 Set.of(Permission.ISSUE),
                 name,
@@ -294,7 +289,7 @@ final class Sequences {
               "namespace %s does not exist, and %s; an administrator can create it with: %s"
                   .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
     }
-    Result<Boolean> created = counters.create(client, name, start);
+    Result<Boolean> created = client.login().counters().create(client, name, start);
     if (created instanceof Result.Failure<Boolean>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
       return Result.failure(
@@ -313,7 +308,7 @@ final class Sequences {
 
   /** Authenticates and authorizes the caller, then runs {@code action}. Blocks. */
   private <T> Result<T> authorized(
-      Credential credential,
+      Login login,
       String requestId,
       Set<Permission> permissions,
       NamespaceName name,
@@ -325,7 +320,7 @@ final class Sequences {
         return Result.failure(stale);
       }
     }
-    return switch (admission.authenticate(credential)) {
+    return switch (admission.authenticate(login.credential())) {
       case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
       case Result.Success<Caller>(Caller caller) -> {
         for (Permission permission : permissions) {
@@ -334,7 +329,7 @@ final class Sequences {
             yield Result.failure(refusal);
           }
         }
-        yield action.apply(new Client(new RequestContext(caller, requestId), credential));
+        yield action.apply(new Client(new RequestContext(caller, requestId), login));
       }
     };
   }
@@ -346,7 +341,7 @@ final class Sequences {
       Consistency consistency,
       Function<CounterStatus, Result<T>> ifPresent,
       Supplier<Result<T>> ifMissing) {
-    return switch (counters.get(client, name, consistency)) {
+    return switch (client.login().counters().get(client, name, consistency)) {
       case Result.Success<CounterStatus>(CounterStatus counter) -> ifPresent.apply(counter);
       case Result.Failure<CounterStatus>(Problem problem) ->
           problem.code() == Problem.Code.NAMESPACE_NOT_FOUND

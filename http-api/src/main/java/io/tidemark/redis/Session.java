@@ -17,6 +17,7 @@ final class Session {
   private static final long NEVER = Long.MIN_VALUE;
 
   private final Admission admission;
+  private final Counters counters;
   private final InetAddress from;
   private final RequestIds.Series requestIds;
   private final long id;
@@ -32,7 +33,13 @@ final class Session {
    *
    * @param id unique within this process
    */
-  Session(Admission admission, RequestIds.Series requestIds, InetAddress from, long id) {
+  Session(
+      Admission admission,
+      Counters counters,
+      RequestIds.Series requestIds,
+      InetAddress from,
+      long id) {
+    this.counters = counters;
     this.admission = admission;
     this.requestIds = requestIds;
     this.from = from;
@@ -67,8 +74,8 @@ final class Session {
     resp3 = version3;
   }
 
-  Credential credential() {
-    return credential;
+  Counters.Login login() {
+    return new Counters.Login(credential, counters);
   }
 
   /** Builds a credential with this connection's address, without applying it. */

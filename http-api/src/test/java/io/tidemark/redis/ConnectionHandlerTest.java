@@ -48,7 +48,7 @@ final class ConnectionHandlerTest {
   private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
-  private final Sequences sequences = new Sequences(node, new MemberCounters(node), executor);
+  private final Sequences sequences = new Sequences(node, executor);
   private final Flushes flushes = new Flushes();
   private final EmbeddedChannel channel = new EmbeddedChannel(flushes, handler());
 
@@ -66,6 +66,7 @@ final class ConnectionHandlerTest {
     return new ConnectionHandler(
         new Session(
             node.admission,
+            new MemberCounters(node),
             new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
             InetAddress.getLoopbackAddress(),
             5),

@@ -28,12 +28,13 @@ final class TestConnection implements AutoCloseable {
 
   TestConnection(FakeSequences node) {
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
-    Sequences sequences = new Sequences(node, new MemberCounters(node), executor);
+    Sequences sequences = new Sequences(node, executor);
     channel =
         new EmbeddedChannel(
             new ConnectionHandler(
                 new Session(
                     node.admission,
+                    new MemberCounters(node),
                     new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
                     InetAddress.getLoopbackAddress(),
                     1),

@@ -1,0 +1,169 @@
+package io.tidemark.redis;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpStatusClass;
+import io.netty.handler.codec.http.HttpVersion;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.ProblemDetails;
+import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.edge.Credentials;
+import io.tidemark.http.forward.Forwarder;
+import io.tidemark.http.forward.ResponseSink;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.redis.Counters.Client;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * The counters of an issuer, as one connection reaches them: through a voter's HTTP API, with that
+ * client's credential and address.
+ */
+record ForwardedCounters(Forwarder forwarder, Channel connection) implements Counters {
+
+  /** Longer than all of the forwarder's attempts. */
+  private static final long WAIT_SECONDS_MAX = 20;
+
+  /** A password may have any bytes, but a valid credential has only these. */
+  private static final Pattern HEADER_TEXT = Pattern.compile("[!-~]+");
+
+  private static final Problem NO_RESPONSE =
+      Problem.unknown(Problem.Code.NO_QUORUM, "this issuer got no response from a voter", true);
+
+  @Override
+  public Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency) {
+    String uri =
+        "/v1/namespaces/%s/counter?consistency=%s".formatted(name, ApiNames.of(consistency));
+    return call(
+        client, head(HttpMethod.GET, uri), new byte[0], json -> read(json, CounterStatus.class));
+  }
+
+  @Override
+  public Result<Boolean> create(Client client, NamespaceName name, long start) {
+    HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + name);
+    head.headers().set(HttpHeaderNames.IF_NONE_MATCH, "*");
+    Map<String, String> rule =
+        Map.of(
+            "kind",
+            ApiNames.of(Kind.SEQUENCE),
+            "mode",
+            ApiNames.of(PlainRule.NEW_KEY_MODE),
+            "start",
+            Long.toString(start));
+    return call(client, head, ApiJson.write(rule), json -> read(json, Namespace.class).frozen());
+  }
+
+  private static HttpRequest head(HttpMethod method, String uri) {
+    return new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, uri);
+  }
+
+  private <T> Result<T> call(
+      Client client, HttpRequest head, byte[] body, Function<byte[], T> parse) {
+    // While access is open, an invalid password is tolerated. The voter has no use for it.
+    String secret = client.login().credential().text();
+    if (secret != null
+        && client.context().caller().fault().isEmpty()
+        && HEADER_TEXT.matcher(secret).matches()) {
+      head.headers().set(HttpHeaderNames.AUTHORIZATION, Credentials.BEARER + " " + secret);
+    }
+    Response response = new Response();
+    // The forwarder abandons the request without a word if the connection closes.
+    ChannelFutureListener closed = _ -> response.failed(ApiError.of(NO_RESPONSE));
+    var _ = connection.closeFuture().addListener(closed);
+    try {
+      var _ = forwarder.send(connection, head, client.context().requestId(), body, response);
+      byte[] json = response.complete.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+      return response.succeeded
+          ? Result.of(parse.apply(json))
+          : Result.failure(problem(read(json, ProblemDetails.class)));
+    } catch (ExecutionException | TimeoutException e) {
+      return Result.failure(NO_RESPONSE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Result.failure(Problem.unknown(Problem.Code.DRAINING, "this node is stopping", true));
+    } finally {
+      var _ = connection.closeFuture().removeListener(closed);
+    }
+  }
+
+  /** Both requests are safe to repeat, because a key is never created twice. */
+  private static Problem problem(ProblemDetails details) {
+    Problem.Code code =
+        ApiNames.find(Problem.Code.class, details.code())
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "a voter responded with %s: %s"
+                            .formatted(details.code(), details.detail())));
+    if (!details.outcome().equals(ApiNames.of(Problem.Effect.REFUSED))) {
+      return Problem.unknown(code, details.detail(), true);
+    }
+    if (code == Problem.Code.DRAINING || code == Problem.Code.NOT_READY) {
+      // The client would take these for the state of this issuer.
+      return Problem.unavailable(
+          Problem.Code.NO_QUORUM, "no voter is serving: " + details.detail());
+    }
+    return details.retryable()
+        ? Problem.unavailable(code, details.detail())
+        : Problem.refused(code, details.detail());
+  }
+
+  private static <T> T read(byte[] json, Class<T> type) {
+    try {
+      return ApiJson.MAPPER.readValue(json, type);
+    } catch (IOException e) {
+      throw new UncheckedIOException("a voter's response is not a " + type.getSimpleName(), e);
+    }
+  }
+
+  /** Collects a response on the connection's event loop. */
+  private static final class Response implements ResponseSink {
+    private final CompletableFuture<byte[]> complete = new CompletableFuture<>();
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream();
+    private volatile boolean succeeded;
+
+    @Override
+    public void head(HttpResponse head) {
+      succeeded = head.status().codeClass() == HttpStatusClass.SUCCESS;
+    }
+
+    @Override
+    public void content(ByteBuf part, boolean last) {
+      body.writeBytes(ByteBufUtil.getBytes(part));
+      part.release();
+      if (last) {
+        complete.complete(body.toByteArray());
+      }
+    }
+
+    @Override
+    public void failed(ApiError error) {
+      if (!complete.isDone()) {
+        succeeded = false;
+        complete.complete(error.json("", true));
+      }
+    }
+  }
+}
