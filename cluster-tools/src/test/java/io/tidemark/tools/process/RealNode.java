@@ -111,7 +111,19 @@ final class RealNode {
   }
 
   void start(String peers) {
-    List<String> arguments = serverArguments(peers);
+    start(serverArguments(peers));
+  }
+
+  /** Starts this node as an issuer of the cluster with the given voters. */
+  void startIssuer(String peers) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of("issuer", "--name", name, "--http", "127.0.0.1:" + httpPort, "--peers", peers));
+    arguments.addAll(flags);
+    start(arguments);
+  }
+
+  private void start(List<String> arguments) {
     arguments.add("--exit-on-stdin-close");
     Map<String, String> environment = new HashMap<>(variables);
     if (!Scale.FULL && launcher.equals(RealProcess.launcher())) {

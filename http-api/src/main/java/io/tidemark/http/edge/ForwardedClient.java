@@ -22,11 +22,12 @@ public final class ForwardedClient {
   public static final AsciiString HEADER = AsciiString.cached("Tidemark-Client");
 
   /** Retryable, because an issuer uses the old key for a moment after a voter has restarted. */
-  private static final ApiError UNVERIFIED =
+  public static final ApiError UNVERIFIED =
       ApiError.of(
           Problem.unavailable(
               Problem.Code.NOT_READY,
-              "this node can't verify the header Tidemark-Client, which only issuers may send"));
+              "this node can't verify the header Tidemark-Client, which only an issuer may send to"
+                  + " a voter"));
 
   private ForwardedClient() {}
 

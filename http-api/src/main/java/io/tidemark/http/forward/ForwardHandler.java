@@ -27,6 +27,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.http.edge.ContentCodings;
 import io.tidemark.http.edge.ContinueResponse;
+import io.tidemark.http.edge.ForwardedClient;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.ResponseFactory;
@@ -169,16 +170,25 @@ public final class ForwardHandler extends ChannelDuplexHandler {
 
     void begin() {
       boolean continues = HttpUtil.is100ContinueExpected(request);
-      ApiError coding =
-          ContentCodings.check(
-              List.of(), request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
-      if (coding != null || HttpUtil.getContentLength(request, 0L) > ServerLimits.BODY_BYTES_MAX) {
+      ApiError refusal = refusal();
+      if (refusal != null) {
         closes |= continues; // The client may or may not send the body.
-        failed(coding != null ? coding : ApiError.bodyTooLarge());
+        failed(refusal);
       } else if (continues) {
         ContinueResponse.send(context);
         context.flush();
       }
+    }
+
+    private @Nullable ApiError refusal() {
+      // Also ends a loop, if a voter's address leads to an issuer.
+      if (request.headers().contains(ForwardedClient.HEADER)) {
+        return ForwardedClient.UNVERIFIED;
+      }
+      return HttpUtil.getContentLength(request, 0L) > ServerLimits.BODY_BYTES_MAX
+          ? ApiError.bodyTooLarge()
+          : ContentCodings.check(
+              List.of(), request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
     }
 
     void collect(HttpContent part) {

@@ -11,6 +11,7 @@ import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.lang.annotation.Target;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -119,9 +120,14 @@ public final class VoterWatch implements Forwarding, Runnable {
       return null;
     }
     HostPort address = HostPort.parse(http.address());
+    // Here, a remote voter's loopback address would lead to some other process.
+    String host =
+        address.isLoopback() && !resolvesToLoopback(voter.address())
+            ? voter.address().host()
+            : address.host();
     return new Target(
         voter.name(),
-        new InetSocketAddress(address.host(), address.port()),
+        new InetSocketAddress(host, address.port()),
         http.certificates(),
         new ForwardingKey(http.key()));
   }
@@ -196,5 +202,10 @@ public final class VoterWatch implements Forwarding, Runnable {
       leave(last.voter());
       running.cancel(false);
     }
+  }
+
+  private static boolean resolvesToLoopback(HostPort address) {
+    InetAddress resolved = new InetSocketAddress(address.host(), address.port()).getAddress();
+    return resolved != null && resolved.isLoopbackAddress();
   }
 }
