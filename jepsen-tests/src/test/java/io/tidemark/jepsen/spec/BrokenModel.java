@@ -27,7 +27,12 @@ enum BrokenModel {
   NUMBER_BEFORE_THE_COMMIT("Transactions", "Transactions.cfg", "ToldIsCommitted"),
   PROMISE_NOT_COUNTED("Transactions", "Transactions.cfg", "PromisesAreKept"),
   GAP_NOT_EXPLAINED("Transactions", "Transactions.cfg", "EveryValueAccountedFor"),
-  EXPIRED_BY_ONE_CLOCK("Transactions", "Transactions.cfg", "ExpiredInTime");
+  EXPIRED_BY_ONE_CLOCK("Transactions", "Transactions.cfg", "ExpiredInTime"),
+  GAP_IGNORED("Issuers", "Issuers.cfg", "InForceIsTrue"),
+  ACKNOWLEDGED_BEFORE_APPLIED("Issuers", "Issuers.cfg", "InForceIsTrue"),
+  ONE_STEP_COVERED("Issuers", "Issuers.cfg", "UnlistedHasStopped"),
+  HOLD_COUNTED_FROM_THE_RESPONSE("Issuers", "Issuers.cfg", "UnlistedHasStopped"),
+  TIME_CATCHES_UP_IN_MANY_STEPS("Issuers", "Issuers.cfg", "UnlistedHasStopped");
 
   private final String module;
   private final String configuration;

@@ -17,7 +17,9 @@ enum Model {
   /** How replicated time is derived from the voters' clocks. */
   REPLICATED_TIME("ReplicatedTime", "ReplicatedTime.cfg", 100),
   /** Numbers that belong to transactions, and the gaps that they leave. */
-  TRANSACTIONS("Transactions", "Transactions.cfg", 1_000);
+  TRANSACTIONS("Transactions", "Transactions.cfg", 1_000),
+  /** Issuers' leases and polls, and when a changed rule is in force on them. */
+  ISSUERS("Issuers", "Issuers.cfg", 10_000);
 
   private final String module;
   private final String configuration;

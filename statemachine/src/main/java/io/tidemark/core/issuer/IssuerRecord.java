@@ -38,10 +38,11 @@ public record IssuerRecord(
 
   /**
    * How much of a lease must remain for a confirmation. This covers the confirmation itself, and
-   * the minute by which served time can jump when it catches up. So an issuer has stopped issuing
-   * by the time that it is no longer listed.
+   * two one-minute steps of served time: after a loss of quorum it catches up in one step, or in
+   * two if a voter's clock is slow. So an issuer has stopped issuing by the time that it is no
+   * longer listed.
    */
-  private static final long CONFIRMABLE_MILLIS_MIN = 150_000;
+  private static final long CONFIRMABLE_MILLIS_MIN = HOLD_MILLIS_MAX + 2 * 60_000;
 
   /** Returns the issuers whose leases have not expired, by incarnation. */
   public static SortedMap<IncarnationNumber, IssuerRecord> live(View view) {
