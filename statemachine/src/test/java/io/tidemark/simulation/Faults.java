@@ -19,6 +19,23 @@ final class Faults {
   }
 
   void begin() {
+    strikeLater();
+    if (world.scenario.hurried()) {
+      hurry();
+    }
+  }
+
+  /** Leases last minutes of served time, and a run lasts seconds. */
+  private void hurry() {
+    if (!over) {
+      long millis = chance.between(20_000L, 70_000L);
+      world.trace.note("all clocks step ahead by %d ms", millis);
+      world.machines.forEach(machine -> machine.clock().step(millis));
+      world.scheduler.after(chance.between(1_000L, 4_000L), this::hurry);
+    }
+  }
+
+  private void strikeLater() {
     world.scheduler.after(
         chance.between(200L, (long) world.scenario.faultGapMillisMax()), this::strike);
   }
@@ -27,7 +44,7 @@ final class Faults {
   void heal() {
     over = true;
     world.network.becomeReliable();
-    for (Member member : world.members) {
+    for (Member member : world.machines) {
       member.clock().synchronise();
       member.becomeSlow(false);
       member.hang(false);
@@ -39,7 +56,7 @@ final class Faults {
     if (over) {
       return;
     }
-    Member member = chance.oneOf(world.members);
+    Member member = chance.oneOf(world.machines);
     switch (chance.between(0, 17)) {
       case 0, 1 -> crash(member);
       case 2 -> powerCut();
@@ -56,7 +73,7 @@ final class Faults {
       case 15, 16 -> hang(member);
       default -> becomeSlow(member);
     }
-    begin();
+    strikeLater();
   }
 
   private void crash(Member member) {
@@ -97,7 +114,7 @@ final class Faults {
   private void partition() {
     world.coverage.saw(Happening.PARTITION);
     List<String> away = new ArrayList<>();
-    for (Member member : world.members) {
+    for (Member member : world.machines) {
       int side = chance.between(0, 1);
       world.network.partition(member, side);
       if (side == 1) {

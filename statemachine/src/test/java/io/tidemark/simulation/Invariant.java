@@ -22,7 +22,7 @@ enum Invariant {
   MONOTONIC_IN_ORDER,
   /** An incarnation number is assigned to only one process. */
   INCARNATION_GIVEN_ONCE,
-  /** Nothing is granted to a node's superseded incarnations. */
+  /** Nothing is granted to a node's superseded incarnations, or to an issuer without a lease. */
   SUPERSEDED_GAINS_NOTHING,
   /** Windows of one time line do not overlap. */
   WINDOWS_DISJOINT,
@@ -89,6 +89,13 @@ enum Invariant {
   HOLDING_EXPIRES,
   /** Nothing is issued by a rule that was replaced longer ago than the bound. */
   RULE_ENDS,
+  /** An issuer that is reported to have applied a rule never issues by an earlier one. */
+  IN_FORCE_IS_TRUE,
+  /**
+   * An issuer that is no longer listed issues no sequence values from memory, unless served time
+   * has just advanced by three minutes.
+   */
+  UNLISTED_HAS_STOPPED,
   /** After all faults have healed, every node issues IDs again. */
   SERVES_AFTER_HEALING
 }

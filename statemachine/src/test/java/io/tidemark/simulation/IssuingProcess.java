@@ -4,11 +4,10 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.IncarnationNumber;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.TenantId;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WorkerClass;
 import java.util.ArrayDeque;
@@ -38,6 +37,10 @@ final class IssuingProcess {
   private final Member member;
   private final String processNonce;
   private final Proposer proposer;
+
+  /** Null in a member. */
+  private final @Nullable VoterLink link;
+
   private final RangeIssuer ranges;
   private final MonotonicIssuer monotonic;
   private final Deque<Runnable> deferred = new ArrayDeque<>();
@@ -58,6 +61,7 @@ final class IssuingProcess {
     this.proposer = new Proposer(world, this);
     this.ranges = new RangeIssuer(world, this);
     this.monotonic = new MonotonicIssuer(world, this, ranges);
+    this.link = member.isIssuer() ? new VoterLink(world, this) : null;
   }
 
   Member member() {
@@ -76,8 +80,17 @@ final class IssuingProcess {
     return proposer;
   }
 
+  /** The member through which this process reaches the log. */
+  Member voter() {
+    return link == null ? member : link.voter();
+  }
+
   /** Registers the process, and then starts serving. */
   void begin(List<RangeIssuer.Holding> kept) {
+    if (link != null) {
+      link.register(processNonce, number -> serveAs(number, kept));
+      return;
+    }
     proposer.propose(
         new IncarnationCommand.RegisterIncarnation(processNonce),
         OutcomeCallback.of(outcome -> registered(outcome, kept), () -> begin(kept)));
@@ -87,11 +100,15 @@ final class IssuingProcess {
     if (outcome
         instanceof
         IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long ignored)) {
-      world.trace.note("%s is incarnation %s", this, number);
-      incarnation = number;
-      stamps = new StampIssuer(world, this);
-      ranges.keep(kept);
+      serveAs(number, kept);
     }
+  }
+
+  private void serveAs(IncarnationNumber number, List<RangeIssuer.Holding> kept) {
+    world.trace.note("%s is incarnation %s", this, number);
+    incarnation = number;
+    stamps = new StampIssuer(world, this);
+    ranges.keep(kept);
   }
 
   /** Whether it accepts requests for IDs. */
@@ -138,6 +155,9 @@ final class IssuingProcess {
     draining = true;
     ranges.sealAll();
     snowflakes.values().forEach(SnowflakeIssuer::release);
+    if (link != null) {
+      proposer.propose(new IssuerCommand.Leave(), OutcomeCallback.IGNORED);
+    }
     later(DRAIN_MILLIS_MAX, () -> member.halted(this));
   }
 
@@ -150,17 +170,13 @@ final class IssuingProcess {
     return ranges.held();
   }
 
-  /** Returns the namespace from the process's own replica, or null if it isn't there. */
+  /** Returns the namespace from the process's own replica or cache, or null if it isn't there. */
   @Nullable NamespaceRecord namespace(NamespaceName name) {
+    if (link != null) {
+      return link.namespace(name);
+    }
     Replica replica = member.replica();
-    NamespaceRecord stored =
-        replica == null
-            ? null
-            : replica
-                .store()
-                .table(NamespaceRecord.TABLE)
-                .get(new NamespaceKey(TenantId.DEFAULT, name));
-    return stored == null || stored.deleted() ? null : stored;
+    return replica == null ? null : replica.namespace(name);
   }
 
   void updateReplicatedTime(long replicatedTimeMillis) {
@@ -212,6 +228,10 @@ final class IssuingProcess {
   }
 
   private void confirm() {
+    if (link != null) {
+      link.poll();
+      return;
+    }
     if (confirming) {
       return;
     }
@@ -225,11 +245,15 @@ final class IssuingProcess {
     Replica replica = member.replica();
     boolean applied = replica != null && replica.applied() >= index;
     if (applied || world.scenario.mutant() == Mutant.CONFIRMED_BEFORE_APPLIED) {
-      HeldSince last = confirmed;
-      confirmed = last != null && last.trueMillis() > requestedAt.trueMillis() ? last : requestedAt;
+      confirmedSince(requestedAt);
     } else if (!hasExpired(requestedAt)) {
       later(READ_LOOK_MILLIS, () -> reach(index, requestedAt));
     }
+  }
+
+  void confirmedSince(HeldSince requestedAt) {
+    HeldSince last = confirmed;
+    confirmed = last != null && last.trueMillis() > requestedAt.trueMillis() ? last : requestedAt;
   }
 
   void onReplies(Logged.ClientCall call, List<Reply> replies) {

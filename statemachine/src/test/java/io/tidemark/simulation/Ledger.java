@@ -10,6 +10,8 @@ import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.issuer.IssuerCommand;
+import io.tidemark.core.issuer.IssuerOutcome;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
@@ -34,6 +36,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +54,7 @@ final class Ledger {
   private final LineLedger lines = new LineLedger();
   private final TimeLedger times;
   private final AccessLedger access;
+  private final IssuerLedger issuers;
   private final DocumentLedger documents;
   private final AttemptLedger attempts = new AttemptLedger();
   private final LeaseLedger leases = new LeaseLedger();
@@ -75,6 +79,7 @@ final class Ledger {
     this.coverage = coverage;
     this.scheduler = scheduler;
     this.access = new AccessLedger(coverage);
+    this.issuers = new IssuerLedger(scenario, coverage, scheduler);
     this.documents = new DocumentLedger(coverage, lines);
     this.compensations = new CompensationLedger(coverage);
     this.times =
@@ -113,6 +118,7 @@ final class Ledger {
         documents.checkRows(after, after.cluster().replicatedTimeMillis());
         events.checkChain(replies, after);
         compensations.checkRows(after);
+        issuers.applied(after);
       }
     }
   }
@@ -148,8 +154,14 @@ final class Ledger {
 
   void issued(IncarnationNumber by, LineKey line, long value, long generation) {
     checkRule(by, line.namespaceNumber(), generation);
+    issuers.issued(by, line.namespaceNumber(), generation);
     lines.issued(by, line, value);
     served(by, Service.RANGE);
+  }
+
+  /** A client was told that every issuer but these has applied the rule. */
+  void reportedInForce(NamespaceRecord rule, Set<IncarnationNumber> pending) {
+    issuers.reportedInForce(rule, pending);
   }
 
   /** A UUIDv7 or ULID. */
@@ -227,6 +239,15 @@ final class Ledger {
     switch (reply.outcome()) {
       case IncarnationOutcome.IncarnationRegistered registered ->
           times.registered(envelope, registered.number());
+      case IssuerOutcome.Leased(IncarnationNumber number) -> {
+        if (envelope.command() instanceof IssuerCommand.Register command) {
+          times.assigned(number, command.processNonce());
+        } else {
+          coverage.saw(Happening.ISSUER_RENEWED);
+          issuers.checkLeased(envelope, reply.outcome());
+        }
+      }
+      case IssuerOutcome.Left ignored -> coverage.saw(Happening.ISSUER_LEFT);
       case IncarnationOutcome.ClockReported ignored -> {}
       case EventOutcome.Recorded ignored -> {}
       case AccessOutcome changed -> access.decided(envelope, reply, changed);
@@ -243,21 +264,21 @@ final class Ledger {
       }
       case CompensationOutcome ignored -> {}
       case LineOutcome.RangeReserved reserved -> {
-        times.checkCurrent(envelope, reserved);
+        checkProposer(envelope, reserved);
         lines.reserved(lineOf(envelope, reserved), reserved.range(), envelope.incarnation());
         if (!reserved.label().equals(PeriodLabel.NONE)) {
           checkPeriod(envelope, reserved, reply.replicatedTimeMillis(), after);
         }
       }
       case WindowOutcome.WindowExtended extended -> {
-        times.checkCurrent(envelope, extended);
+        checkProposer(envelope, extended);
         if (envelope.command() instanceof WindowCommand.ExtendWindow command) {
           coverage.saw(Happening.WINDOW_EXTENDED);
           times.granted(command.owner(), envelope, extended.window());
         }
       }
       case WindowOutcome.WorkerClaimed claimed -> {
-        times.checkCurrent(envelope, claimed);
+        checkProposer(envelope, claimed);
         times.granted(new WindowOwner.Worker(claimed.worker()), envelope, claimed.window());
       }
       case WindowOutcome.WorkerReleased ignored -> {
@@ -299,6 +320,14 @@ final class Ledger {
         access.refused(envelope, rejected);
       }
       default -> throw new AssertionError("unknown outcome " + reply.outcome());
+    }
+  }
+
+  private void checkProposer(Envelope envelope, Outcome granted) {
+    if (issuers.isIssuer(envelope.incarnation())) {
+      issuers.checkLeased(envelope, granted);
+    } else {
+      times.checkCurrent(envelope, granted);
     }
   }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A machine with a disk, a clock and a node process. Sometimes a second process is started on the
- * same directory.
+ * same directory. The machine of an issuer has no replica, and never uses its disk.
  */
 final class Member {
 
@@ -36,6 +36,10 @@ final class Member {
 
   SimulatedClock clock() {
     return clock;
+  }
+
+  boolean isIssuer() {
+    return world.issuers.contains(this);
   }
 
   /** The replica of the running process. */
@@ -86,6 +90,18 @@ final class Member {
     if (process != null) {
       return;
     }
+    if (!isIssuer()) {
+      rebuildReplica();
+    }
+    IssuingProcess started = new IssuingProcess(world, this);
+    process = started;
+    paused = false;
+    started.begin(
+        world.scenario.mutant() == Mutant.BUFFER_KEPT_OVER_RESTART ? keptOverRestart : List.of());
+    world.raft.wake(this);
+  }
+
+  private void rebuildReplica() {
     Snapshot leaders = world.raft.leadersSnapshot(this);
     if (leaders != null && leaders.index() > disk.index() && world.chance.percent(30)) {
       world.coverage.saw(Happening.SNAPSHOT_INSTALLED);
@@ -96,12 +112,6 @@ final class Member {
     }
     world.trace.note("%s starts from its snapshot at %d", name, disk.index());
     replica = new Replica(world, this, disk);
-    IssuingProcess started = new IssuingProcess(world, this);
-    process = started;
-    paused = false;
-    started.begin(
-        world.scenario.mutant() == Mutant.BUFFER_KEPT_OVER_RESTART ? keptOverRestart : List.of());
-    world.raft.wake(this);
   }
 
   /** Loses everything that was in memory. */

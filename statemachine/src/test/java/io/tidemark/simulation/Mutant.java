@@ -96,7 +96,8 @@ enum Mutant {
       Invariant.VALUE_ISSUED_ONCE,
       Invariant.SEAL_TELLS_THE_TRUTH),
   /** A range is sealed first and dropped when the reply arrives. */
-  SEALED_BEFORE_DROPPED(Invariant.SEAL_TELLS_THE_TRUTH),
+  SEALED_BEFORE_DROPPED(
+      Invariant.SEAL_TELLS_THE_TRUTH, Invariant.IN_FORCE_IS_TRUE, Invariant.UNLISTED_HAS_STOPPED),
   /** Stamps go back when the clock does. */
   STAMP_FOLLOWS_CLOCK_BACK(Invariant.STAMP_ISSUED_ONCE, Invariant.SNOWFLAKE_ISSUED_ONCE),
   /** Stamps continue past the end of the window. */
@@ -111,13 +112,26 @@ enum Mutant {
       Invariant.SNOWFLAKE_ISSUED_ONCE),
 
   /** The age of a holding is measured by a clock that stops while the machine sleeps. */
-  SLEEP_UNNOTICED(Invariant.HOLDING_EXPIRES, Invariant.RULE_ENDS),
+  SLEEP_UNNOTICED(Invariant.HOLDING_EXPIRES, Invariant.RULE_ENDS, Invariant.UNLISTED_HAS_STOPPED),
 
   /**
    * A node treats its rules as confirmed by the leader's read index before it has applied the log
    * up to that index.
    */
-  CONFIRMED_BEFORE_APPLIED(Invariant.RULE_ENDS);
+  CONFIRMED_BEFORE_APPLIED(Invariant.RULE_ENDS),
+
+  /** An issuer keeps its rules and holdings although its voter doesn't know all changes. */
+  HOLDINGS_KEPT_OVER_GAP(
+      Invariant.IN_FORCE_IS_TRUE, Invariant.RULE_ENDS, Invariant.SERVES_AFTER_HEALING),
+
+  /** A change is reported to be in force without regard to issuers. */
+  IN_FORCE_OMITS_ISSUERS(Invariant.IN_FORCE_IS_TRUE),
+
+  /** A voter confirms an issuer's rules for as long as any of its lease is left. */
+  CONFIRMED_WITH_SHORT_LEASE(Invariant.UNLISTED_HAS_STOPPED),
+
+  /** An issuer counts a poll as confirmed, and acknowledges it, before it has applied it. */
+  POLL_COUNTED_BEFORE_APPLIED(Invariant.IN_FORCE_IS_TRUE, Invariant.RULE_ENDS);
 
   private final Decider decider;
   private final Optional<Invariant> noticedBy;

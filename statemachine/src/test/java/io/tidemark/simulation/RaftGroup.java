@@ -65,12 +65,21 @@ final class RaftGroup {
     return from == null || from == to || !world.network.connected(from, to) ? null : from.disk();
   }
 
-  /** Sends a batch to the member that the process believes is the leader. */
+  /** Sends a batch to the member that the process, or its voter, believes is the leader. */
   void submit(IssuingProcess from, Logged.ClientCall call, Entry entry) {
-    Member target = leaderSeenBy(from.member());
-    if (target != null) {
+    Member voter = from.voter();
+    if (voter == from.member()) {
+      submit(from, voter, call, entry);
+    } else {
+      world.network.send(from.member(), voter, () -> submit(from, voter, call, entry));
+    }
+  }
+
+  private void submit(IssuingProcess from, Member through, Logged.ClientCall call, Entry entry) {
+    Member target = leaderSeenBy(through);
+    if (target != null && through.isRunning()) {
       world.network.send(
-          from.member(), target, () -> arrived(from, target, target.replica(), call, entry));
+          through, target, () -> arrived(from, target, target.replica(), call, entry));
     }
   }
 

@@ -4,8 +4,12 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +27,7 @@ final class Replica {
   private final Member member;
   private final SimulatedStore store;
   private final Map<Logged.ClientCall, CachedReplies> retryCache = new HashMap<>();
+  private final Feed feed;
   private long applied;
   private boolean damaged;
 
@@ -31,6 +36,7 @@ final class Replica {
     this.member = member;
     this.store = snapshot.rows().copy();
     this.applied = snapshot.index();
+    this.feed = new Feed(world, member, this, applied);
   }
 
   long applied() {
@@ -39,6 +45,16 @@ final class Replica {
 
   SimulatedStore store() {
     return store;
+  }
+
+  Feed feed() {
+    return feed;
+  }
+
+  @Nullable NamespaceRecord namespace(NamespaceName name) {
+    NamespaceRecord stored =
+        store.table(NamespaceRecord.TABLE).get(new NamespaceKey(TenantId.DEFAULT, name));
+    return stored == null || stored.deleted() ? null : stored;
   }
 
   /** Whether a row was lost since the rebuild. */
@@ -79,6 +95,9 @@ final class Replica {
       retryCache.put(commands.call(), new CachedReplies(replies, world.scheduler.nowMillis()));
     }
     world.ledger.applied(member.name(), logged, replies, store);
+    if (!world.issuers.isEmpty()) {
+      feed.applied(replies);
+    }
     return true;
   }
 

@@ -18,6 +18,8 @@ import java.util.List;
  * @param snapshotEntries log entries from one snapshot to the next
  * @param rowsMax row limit of the cluster's state
  * @param firstIncarnation the number that the first process gets
+ * @param issuers how many machines run issuer nodes
+ * @param hurried whether all clocks keep stepping ahead together, so that issuers' leases run out
  */
 record Scenario(
     Mutant mutant,
@@ -31,12 +33,15 @@ record Scenario(
     long windowMillis,
     int snapshotEntries,
     long rowsMax,
-    long firstIncarnation) {
+    long firstIncarnation,
+    int issuers,
+    boolean hurried) {
 
   /** Generates a random scenario. Most are far from any limit, but a few start close to one. */
   static Scenario random(Chance chance, Mutant mutant) {
     boolean crowded = chance.percent(6);
     boolean oldCluster = chance.percent(4);
+    int issuers = chance.percent(30) ? chance.between(1, 2) : 0;
     return new Scenario(
         mutant,
         chance.oneOf(List.of(3, 3, 5)),
@@ -49,7 +54,9 @@ record Scenario(
         chance.between(2_000L, 40_000L),
         chance.between(20, 100),
         crowded ? chance.between(20, 120) : ClusterRecord.ROWS_MAX_DEFAULT,
-        oldCluster ? IncarnationNumber.MAX - chance.between(3, 12) : 1);
+        oldCluster ? IncarnationNumber.MAX - chance.between(3, 12) : 1,
+        issuers,
+        issuers > 0 && chance.percent(30));
   }
 
   /** Whether processes can be registered for as long as the run lasts. */

@@ -11,6 +11,7 @@ final class SimulatedClock {
   private long driftPartsPerMillion;
   private long driftSinceMillis;
   private long sleptMillis;
+  private long steppedMillis;
 
   SimulatedClock(Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -18,7 +19,7 @@ final class SimulatedClock {
   }
 
   long wallMillis() {
-    return scheduler.nowMillis() + offsetMillis + driftedMillis();
+    return scheduler.nowMillis() + steppedMillis + offsetMillis + driftedMillis();
   }
 
   long monotonicMillis() {
@@ -31,6 +32,11 @@ final class SimulatedClock {
 
   void jump(long millis) {
     offsetMillis += millis;
+  }
+
+  /** The time source steps ahead, so synchronisation does not undo this. */
+  void step(long millis) {
+    steppedMillis += millis;
   }
 
   void drift(long partsPerMillion) {

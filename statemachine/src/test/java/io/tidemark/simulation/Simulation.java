@@ -41,7 +41,7 @@ final class Simulation {
   }
 
   private void run() {
-    world.members.forEach(Member::start);
+    world.machines.forEach(Member::start);
     world.raft.begin();
     workload.begin();
     faults.begin();
@@ -88,7 +88,7 @@ final class Simulation {
     if (!world.scenario.hasIncarnationsToSpare() || !world.scenario.hasRoom() || !inTime) {
       return;
     }
-    for (Member member : world.members) {
+    for (Member member : world.machines) {
       EnumSet<Service> missing = EnumSet.allOf(Service.class);
       member.processes().forEach(p -> missing.removeAll(world.ledger.servedBy(p.incarnation())));
       if (!missing.isEmpty()) {

@@ -99,13 +99,17 @@ final class TimeLedger {
         envelope.command() instanceof IncarnationCommand.RegisterIncarnation(String nonce, _, _)
             ? nonce
             : "";
+    assigned(number, process);
+    current.put(envelope.proposer(), number);
+  }
+
+  void assigned(IncarnationNumber number, String process) {
     String holder = processes.putIfAbsent(number, process);
     if (holder != null && !holder.equals(process)) {
       throw new InvariantViolation(
           Invariant.INCARNATION_GIVEN_ONCE,
           "%s was given to process %s and to process %s".formatted(number, holder, process));
     }
-    current.put(envelope.proposer(), number);
   }
 
   void checkCurrent(Envelope envelope, Outcome granted) {

@@ -78,7 +78,7 @@ final class Workload {
   }
 
   private void requests() {
-    for (Member member : world.members) {
+    for (Member member : world.machines) {
       for (IssuingProcess process : member.processes()) {
         if (process.serves() && chance.percent(70)) {
           request(process);
@@ -96,7 +96,8 @@ final class Workload {
       process.issueSnowflake(WorkerClass.DEFAULT);
       return;
     }
-    switch (chance.between(0, 12)) {
+    // Issuers forward requests that name a period.
+    switch (chance.between(0, process.member().isIssuer() ? 11 : 12)) {
       case 12 -> process.issueLate(HOURS, chance.between(1, 4));
       case 10, 11 -> process.issueFromRange(HOURS, chance.between(1, 6));
       case 0, 1 -> process.issueFromRange(ORDERS, chance.between(1, 6));

@@ -22,6 +22,11 @@ final class World {
   final Ledger ledger;
   final Network network;
   final List<Member> members = new ArrayList<>();
+  final List<Member> issuers = new ArrayList<>();
+
+  /** The members, then the issuers. */
+  final List<Member> machines = new ArrayList<>();
+
   final RaftGroup raft;
 
   World(Scenario scenario, Chance chance, @Nullable PrintStream out) {
@@ -36,6 +41,11 @@ final class World {
     for (int i = 1; i <= scenario.members(); i++) {
       members.add(new Member(this, new NodeName("n" + i), genesis));
     }
+    for (int i = 1; i <= scenario.issuers(); i++) {
+      issuers.add(new Member(this, new NodeName("i" + i), genesis));
+    }
+    machines.addAll(members);
+    machines.addAll(issuers);
   }
 
   Set<NodeName> voters() {
