@@ -1,0 +1,14 @@
+# Enables every optional object whose kind is built into Kubernetes, for the scenario "resources".
+preferredLeaderZone: zone1
+javaOptions: -Xmx256m
+voters: {replicas: 5}
+issuers: {enabled: true, autoscaling: {requestsPerSecond: 5000}}
+zones: {required: true}
+https: {existingSecret: https}
+redis: {enabled: true}
+service: {type: LoadBalancer, trafficDistribution: PreferClose}
+ingress: {enabled: true, className: nginx, host: ids.example.com, tlsSecret: ingress}
+networkPolicy: {clients: [{namespaceSelector: {matchLabels: {team: shop}}}]}
+backup: {enabled: true}
+restore: {enabled: true, file: tidemark.snapshot, raiseBy: 1000000, oldClusterStopped: true}
+shipper: {enabled: true, to: "kafka://kafka:9092/events"}
