@@ -132,6 +132,9 @@ service:
   type: ClusterIP
   clusterIP: ""
   port: 8080
+  # PreferClose keeps a client in its own zone, so that it isn't routed into one that has just failed. Needs
+  # Kubernetes 1.31. Default: all zones share the requests.
+  trafficDistribution: ""
   annotations: {}
 
 ingress:

@@ -20,6 +20,9 @@ metadata:
   {{- end }}
 spec:
   type: {{ .Values.service.type }}
+  {{- with .Values.service.trafficDistribution }}
+  trafficDistribution: {{ . | quote }}
+  {{- end }}
   {{- with .Values.service.clusterIP }}
   clusterIP: {{ . | quote }}
   {{- end }}
@@ -33,18 +36,19 @@ spec:
     {{- end }}
 {{- if .Values.networkPolicy.enabled }}
 {{- $own := include "tidemark.instance" . | fromYaml }}
-{{- $nodes := merge (dict "tidemark/serves-clients" "true") $own }}
+{{- $isNode := dict "key" "app.kubernetes.io/component" "operator" "In" "values" (list "voter" "issuer") }}
+{{- $nodes := dict "matchLabels" $own "matchExpressions" (list $isNode) }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{- include "tidemark.metadata" (list . "" "node") | nindent 2 }}
 spec:
-  podSelector: {matchLabels: {{ toJson $nodes }}}
+  podSelector: {{ toJson $nodes }}
   policyTypes: [Ingress]
   ingress:
     - ports: [{port: 7400}]
       from:
-        - podSelector: {matchLabels: {{ toJson $nodes }}}
+        - podSelector: {{ toJson $nodes }}
     - ports: [{port: 8080}{{ if .Values.redis.enabled }}, {port: 6379}{{ end }}]
       {{- with .Values.networkPolicy.clients }}
       from:

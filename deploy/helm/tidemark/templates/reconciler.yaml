@@ -1,6 +1,8 @@
 {{- define "tidemark.reconcilerRules" }}
 {{- $name := include "tidemark.name" . }}
 - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-cluster], verbs: [get, update]}
+# To take a voter out of the client Service, by its label, before it is removed.
+- {apiGroups: [""], resources: [pods], resourceNames: [{{ range untilStep 1 5 1 }}{{ $name }}-{{ . }}, {{ end }}], verbs: [get, update]}
 {{- range include "tidemark.keyRoles" . | fromJsonArray }}
 - {apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-{{ . }}-key], verbs: [get, update]}
 {{- end }}
@@ -33,6 +35,7 @@ spec:
             - operate
             - --name={{ $name }}
             - --domain={{ include "tidemark.domain" . }}
+            - --routing-delay={{ .Values.preStopSeconds }}
             {{- range include "tidemark.keyRoles" . | fromJsonArray }}
             - --api-key={{ . }}
             {{- end }}

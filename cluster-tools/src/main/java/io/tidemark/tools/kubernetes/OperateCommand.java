@@ -5,6 +5,7 @@ import io.tidemark.tools.cluster.reconcile.Progress;
 import io.tidemark.tools.cluster.reconcile.Reconciler;
 import io.tidemark.tools.cluster.reconcile.Target;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -43,11 +44,24 @@ final class OperateCommand extends PodCommand {
       description = "Keep a key with this role in the Secret NAME-ROLE-key. Repeatable.")
   private List<String> roles = new ArrayList<>();
 
+  @Option(
+      names = "--routing-delay",
+      paramLabel = "SECONDS",
+      description =
+          "How long a voter keeps serving after it has left the client Service (default: 5).")
+  private int routingSeconds = 5;
+
   private String reported = "";
 
   @Override
   void run() throws IOException, InterruptedException {
-    Operator operator = new Operator(options.connect(), domain, client::call, this::step);
+    Operator operator =
+        new Operator(
+            options.connect(),
+            domain,
+            client::call,
+            this::step,
+            Duration.ofSeconds(routingSeconds));
     while (true) {
       try {
         operator.round(roles);

@@ -1,12 +1,14 @@
 package io.tidemark.tools.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.access.KeyRequest;
 import io.tidemark.http.api.access.RoleGrant;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,24 +18,31 @@ import java.util.function.Predicate;
  * repair can't undo a scale-down.
  */
 final class Operator {
+  /** The client Service selects the pods on which this label is "true". */
+  private static final String SERVES_CLIENTS = "tidemark/serves-clients";
+
   private final Release release;
   private final String domain;
   private final Function<ApiCall, ApiResult> cluster;
   private final Predicate<String> step;
+  private final Duration routingDelay;
 
   /**
    * @param step makes at most one change towards a list of voters, and returns whether the voters
    *     equal it
+   * @param routingDelay how long a Service may still send requests to a pod that has left it
    */
   Operator(
       Release release,
       String domain,
       Function<ApiCall, ApiResult> cluster,
-      Predicate<String> step) {
+      Predicate<String> step,
+      Duration routingDelay) {
     this.release = release;
     this.domain = domain;
     this.cluster = cluster;
     this.step = step;
+    this.routingDelay = routingDelay;
   }
 
   /**
@@ -63,6 +72,7 @@ final class Operator {
 
   private void reconcile(ClusterRecord record) throws IOException, InterruptedException {
     int voters = record.voters();
+    routeClients(record);
     if (!step.test(release.peers(voters, domain))) {
       return;
     }
@@ -75,6 +85,37 @@ final class Operator {
     if (!reached.equals(record)) {
       reached.save(); // Fails if another number was ordered during the round.
     }
+  }
+
+  /**
+   * Takes the voters that are to be removed out of the client Service, because they would refuse
+   * requests for seconds before a probe noticed. Puts them back if the order was cancelled.
+   */
+  private void routeClients(ClusterRecord record) throws IOException, InterruptedException {
+    boolean changed = false;
+    for (int ordinal = 1; ordinal < record.membersMax(); ordinal++) {
+      changed |= label(release.voter(ordinal), String.valueOf(ordinal < record.voters()));
+    }
+    if (changed) {
+      Thread.sleep(routingDelay);
+    }
+  }
+
+  /** Returns whether the pod exists and had another value. */
+  private boolean label(String name, String value) throws IOException, InterruptedException {
+    ObjectNode pod = release.api().get("pods", name).orElse(null);
+    if (pod == null) {
+      return false;
+    }
+    ObjectNode labels = pod.withObjectProperty("metadata").withObjectProperty("labels");
+    if (labels.path(SERVES_CLIENTS).asText().equals(value)) {
+      return false;
+    }
+    labels.put(SERVES_CLIENTS, value);
+    if (!release.api().replace("pods", pod)) {
+      throw new IOException("pod %s was changed meanwhile; trying again".formatted(name));
+    }
+    return true;
   }
 
   /** Creates a key, unless its Secret has one of this cluster. A restore revokes all keys. */

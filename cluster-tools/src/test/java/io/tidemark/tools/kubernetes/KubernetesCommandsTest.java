@@ -80,7 +80,8 @@ final class KubernetesCommandsTest {
                 call.path().equals("/v1/keys")
                     ? "{\"key\":\"key%d\"}".formatted(++keysCreated)
                     : "{\"cluster_id\":\"%s\"}".formatted(clusterId)),
-        step);
+        step,
+        Duration.ZERO);
   }
 
   private void install(int voters) throws Exception {
@@ -182,6 +183,34 @@ final class KubernetesCommandsTest {
     assertFails(IOException.class, "more than 3 members", () -> prepare(3));
     settle();
     prepare(3);
+  }
+
+  @Test
+  void aVoterLeavesTheServiceBeforeItIsRemovedAndReturnsIfThatIsCancelled() throws Exception {
+    install(5);
+    for (String name : List.of("tm-2", "tm-3")) {
+      ObjectNode pod = ApiJson.MAPPER.createObjectNode();
+      pod.putObject("metadata")
+          .put("name", name)
+          .putObject("labels")
+          .put("tidemark/serves-clients", "true");
+      kubernetes.put("pods/" + name, pod);
+    }
+    assertFails(IOException.class, "more than 3 members", () -> prepare(3));
+    List<Boolean> atTheStep = new ArrayList<>();
+    operator(_ -> !atTheStep.addAll(List.of(servesClients("tm-2"), servesClients("tm-3"))))
+        .round(List.of());
+    assertEquals(List.of(true, false), atTheStep);
+    install(5);
+    assertTrue(servesClients("tm-3"));
+  }
+
+  private boolean servesClients(String pod) {
+    return kubernetes
+        .objects
+        .get("pods/" + pod)
+        .at("/metadata/labels/tidemark~1serves-clients")
+        .asBoolean();
   }
 
   @Test
