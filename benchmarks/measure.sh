@@ -16,7 +16,7 @@ ticks() {
 # Runs a measurement that prints "per_second p50_micros p99_micros errors" and stores it as a sample. Without
 # "keep" the run is only a warm-up, which servers without a JIT compiler do not need.
 keep=
-compiled_as_they_run='bare flushing plain n1 n2 n3'
+compiled_as_they_run='bare flushing plain n1 n2 n3 i1'
 sample() { # group, contestant, servers (comma list), IDs per response, command...
   local group=$1 name=$2 servers=${3//,/ } times=$4 before after result
   shift 4

@@ -188,6 +188,10 @@ END {
   compare("monotonic in the first 15 seconds to the version before, 9 callers", "cold\tmonotonic for 15 s, 9 callers", "cold\tmonotonic for 15 s, 9 callers, before", 3, "")
   compare("the same, 64 callers", "cold\tmonotonic for 15 s, 64 callers", "cold\tmonotonic for 15 s, 64 callers, before", 3, "")
   compare("uuid7 in the first 5 seconds to later", "warm-up\tuuid7, the first 5 seconds", "warm-up\tuuid7, later", 3, "0.5 or more")
+  compare("uuid7, an issuer to a voter", "issuers\tissuer, uuid7", "issuers\tvoter, uuid7", 3, "about 1")
+  compare("sequence, an issuer to a voter", "issuers\tissuer, sequence", "issuers\tvoter, sequence", 3, "about 1")
+  compare("an issuer's first 5 seconds to later", "issuers\tissuer, uuid7, the first 5 seconds", "issuers\tissuer, uuid7, later", 3, "0.6 or more")
+  compare("a voter's first 5 seconds to later", "issuers\tvoter, uuid7, the first 5 seconds", "issuers\tvoter, uuid7, later", 3, "")
   for (i = 1; i <= 2; i++) {
     of = ", " i (i == 1 ? " thread" : " threads")
     compare("range sequence to AtomicLong" of, "jmh\tsequenceTidemark" of, "jmh\tsequenceAtomicLong" of, 3, "0.8 or more")

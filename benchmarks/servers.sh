@@ -36,12 +36,17 @@ redis_port_of() { printf '%d' $((port + 22 + $1)); }
 size=3                              # of the cluster
 launch=("$root/tidemark" server)    # what starts one of its nodes
 
-start_node() { # number
-  local i peers= redis=()
-  if wants incr; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
+cluster_peers() { # as --peers takes them
+  local i peers=
   for ((i = 1; i <= size; i++)); do peers+=",n$i=127.0.0.1:$((port + 50 + i))"; done
+  printf '%s\n' "${peers#,}"
+}
+
+start_node() { # number
+  local redis=()
+  if wants incr; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
   start "n$1" "${launch[@]}" --name "n$1" --data-dir "$work/n$1" \
-    --http "$(http_of "$1")" "${redis[@]}" --raft "127.0.0.1:$((port + 50 + $1))" --peers "${peers#,}"
+    --http "$(http_of "$1")" "${redis[@]}" --raft "127.0.0.1:$((port + 50 + $1))" --peers "$(cluster_peers)"
 }
 
 start_cluster() { # `leader` is the number of the leader node
