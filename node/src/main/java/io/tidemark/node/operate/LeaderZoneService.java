@@ -72,8 +72,7 @@ public final class LeaderZoneService {
               zones.preferredLeader());
       case LeadershipTransfer.Failed(String why) ->
           LOG.warn(
-              "leadership could not be transferred to {} in the preferred zone {}; will retry"
-                  + " later: {}",
+              "{} in the preferred zone {} is not known to have taken over leadership: {}",
               successor,
               zones.preferredLeader(),
               why);
