@@ -140,7 +140,7 @@ final class Workload {
         if (!quiet && chance.percent(25)) {
           documentWorkload.operate(process);
         }
-        if (!quiet && chance.percent(40)) {
+        if (!quiet && chance.percent(40) && !world.scenario.hurried()) {
           compensationWorkload.operate(process);
         }
       }
