@@ -4,6 +4,7 @@
 #   docker compose -f docker/compose.yaml exec -T n1 tidemark member add n4 n4:7400 n5 n5:7400
 #
 # The running nodes are not touched. HTTP of the new ones is on 127.0.0.1, ports 8083 and 8084.
+# Issuers need no change: they learn of the new voters from the others.
 services:
   n4:
     extends: {file: node.yaml, service: node}

@@ -6,6 +6,7 @@
 #
 #   docker compose -f docker/compose.yaml exec -T n1 tidemark access show-key
 #
+# With --scale issuer=4 also four issuer nodes, which clients reach through the load balancer.
 # With --profile balancer also HAProxy on port 8090, and with --profile observability Prometheus on
 # 9090 and Grafana on 3000. See docs/operations/docker.md.
 services:
@@ -49,6 +50,19 @@ services:
     environment: {TIDEMARK_NAME: n3}
     ports: ["127.0.0.1:8082:8080"]
     volumes: ["n3:/var/lib/tidemark", "master-key:/run/tidemark-master:ro"]
+
+  # Nodes without a disk or a vote. They get no keys, and their names are their containers' host names.
+  issuer:
+    extends: {file: node.yaml, service: container}
+    depends_on: [n1, n2, n3] # So that "down" stops them while they can still return their ranges.
+    command: ["issuer"]
+    deploy:
+      replicas: ${TIDEMARK_ISSUERS:-0}
+    environment:
+      TIDEMARK_PEERS: n1=n1:7400,n2=n2:7400,n3=n3:7400
+      TIDEMARK_JAVA_OPTS:
+    # Otherwise Docker creates a volume here, because the image declares one.
+    tmpfs: ["/var/lib/tidemark:ro"]
 
   balancer:
     image: haproxy:3.0
