@@ -213,7 +213,9 @@ public final class Accounting implements Checker {
         continue;
       }
       String owner = incarnations.get(range.getValue().incarnation());
-      if (!value.node().equals(owner)) {
+      // An issuer's incarnation is deleted when it stops, possibly before any copy had it.
+      boolean deleted = owner == null && value.node().startsWith(Operation.ISSUER_PREFIX);
+      if (!deleted && !value.node().equals(owner)) {
         findings.violation(
             "%d of %s was issued by %s in operation %d, but its range belongs to %s"
                 .formatted(value.value(), name, value.node(), value.index(), owner));

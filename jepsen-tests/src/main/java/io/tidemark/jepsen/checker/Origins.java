@@ -34,7 +34,10 @@ public final class Origins implements Checker {
           "operation %d: %d is not within %s".formatted(operation.index(), id, response));
     }
     String issuer = response.path("issued_by").asText();
-    if (!response.path("node").asText().equals(issuer)) {
+    // An issuer's incarnation is deleted when it stops.
+    boolean deleted =
+        !response.path("node").isTextual() && issuer.startsWith(Operation.ISSUER_PREFIX);
+    if (!deleted && !response.path("node").asText().equals(issuer)) {
       findings.violation(
           "operation %d: %d was issued by %s, but %s reports %s as its issuer"
               .formatted(operation.index(), id, issuer, operation.node(), response.path("node")));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
+import io.tidemark.jepsen.history.Operation;
 import io.tidemark.jepsen.os.FsyncedFiles;
 import io.tidemark.jepsen.os.Network;
 import java.io.IOException;
@@ -57,6 +58,7 @@ public final class Db implements AutoCloseable {
   private final MasterKeyFile masterKeys;
   private final List<Node> voters = new ArrayList<>();
   private final List<Node> spares = new ArrayList<>();
+  private final List<Node> issuers = new ArrayList<>();
   private final Thread atExit = new Thread(this::end);
 
   private Db(Network network, HttpClient http, List<String> command, MasterKeyFile masterKeys) {
@@ -105,6 +107,21 @@ public final class Db implements AutoCloseable {
               () -> Stream.concat(tls.stream(), db.masterKeys.serverFlags().stream()).toList());
       (db.voters.size() < plan.voters() ? db.voters : db.spares).add(node);
     }
+    for (int i = 1; i <= plan.issuers(); i++) {
+      String name = Operation.ISSUER_PREFIX + i;
+      network.add(name);
+      List<String> tls = certificates == null ? List.of() : certificates.issuerFlags();
+      db.issuers.add(
+          new Node(
+              name,
+              network,
+              plan,
+              data.resolve(name),
+              logs.resolve(name + ".log"),
+              db.http,
+              db.key,
+              () -> tls));
+    }
     network.add(OUTSIDE_HOST);
     if (plan.hostNames()) {
       for (Node node : db.allNodes()) {
@@ -135,9 +152,19 @@ public final class Db implements AutoCloseable {
     return List.copyOf(spares);
   }
 
-  /** Returns all nodes, including spares. */
+  /** The nodes without a disk or a vote. */
+  public List<Node> issuers() {
+    return List.copyOf(issuers);
+  }
+
+  /** Returns the nodes that clients use: those that form the cluster, and the issuers. */
+  public List<Node> serving() {
+    return Stream.concat(voters.stream(), issuers.stream()).toList();
+  }
+
+  /** Returns all nodes, including spares and issuers. */
   public List<Node> allNodes() {
-    return Stream.concat(voters.stream(), spares.stream()).toList();
+    return Stream.of(voters, spares, issuers).flatMap(List::stream).toList();
   }
 
   /** All nodes but one. */
@@ -217,7 +244,7 @@ public final class Db implements AutoCloseable {
     return await(atMost, () -> voters.stream().allMatch(Node::isReady));
   }
 
-  /** Waits until all cluster nodes fully serve requests. Returns false on timeout. */
+  /** Waits until all cluster nodes and issuers fully serve requests. Returns false on timeout. */
   public boolean awaitAllServing(Duration atMost) {
     return await(atMost, this::allServe);
   }
@@ -225,7 +252,7 @@ public final class Db implements AutoCloseable {
   /** Probes all nodes in parallel, so that the latencies of their first responses do not add up. */
   private boolean allServe() {
     List<Callable<Boolean>> probes = new ArrayList<>();
-    voters.forEach(node -> probes.add(node::serves));
+    serving().forEach(node -> probes.add(node::serves));
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       return threads.invokeAll(probes).stream().allMatch(Future::resultNow);
     } catch (InterruptedException e) {

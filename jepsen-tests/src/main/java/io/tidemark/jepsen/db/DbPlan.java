@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param distribution directory of the packaged distribution
  * @param voters nodes that form the cluster
  * @param spares nodes that may join it
+ * @param issuers nodes without a disk or a vote
  * @param flags the flags of every {@code tidemark server}
  * @param peerTls whether nodes require TLS of one another
  * @param hostNames whether peers are addressed by names that can be changed, not by IP address
@@ -23,6 +24,7 @@ public record DbPlan(
     Path distribution,
     int voters,
     int spares,
+    int issuers,
     List<String> flags,
     boolean peerTls,
     boolean hostNames,

@@ -2,6 +2,7 @@ package io.tidemark.jepsen.db;
 
 import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.NodeClient;
+import io.tidemark.jepsen.history.Operation;
 import io.tidemark.jepsen.os.Disk;
 import io.tidemark.jepsen.os.FakeClock;
 import io.tidemark.jepsen.os.FsyncedFiles;
@@ -81,9 +82,10 @@ public final class Node {
     this.service = client;
     this.hostNames = plan.hostNames() ? new HostNames(beside(".hosts")) : null;
     this.clock = plan.fakeClocks() ? new FakeClock(beside(".clock")) : null;
-    this.disk = plan.dataMebibytes() > 0 ? Disk.mount(home, plan.dataMebibytes()) : null;
+    this.disk =
+        plan.dataMebibytes() > 0 && !isIssuer() ? Disk.mount(home, plan.dataMebibytes()) : null;
     this.fsynced =
-        plan.powerCuts()
+        plan.powerCuts() && !isIssuer()
             ? FsyncedFiles.of(home.resolveSibling(Db.FSYNC_LIBRARY), beside(".forced"))
             : null;
   }
@@ -91,6 +93,10 @@ public final class Node {
   /** Returns the member name. */
   public String name() {
     return name;
+  }
+
+  private boolean isIssuer() {
+    return name.startsWith(Operation.ISSUER_PREFIX);
   }
 
   /** Host and port of HTTP. */
@@ -247,19 +253,19 @@ public final class Node {
     command.addAll(Launch.words(plan));
     command.addAll(
         List.of(
-            "server",
+            isIssuer() ? "issuer" : "server",
             "--name",
             name,
-            "--data-dir",
-            directory.toString(),
             "--http",
             "%s:%d".formatted(network.addressOf(host), HTTP_PORT + portsLater),
-            "--raft",
-            "%s:%d".formatted(network.addressOf(host), RAFT_PORT + portsLater),
             "--peers",
             peers,
             "--exit-on-stdin-close"));
-    command.addAll(plan.flags());
+    if (!isIssuer()) {
+      String raft = "%s:%d".formatted(network.addressOf(host), RAFT_PORT + portsLater);
+      command.addAll(List.of("--data-dir", directory.toString(), "--raft", raft));
+      command.addAll(plan.flags());
+    }
     command.addAll(flags.get());
     command.addAll(more);
     ProcessBuilder builder =

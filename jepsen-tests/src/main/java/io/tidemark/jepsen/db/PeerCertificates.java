@@ -23,6 +23,9 @@ final class PeerCertificates {
     PeerCertificates made = new PeerCertificates(directory);
     made.command(plan, Stream.of("init"));
     made.command(plan, Stream.concat(Stream.of("issue"), nodes.stream()));
+    if (plan.issuers() > 0) {
+      made.command(plan, Stream.of("issue", "--issuer"));
+    }
     return made;
   }
 
@@ -36,14 +39,22 @@ final class PeerCertificates {
 
   /** Returns the flags that make a node require certificates from its peers. */
   List<String> flags(String node) {
-    Path own = directory.resolve(node);
+    return flags(directory.resolve(node), "node");
+  }
+
+  /** Returns the same flags for an issuer. */
+  List<String> issuerFlags() {
+    return flags(directory.resolve("issuer"), "issuer");
+  }
+
+  private static List<String> flags(Path own, String file) {
     return List.of(
         "--peer-tls-mode",
         "required",
         "--peer-tls-certificate",
-        own.resolve("node.crt").toString(),
+        own.resolve(file + ".crt").toString(),
         "--peer-tls-key",
-        own.resolve("node.key").toString(),
+        own.resolve(file + ".key").toString(),
         "--peer-tls-authority",
         own.resolve("authority.crt").toString());
   }

@@ -28,6 +28,9 @@ public record Operation(
   /** The process number of the nemesis. */
   public static final int NEMESIS = -1;
 
+  /** Begins the names of issuers, and of no other nodes. */
+  public static final String ISSUER_PREFIX = "i";
+
   /** The type of a history line. */
   public enum Type {
     /** The operation begins. */

@@ -1,6 +1,7 @@
 package io.tidemark.jepsen.mutant;
 
 import io.tidemark.jepsen.checker.Verdict;
+import io.tidemark.jepsen.nemesis.Fault;
 import io.tidemark.jepsen.nemesis.Faults;
 import io.tidemark.jepsen.run.Distribution;
 import io.tidemark.jepsen.run.Encryption;
@@ -89,15 +90,17 @@ public final class MutantsCommand implements Callable<Integer> {
     Path classes =
         MutantBuild.compile(mutant, root, distribution.directory(), directory.resolve("mutant"));
     long seed = System.nanoTime();
+    List<Fault> faults = mutant.faults().stream().map(Faults::of).toList();
     TestPlan plan =
         new TestPlan(
             mutant.workload(),
-            mutant.faults().stream().map(Faults::of).toList(),
+            faults,
             true,
             Math.max(1, mutant.faults().size()),
             TestPlan.USUAL_CALM,
             mutant.faults().isEmpty() ? CALM : HURT,
             mutant.nodes(),
+            faults.stream().anyMatch(fault -> fault.need().hitsIssuers()) ? 1 : 0,
             false,
             Encryption.OFF,
             SESSIONS,

@@ -36,7 +36,7 @@ final class ClockFaults {
         new Fault("clock-drift", Need.CLOCKS, ClockFaults::drift));
   }
 
-  private static Injection jump(Node victim, Duration offset) {
+  static Injection jump(Node victim, Duration offset) {
     victim.clock().ahead(offset);
     return Injection.of(victim, LASTS, () -> resetClock(victim));
   }

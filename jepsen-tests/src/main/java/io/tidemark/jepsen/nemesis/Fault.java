@@ -46,6 +46,12 @@ public record Fault(String name, Need need, Injector injector) {
     ENCRYPTION,
     /** A cluster that is never encrypted. */
     NO_ENCRYPTION,
+    /** An issuer. */
+    ISSUERS,
+
+    /** An issuer whose clock can be changed. */
+    ISSUER_CLOCKS,
+
     /** Five nodes that form the cluster. */
     FIVE,
     /** A workload that tolerates a restore which loses no acknowledged change. */
@@ -54,6 +60,11 @@ public record Fault(String name, Need need, Injector injector) {
     REWIND,
     /** As {@link #REWIND}, except that the books repair {@link Fault#HELD_NAMESPACE}. */
     HOLD;
+
+    /** Returns whether the fault's victim is an issuer. */
+    public boolean hitsIssuers() {
+      return this == ISSUERS || this == ISSUER_CLOCKS;
+    }
 
     /** Returns whether the cluster is restored, which skips values and revokes all keys. */
     public boolean restores() {

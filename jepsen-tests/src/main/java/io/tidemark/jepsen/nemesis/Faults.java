@@ -18,6 +18,7 @@ public final class Faults {
               SnapshotFaults.all(),
               MigrationFaults.all(),
               EncryptionFaults.all(),
+              IssuerFaults.all(),
               MembershipFaults.all(),
               BackupFaults.all())
           .flatMap(List::stream)

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * Injects and heals faults, waits for the cluster to recover, and records the times. Faults never
@@ -56,7 +57,7 @@ public final class Nemesis {
     note("fault", describe(fault, db.allNodes()));
     try {
       Fault.Injection injection = fault.injector().inject(db, random.split());
-      ObjectNode event = describe(fault, injection.affected());
+      ObjectNode event = describe(fault, withDependents(injection.affected()));
       injection.details().forEach(event::put);
       long injectedNanos = System.nanoTime();
       note("wounded", event);
@@ -67,10 +68,10 @@ public final class Nemesis {
       boolean started = restartExited(fault, injection, injectedNanos);
       long serving = awaitAllServing(fault, started ? SLOW_START : SLOW);
       if (serving < 0) {
-        for (Node node : db.nodes()) {
+        for (Node node : db.serving()) {
           noteExit(fault, node, isDamaged(injection, node), injectedNanos);
         }
-        note("lost", describe(fault, db.nodes().stream().filter(n -> !n.serves()).toList()));
+        note("lost", describe(fault, db.serving().stream().filter(n -> !n.serves()).toList()));
         return false;
       }
       note(
@@ -90,7 +91,7 @@ public final class Nemesis {
     if (db.awaitAllServing(slow)) {
       return history.now();
     }
-    note("slow", describe(fault, db.nodes().stream().filter(n -> !n.serves()).toList()));
+    note("slow", describe(fault, db.serving().stream().filter(n -> !n.serves()).toList()));
     // Dump in the background, so as not to delay a slow recovery further.
     Thread writing = Thread.ofPlatform().daemon().name("states").start(this::writeStates);
     long serving = db.awaitAllServing(Db.PATIENCE) ? history.now() : -1;
@@ -119,6 +120,14 @@ public final class Nemesis {
     }
   }
 
+  /** A fault that affects a majority of the voters affects every issuer too. */
+  private List<Node> withDependents(List<Node> affected) {
+    long voters = db.nodes().stream().filter(affected::contains).count();
+    return voters * 2 > db.nodes().size()
+        ? Stream.concat(affected.stream(), db.issuers().stream()).distinct().toList()
+        : affected;
+  }
+
   private void note(String f, ObjectNode value) {
     history.add(Operation.NEMESIS, Operation.Type.INFO, f, null, value);
   }
@@ -137,7 +146,7 @@ public final class Nemesis {
   private boolean restartExited(Fault fault, Fault.Injection injection, long injectedNanos) {
     boolean noticed = false;
     boolean started = false;
-    for (Node node : db.nodes()) {
+    for (Node node : db.serving()) {
       boolean damaged = isDamaged(injection, node);
       noticed |= noteExit(fault, node, damaged, injectedNanos) && damaged;
       if (!node.isAlive()) {

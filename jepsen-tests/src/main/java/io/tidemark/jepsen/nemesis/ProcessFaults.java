@@ -61,7 +61,7 @@ final class ProcessFaults {
         new Fault("clone", Need.REJOIN, ProcessFaults::cloneRunning));
   }
 
-  private static Injection kill(Node victim) {
+  static Injection kill(Node victim) {
     victim.kill();
     return Injection.of(victim, Duration.ofSeconds(2), Injection::nothing);
   }
@@ -78,7 +78,7 @@ final class ProcessFaults {
     return Injection.of(db.nodes(), Duration.ofSeconds(seconds), Injection::nothing);
   }
 
-  private static Injection pause(Node victim, int seconds) {
+  static Injection pause(Node victim, int seconds) {
     victim.stop();
     return Injection.of(victim, Duration.ofSeconds(seconds), victim::resume);
   }

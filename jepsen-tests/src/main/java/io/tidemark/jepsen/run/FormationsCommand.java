@@ -58,6 +58,7 @@ public final class FormationsCommand implements Callable<Integer> {
             distribution.directory(),
             NODES,
             0,
+            0,
             List.of(),
             false,
             false,

@@ -39,7 +39,7 @@ public final class ReleaseCommand implements Callable<Integer> {
               + " pause-70s, clocks, corruption, disk-full, power-cut, copies, ring, members,"
               + " misrouted, misrouted-no-tls, backups, lost-disks, snapshots, checkpoints,"
               + " history, survivor, holds, encryption, encrypted-restores, mix, mix-no-tls,"
-              + " mix-encrypted (default: all).")
+              + " mix-encrypted, issuers, issuer-changes (default: all).")
   private List<String> names = List.of();
 
   @Option(
@@ -100,12 +100,14 @@ public final class ReleaseCommand implements Callable<Integer> {
     TestPlan plan =
         new TestPlan(
             run.workload(),
-            TestCommand.faults(run.faults(), run.workload(), run.nodes(), run.encryption()),
+            TestCommand.faults(
+                run.faults(), run.workload(), run.nodes(), run.issuers(), run.encryption()),
             !run.faults().equals(List.of("mix")),
             faultsMax == null ? run.faultsMax() : faultsMax,
             run.calm(),
             Duration.ofMinutes(minutes == null ? run.minutesMax() : minutes),
             run.nodes(),
+            run.issuers(),
             run.peerTls(),
             run.encryption(),
             run.clients(),

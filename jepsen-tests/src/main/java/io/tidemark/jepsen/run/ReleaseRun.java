@@ -5,6 +5,7 @@ import static io.tidemark.jepsen.run.ReleaseRequirement.atMost;
 import static io.tidemark.jepsen.run.ReleaseRequirement.reported;
 
 import io.tidemark.jepsen.checker.Verdict;
+import io.tidemark.jepsen.nemesis.Faults;
 import io.tidemark.jepsen.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ record ReleaseRun(
   static final String FOLDER = "release-";
 
   private static final int NODES = 3;
+  private static final int ISSUERS = 2;
   private static final int CLIENTS = 4;
   private static final double RATE = 10;
   private static final int HITS_EACH = 36;
@@ -59,6 +61,14 @@ record ReleaseRun(
   ReleaseRun {
     faults = List.copyOf(faults);
     demands = List.copyOf(demands);
+  }
+
+  /** Returns how many issuers run: none unless a fault needs one. */
+  int issuers() {
+    return Faults.all().stream()
+            .anyMatch(fault -> fault.need().hitsIssuers() && faults.contains(fault.name()))
+        ? ISSUERS
+        : 0;
   }
 
   /** Whether all figures are as demanded. */
@@ -176,6 +186,15 @@ record ReleaseRun(
         history(),
         usual("survivor", 3, List.of("restore-survivor")).of("documents", NODES),
         usual("holds", 2, List.of("restore-held")).of("holds", NODES),
+        withIssuers(),
+        usual(
+                "issuer-changes",
+                9,
+                List.of("isolate-issuer-90s", "pause-issuer-70s", "gap-issuer"),
+                atLeast("revoked", "tried_after", 1_000),
+                atLeast("revoked", "tried_after_hold", 100),
+                atLeast("revoked", "used_while_holding", 1))
+            .of("changes", NODES),
         encryptedMidway(),
         usual("restores", 6, List.of("wipe-two", "restore-backup", "restore-survivor"))
             .of("unique-ids", NODES)
@@ -270,6 +289,26 @@ record ReleaseRun(
         clients,
         rate,
         all);
+  }
+
+  /** Faults of issuers, and of the voters that they depend on. */
+  private static ReleaseRun withIssuers() {
+    List<String> faults =
+        List.of(
+            "kill-issuer",
+            "kill-leader",
+            "restart-issuer",
+            "isolate-leader",
+            "pause-issuer-2s",
+            "pause-issuer-15s",
+            "kill-all",
+            "isolate-issuer",
+            "issuer-clock-ahead",
+            "rolling-restart",
+            "issuer-clock-behind",
+            "gap-issuer",
+            "behind-purged-log");
+    return usual("issuers", 4 * faults.size(), faults, atMost("availability", "failed", 0));
   }
 
   private static ReleaseRun misrouted() {

@@ -41,7 +41,8 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "unique-ids, monotonic, namespaces, ranges, keys, documents, leases, all (of these),"
-              + " refs, holds, membership, backup-restore or orders (default: ${DEFAULT-VALUE}).")
+              + " refs, holds, changes, membership, backup-restore or orders (default:"
+              + " ${DEFAULT-VALUE}).")
   private String workload = "all";
 
   @Option(
@@ -84,6 +85,14 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "3 or 5 (default: ${DEFAULT-VALUE}).")
   private int nodes;
+
+  @Option(
+      names = "--issuers",
+      defaultValue = "0",
+      paramLabel = "N",
+      description =
+          "Issuer nodes, which get as many clients as a voter (default: ${DEFAULT-VALUE}).")
+  private int issuers;
 
   @Option(
       names = "--no-peer-tls",
@@ -135,12 +144,13 @@ public final class TestCommand implements Callable<Integer> {
     TestPlan plan =
         new TestPlan(
             workload,
-            faults(faults, workload, nodes, encryption),
+            faults(faults, workload, nodes, issuers, encryption),
             inOrder,
             faultsMax,
             Duration.ofSeconds(calm),
             Duration.ofSeconds(seconds),
             nodes,
+            issuers,
             !noPeerTls,
             encryption,
             clients,
@@ -172,18 +182,19 @@ public final class TestCommand implements Callable<Integer> {
    *
    * @throws IllegalArgumentException if there is no such fault, or it would do nothing here
    */
-  static List<Fault> faults(List<String> names, String workload, int nodes, Encryption encryption) {
+  static List<Fault> faults(
+      List<String> names, String workload, int nodes, int issuers, Encryption encryption) {
     if (names.equals(List.of("none"))) {
       return List.of();
     }
     if (names.equals(List.of("mix"))) {
       return Faults.all().stream()
-          .filter(fault -> obstacle(fault, workload, nodes, encryption).isEmpty())
+          .filter(fault -> obstacle(fault, workload, nodes, issuers, encryption).isEmpty())
           .toList();
     }
     List<Fault> named = names.stream().map(Faults::of).toList();
     for (Fault fault : named) {
-      obstacle(fault, workload, nodes, encryption)
+      obstacle(fault, workload, nodes, issuers, encryption)
           .ifPresent(
               why -> {
                 throw new IllegalArgumentException("%s %s".formatted(fault.name(), why));
@@ -194,14 +205,23 @@ public final class TestCommand implements Callable<Integer> {
 
   /** Returns why a fault cannot be injected or would cause a false verdict, if either is so. */
   private static Optional<String> obstacle(
-      Fault fault, String workload, int nodes, Encryption encryption) {
+      Fault fault, String workload, int nodes, int issuers, Encryption encryption) {
     if (fault.need() == Fault.Need.ENCRYPTION && encryption == Encryption.OFF) {
       return Optional.of("requires --encryption");
     }
     if (fault.need() == Fault.Need.NO_ENCRYPTION && encryption != Encryption.OFF) {
       return Optional.of("is incompatible with --encryption");
     }
-    if (nodes == 1 && !fault.need().restores() && fault.need() != Fault.Need.ENCRYPTION) {
+    if (fault.need().hitsIssuers() && issuers == 0) {
+      return Optional.of("requires an issuer: --issuers 1");
+    }
+    if (fault.need().restores() && issuers > 0) {
+      return Optional.of("is incompatible with --issuers");
+    }
+    if (nodes == 1
+        && !fault.need().hitsIssuers()
+        && !fault.need().restores()
+        && fault.need() != Fault.Need.ENCRYPTION) {
       return Optional.of("requires three nodes: --nodes 3");
     }
     if (fault.need() == Fault.Need.FIVE && nodes < 5) {

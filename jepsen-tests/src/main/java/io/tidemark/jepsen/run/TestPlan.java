@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param calm the minimum quiet period before each fault
  * @param lasts how long clients run
  * @param voters nodes of the cluster
+ * @param issuers nodes without a disk or a vote, which clients use too
  * @param peerTls whether nodes require TLS of one another
  * @param encryption whether and when the cluster is encrypted
  * @param sessionsPerNode clients of each node
@@ -32,6 +33,7 @@ public record TestPlan(
     Duration calm,
     Duration lasts,
     int voters,
+    int issuers,
     boolean peerTls,
     Encryption encryption,
     int sessionsPerNode,
@@ -44,9 +46,14 @@ public record TestPlan(
   public static final Duration USUAL_CALM = Duration.ofSeconds(2);
 
   private static final Duration CALM_MAX = Duration.ofMinutes(10);
+  private static final int ISSUERS_MAX = 20;
 
   public TestPlan {
     faults = List.copyOf(faults);
+    if (issuers < 0 || issuers > ISSUERS_MAX) {
+      throw new IllegalArgumentException(
+          "a test has 0 to %d issuers, not %d".formatted(ISSUERS_MAX, issuers));
+    }
     if (calm.isNegative() || calm.compareTo(CALM_MAX) > 0) {
       throw new IllegalArgumentException(
           "the quiet period before a fault must be between 0 and %d s, not %s"
@@ -65,7 +72,7 @@ public record TestPlan(
 
   /** Returns the {@code test} options that reproduce the same faults, victims and clients. */
   String options() {
-    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s%s --clients %d --rate %s --seed %d"
+    return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s%s%s --clients %d --rate %s --seed %d"
         .formatted(
             workload,
             faults.isEmpty() ? "none" : String.join(",", faults.stream().map(Fault::name).toList()),
@@ -74,6 +81,7 @@ public record TestPlan(
             calm.toSeconds(),
             lasts.toSeconds(),
             voters,
+            issuers == 0 ? "" : " --issuers " + issuers,
             peerTls ? "" : " --no-peer-tls",
             encryption == Encryption.OFF ? "" : " --encryption " + encryption,
             sessionsPerNode,

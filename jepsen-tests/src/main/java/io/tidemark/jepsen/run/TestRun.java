@@ -135,6 +135,7 @@ public final class TestRun {
     Workload workload = Workloads.of(plan.workload());
     try (Db db = Db.setUp(dbPlan(), directory)) {
       form(db);
+      db.issuers().forEach(db::start);
       put(db, new Workload.Rule(Node.PROBE, "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}"));
       workload.namespaces().forEach(rule -> put(db, rule));
       if (workload.keepsKeys()
@@ -218,10 +219,11 @@ public final class TestRun {
         plan.distribution(),
         plan.voters(),
         Math.max(plan.needs(Fault.Need.SPARE) ? 1 : 0, Workloads.of(plan.workload()).spares()),
+        plan.issuers(),
         FLAGS,
         plan.peerTls(),
         plan.needs(Fault.Need.HOST_NAMES),
-        plan.needs(Fault.Need.CLOCKS),
+        plan.needs(Fault.Need.CLOCKS) || plan.needs(Fault.Need.ISSUER_CLOCKS),
         plan.needs(Fault.Need.DISKS) ? DISK_MEBIBYTES : 0,
         plan.needs(Fault.Need.POWER),
         plan.needs(Fault.Need.UNCACHED_HISTORY),
@@ -231,10 +233,11 @@ public final class TestRun {
   // ---- Clients ----
 
   private void startClients(Db db, History history, Workload workload) {
-    int all = db.nodes().size() * plan.sessionsPerNode();
+    List<Node> nodes = db.serving();
+    int all = nodes.size() * plan.sessionsPerNode();
     for (int i = 0; i < all; i++) {
-      Node node = db.nodes().get(i % db.nodes().size());
-      Node elsewhere = db.nodes().get((i + 1) % db.nodes().size());
+      Node node = nodes.get(i % nodes.size());
+      Node elsewhere = nodes.get((i + 1) % nodes.size());
       Session session = new Session(history, node, elsewhere, random.split(), i, all);
       clients.add(start(history, "client-" + i, () -> runClient(workload, session)));
     }

@@ -2,6 +2,7 @@ package io.tidemark.jepsen.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.jepsen.client.CallResult;
 import java.time.LocalDate;
@@ -40,6 +41,18 @@ final class Calls {
         object().put("line", line).put("count", count),
         client -> client.post("/generate", body.toString()),
         reply -> ids(reply, line));
+  }
+
+  /** Adds to a request where its change is in force; null if the request failed. */
+  static @Nullable JsonNode propagation(ObjectNode request, CallResult reply) {
+    if (!reply.isOk()) {
+      return null;
+    }
+    ObjectNode result = request.deepCopy();
+    result.set("in_force_on", reply.body().path("in_force_on"));
+    ArrayNode holding = result.putArray("still_holding");
+    reply.body().path("still_holding").forEach(node -> holding.add(node.path("node").asText()));
+    return result;
   }
 
   private static @Nullable JsonNode ids(CallResult reply, String line) {

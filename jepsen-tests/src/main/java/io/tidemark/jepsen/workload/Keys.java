@@ -88,10 +88,7 @@ final class Keys implements Workload {
         request,
         client ->
             f.equals("revoke-key") ? client.delete(path) : client.post(path + "/rotate", "{}"),
-        reply ->
-            reply.isOk()
-                ? request.deepCopy().set("in_force_on", reply.body().path("in_force_on"))
-                : null);
+        reply -> Calls.propagation(request, reply));
   }
 
   private static void use(Session session, Held key) {

@@ -25,7 +25,13 @@ public final class Workloads {
 
   /** Workloads that repeat part of another, or whose operator needs the cluster to itself. */
   private static final List<Supplier<Workload>> SEPARATE =
-      List.of(Documents::ofRefs, Holds::new, Membership::new, BackupRestore::new, Orders::new);
+      List.of(
+          Documents::ofRefs,
+          Holds::new,
+          Changes::new,
+          Membership::new,
+          BackupRestore::new,
+          Orders::new);
 
   private Workloads() {}
 

@@ -389,6 +389,39 @@ final class CheckersTest {
     expect(Validity.UNKNOWN, new Revoked(), history());
   }
 
+  private static HistoryBuilder deleted(
+      String namespace, String inForce, String holding, HistoryBuilder history) {
+    return history
+        .invoke(1, "n1", "delete-namespace", "{'namespace':'%s'}".formatted(namespace))
+        .ok(
+            1,
+            "n1",
+            "delete-namespace",
+            "{'namespace':'%s','in_force_on':[%s],'still_holding':[%s]}"
+                .formatted(namespace, inForce, holding));
+  }
+
+  private static HistoryBuilder usedOnIssuer(HistoryBuilder history) {
+    String use = "{'namespace':'a'}";
+    return history
+        .invoke(0, "n1", "use-namespace", use)
+        .fail(0, "n1", "use-namespace", use)
+        .invoke(0, "i1", "use-namespace", use)
+        .ok(0, "i1", "use-namespace", use);
+  }
+
+  @Test
+  void onlyANodeThatIsListedAsHoldingMayUseADeletedNamespace() {
+    expect(Validity.VALID, new Revoked(), usedOnIssuer(deleted("a", "'n1'", "'i1'", history())));
+    expect(Validity.INVALID, new Revoked(), usedOnIssuer(deleted("a", "'n1'", "", history())));
+  }
+
+  @Test
+  void aNodeThatConfirmsAChangeHasAlsoAppliedTheEarlierOnes() {
+    HistoryBuilder missed = deleted("a", "'n1'", "'i1'", history());
+    expect(Validity.INVALID, new Revoked(), usedOnIssuer(deleted("b", "'i1','n1'", "", missed)));
+  }
+
   // ---- undone ----
 
   private static HistoryBuilder undone(long seconds, String end, String... undone) {

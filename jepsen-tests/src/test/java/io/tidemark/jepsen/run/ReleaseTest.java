@@ -74,7 +74,9 @@ final class ReleaseTest {
   void everyReleaseRunNamesOnlyExistingFaults() {
     for (ReleaseRun run : ReleaseRun.all()) {
       assertFalse(
-          TestCommand.faults(run.faults(), run.workload(), run.nodes(), run.encryption()).isEmpty(),
+          TestCommand.faults(
+                  run.faults(), run.workload(), run.nodes(), run.issuers(), run.encryption())
+              .isEmpty(),
           run.name());
     }
   }
@@ -83,19 +85,23 @@ final class ReleaseTest {
   void aFaultThatWouldHaveNoEffectIsRejected() {
     assertThrows(
         IllegalArgumentException.class,
-        () -> TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 3, Encryption.OFF));
+        () -> TestCommand.faults(List.of("kill-issuer"), Workloads.ALL, 3, 0, Encryption.OFF));
     assertThrows(
         IllegalArgumentException.class,
-        () -> TestCommand.faults(List.of("wipe-two"), Workloads.ALL, 3, Encryption.OFF));
+        () -> TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 3, 0, Encryption.OFF));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> TestCommand.faults(List.of("wipe-two"), Workloads.ALL, 3, 0, Encryption.OFF));
     assertEquals(
-        1, TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 5, Encryption.OFF).size());
+        1,
+        TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 5, 0, Encryption.OFF).size());
   }
 
   @Test
   void theMixHasOnlyTheFaultsThatFitItsEncryption() {
-    List<Fault> clear = TestCommand.faults(List.of("mix"), Workloads.ALL, 3, Encryption.OFF);
+    List<Fault> clear = TestCommand.faults(List.of("mix"), Workloads.ALL, 3, 0, Encryption.OFF);
     List<Fault> encrypted =
-        TestCommand.faults(List.of("mix"), Workloads.ALL, 3, Encryption.FOUNDED);
+        TestCommand.faults(List.of("mix"), Workloads.ALL, 3, 0, Encryption.FOUNDED);
     assertEquals(
         List.of("kill-migration"),
         clear.stream().filter(f -> !encrypted.contains(f)).map(Fault::name).toList());
@@ -109,12 +115,13 @@ final class ReleaseTest {
     TestPlan plan =
         new TestPlan(
             "ranges",
-            TestCommand.faults(List.of("kill-all", "twin"), "ranges", 3, Encryption.MIDWAY),
+            TestCommand.faults(List.of("kill-all", "twin"), "ranges", 3, 0, Encryption.MIDWAY),
             true,
             7,
             TestPlan.USUAL_CALM,
             Duration.ofMinutes(1),
             3,
+            2,
             false,
             Encryption.MIDWAY,
             4,
@@ -124,7 +131,8 @@ final class ReleaseTest {
             null);
     assertEquals(
         "--workload ranges --faults kill-all,twin --in-order --faults-max 7 --calm 2 --time 60"
-            + " --nodes 3 --no-peer-tls --encryption midway --clients 4 --rate 10.0 --seed 42",
+            + " --nodes 3 --issuers 2 --no-peer-tls --encryption midway --clients 4 --rate 10.0"
+            + " --seed 42",
         plan.options());
   }
 
