@@ -13,18 +13,20 @@ final class IssuerMutants {
     return List.of(
         of(
             "holdings-kept-over-a-gap",
-            "gap-issuer",
-            new Edit(NODE + "issuer/CachedState.java", "notified.allNamespacesChanged();", "")),
+            new Edit(NODE + "issuer/CachedState.java", "notified.allNamespacesChanged();", ""),
+            // No bug: it only makes a short isolation enough for a gap.
+            new Edit(NODE + "feed/ChangeFeed.java", "KEPT_MAX = 1_000;", "KEPT_MAX = 1;")),
         of(
             "in-force-on-omits-issuers",
-            "isolate-issuer",
             new Edit(
                 NODE + "member/RaftMember.java",
                 "() -> stateMachine.read(IssuerRecord::live)",
                 "java.util.TreeMap::new")));
   }
 
-  private static Mutant of(String name, String fault, Edit edit) {
-    return new Mutant(name, "changes", List.of(fault), "revoked", false, 1, List.of(edit));
+  /** The second fault gives the operator time for changes after the isolation. */
+  private static Mutant of(String name, Edit... edits) {
+    List<String> faults = List.of("isolate-issuer", "pause-issuer-2s");
+    return new Mutant(name, "changes", faults, "revoked", false, 1, List.of(edits));
   }
 }

@@ -142,6 +142,7 @@ public final class TestRun {
           && plan.faults().stream().noneMatch(fault -> fault.need().restores())) {
         db.enforceAccess();
       }
+      workload.prepare(db.nodes().getFirst().client());
       require(db.awaitAllServing(Db.PATIENCE), "the cluster does not serve");
       history.add(
           Operation.NEMESIS,

@@ -86,10 +86,15 @@ final class Changes implements Workload {
       if (live.size() == LIVE) {
         end(session, live.remove());
       }
-      for (int missing = LIVE - live.size(); missing > 0; missing--) {
-        create(session.node().service());
-      }
+      prepare(session.node().service());
     };
+  }
+
+  @Override
+  public void prepare(NodeClient client) {
+    for (int missing = LIVE - live.size(); missing > 0; missing--) {
+      create(client);
+    }
   }
 
   private void create(NodeClient client) {

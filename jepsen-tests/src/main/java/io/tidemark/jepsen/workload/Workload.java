@@ -1,6 +1,7 @@
 package io.tidemark.jepsen.workload;
 
 import io.tidemark.jepsen.checker.Checker;
+import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.nemesis.Fault;
 import java.util.List;
@@ -17,6 +18,9 @@ public interface Workload {
 
   /** Namespaces that must be there, with their rules. */
   List<Rule> namespaces();
+
+  /** Makes the calls that must precede the first client and the first fault. */
+  default void prepare(NodeClient client) {}
 
   /** Makes one call, chosen with the session's random generator. */
   void step(Session session);
