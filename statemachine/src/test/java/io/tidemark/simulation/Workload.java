@@ -140,7 +140,7 @@ final class Workload {
         if (!quiet && chance.percent(25)) {
           documentWorkload.operate(process);
         }
-        if (!quiet && chance.percent(40) && !world.scenario.hurried()) {
+        if (!quiet && chance.percent(40)) {
           compensationWorkload.operate(process);
         }
       }

@@ -107,12 +107,13 @@ public record CompensationRecord(
         by);
   }
 
-  CompensationRecord called(long nowMillis) {
+  /** @param waitStartMillis from when the response is awaited, on the clock that decides what is due */
+CompensationRecord called(long nowMillis, long waitStartMillis) {
     return with(
         CompensationState.PENDING,
         attempts + 1,
         true,
-        nowMillis + RESPONSE_MILLIS_MAX,
+        waitStartMillis + RESPONSE_MILLIS_MAX,
         status,
         detail,
         nowMillis,

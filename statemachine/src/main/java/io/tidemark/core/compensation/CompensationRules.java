@@ -144,7 +144,7 @@ public final class CompensationRules {
     CompensationRecord next =
         known.hasNoAttemptsLeft()
             ? dead(known, known.status(), "the last call was not answered", now)
-            : known.called(now);
+            : known.called(now, transition.lifetimeStartMillis(envelope));
     return update(transition, key, known, next);
   }
 
