@@ -21,7 +21,7 @@ public final class IssuerLease {
   private static final long REJECTED_RETRY_MILLIS = 2_000;
 
   private static final long RENEW_NANOS =
-      TimeUnit.MILLISECONDS.toNanos(IssuerRecord.LEASE_MILLIS / 3);
+      TimeUnit.MILLISECONDS.toNanos(IssuerRecord.LEASE_MILLIS / 5);
 
   private final Proposer proposer;
   private final LongSupplier nanos;
@@ -62,7 +62,7 @@ public final class IssuerLease {
     };
   }
 
-  /** Renews the lease once a third of it has passed. Call it periodically. */
+  /** Renews the lease once a fifth of it has passed. Call it periodically. */
   public void keep() {
     if (nanos.getAsLong() - renewedNanos >= RENEW_NANOS) {
       renew();

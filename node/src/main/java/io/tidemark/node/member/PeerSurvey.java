@@ -147,6 +147,7 @@ final class PeerSurvey implements Peers {
   private List<NodeName> reached(Map<NodeName, Applied.Response> responses) {
     Set<Long> acknowledged = new HashSet<>();
     Map<NodeName, Boolean> reached = new TreeMap<>();
+    members().forEach(member -> reached.put(member, false));
     responses.forEach(
         (member, response) -> {
           reached.put(member, response.reached());

@@ -107,8 +107,10 @@ public record CompensationRecord(
         by);
   }
 
-  /** @param waitStartMillis from when the response is awaited, on the clock that decides what is due */
-CompensationRecord called(long nowMillis, long waitStartMillis) {
+  /**
+   * @param waitStartMillis from when the response is awaited, on the clock that decides what is due
+   */
+  CompensationRecord called(long nowMillis, long waitStartMillis) {
     return with(
         CompensationState.PENDING,
         attempts + 1,
