@@ -1,5 +1,6 @@
 package io.tidemark.tools.kubernetes;
 
+import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.cluster.reconcile.Progress;
 import io.tidemark.tools.cluster.reconcile.Reconciler;
@@ -59,7 +60,8 @@ final class OperateCommand extends PodCommand {
         new Operator(
             options.connect(),
             domain,
-            client::call,
+            client::endpoints,
+            (endpoint, call) -> new ApiClient(List.of(endpoint)).call(call),
             this::step,
             Duration.ofSeconds(routingSeconds));
     while (true) {

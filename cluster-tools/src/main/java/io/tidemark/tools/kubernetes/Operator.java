@@ -7,11 +7,14 @@ import io.tidemark.http.api.access.RoleGrant;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.Endpoint;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Keeps a cluster as its record describes it. Nothing else in the chart changes the members, so a
@@ -23,7 +26,8 @@ final class Operator {
 
   private final Release release;
   private final String domain;
-  private final Function<ApiCall, ApiResult> cluster;
+  private final Supplier<List<Endpoint>> endpoints;
+  private final BiFunction<Endpoint, ApiCall, ApiResult> client;
   private final Predicate<String> step;
   private final Duration routingDelay;
 
@@ -35,12 +39,14 @@ final class Operator {
   Operator(
       Release release,
       String domain,
-      Function<ApiCall, ApiResult> cluster,
+      Supplier<List<Endpoint>> endpoints,
+      BiFunction<Endpoint, ApiCall, ApiResult> client,
       Predicate<String> step,
       Duration routingDelay) {
     this.release = release;
     this.domain = domain;
-    this.cluster = cluster;
+    this.endpoints = endpoints;
+    this.client = client;
     this.step = step;
     this.routingDelay = routingDelay;
   }
@@ -50,10 +56,8 @@ final class Operator {
    * role.
    */
   void round(List<String> roles) throws IOException, InterruptedException {
-    String id = call(ApiCall.get("/v1/cluster")).path("cluster_id").asText("");
-    if (id.isEmpty()) {
-      throw new IOException("the cluster has not formed yet");
-    }
+    Member member = findMember();
+    String id = member.clusterId();
     ClusterRecord record = ClusterRecord.read(release);
     if (!record.hasCluster()) {
       record.with(ClusterRecord.CLUSTER_ID, id).save();
@@ -66,8 +70,27 @@ final class Operator {
     }
     reconcile(record);
     for (String role : roles) {
-      supplyKey(role, id);
+      supplyKey(role, member);
     }
+  }
+
+  private record Member(Endpoint endpoint, String clusterId) {}
+
+  /** Returns the first node that belongs to a cluster. One that lost its volume doesn't. */
+  private Member findMember() throws IOException {
+    List<String> reasons = new ArrayList<>();
+    for (Endpoint endpoint : endpoints.get()) {
+      try {
+        String id = call(endpoint, ApiCall.get("/v1/cluster")).path("cluster_id").asText("");
+        if (!id.isEmpty()) {
+          return new Member(endpoint, id);
+        }
+        reasons.add(endpoint + " is in no cluster yet");
+      } catch (IOException e) {
+        reasons.add(String.valueOf(e.getMessage()));
+      }
+    }
+    throw new IOException("waiting for a member: " + String.join("; ", reasons));
   }
 
   private void reconcile(ClusterRecord record) throws IOException, InterruptedException {
@@ -119,7 +142,8 @@ final class Operator {
   }
 
   /** Creates a key, unless its Secret has one of this cluster. A restore revokes all keys. */
-  private void supplyKey(String role, String clusterId) throws IOException, InterruptedException {
+  private void supplyKey(String role, Member member) throws IOException, InterruptedException {
+    String clusterId = member.clusterId();
     Release.Secret secret =
         release
             .secret(role + "-key")
@@ -135,13 +159,17 @@ final class Operator {
     KeyRequest request =
         new KeyRequest(
             null, "Secret " + secret.name(), List.of(new RoleGrant(role, null)), null, null, null);
-    secret.put("api.key", call(ApiCall.mutation("POST", "/v1/keys", request)).path("key").asText());
+    secret.put(
+        "api.key",
+        call(member.endpoint(), ApiCall.mutation("POST", "/v1/keys", request))
+            .path("key")
+            .asText());
     secret.put(ClusterRecord.CLUSTER_ID, clusterId);
     release.save(secret);
   }
 
-  private JsonNode call(ApiCall call) throws IOException {
-    ApiResult result = cluster.apply(call);
+  private JsonNode call(Endpoint endpoint, ApiCall call) throws IOException {
+    ApiResult result = client.apply(endpoint, call);
     if (result instanceof ApiResult.Response response && response.succeeded()) {
       return ApiJson.MAPPER.readTree(response.text());
     }

@@ -37,6 +37,9 @@ final class KubernetesCommandsTest {
   private static final String DOMAIN = "tm-peers";
   private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
+  /** The first endpoint has lost its volume, which must not hold up the operator. */
+  private static final Endpoint EMPTY_VOTER = Endpoint.parse("http://127.0.0.1:1");
+
   @TempDir Path directory;
   private FakeApiServer kubernetes;
   private Release release;
@@ -73,13 +76,16 @@ final class KubernetesCommandsTest {
     return new Operator(
         release,
         DOMAIN,
-        call ->
+        () -> List.of(EMPTY_VOTER, Endpoint.parse("http://127.0.0.1:2")),
+        (endpoint, call) ->
             new ApiResult.Response(
-                Endpoint.parse("http://127.0.0.1:1"),
+                endpoint,
                 200,
-                call.path().equals("/v1/keys")
-                    ? "{\"key\":\"key%d\"}".formatted(++keysCreated)
-                    : "{\"cluster_id\":\"%s\"}".formatted(clusterId)),
+                endpoint.equals(EMPTY_VOTER)
+                    ? "{\"cluster_id\":null}"
+                    : call.path().equals("/v1/keys")
+                        ? "{\"key\":\"key%d\"}".formatted(++keysCreated)
+                        : "{\"cluster_id\":\"%s\"}".formatted(clusterId)),
         step,
         Duration.ZERO);
   }

@@ -50,6 +50,17 @@ public final class ClusterStatusService {
           Optional.empty(),
           List.of());
     }
+    try {
+      return ofMember(config, member);
+    } catch (IllegalStateException e) {
+      if (member.isRunning()) {
+        throw e;
+      }
+      return overview(config, null, trouble, nowMillis); // A stopping node has closed its store.
+    }
+  }
+
+  private static Overview ofMember(NodeConfig config, RaftMember member) {
     // Read first: a change that is based on these statuses must fail if the members changed since.
     long membersIndex = member.read(view -> view.cluster().members().index());
     CompletableFuture<Optional<PendingMember>> pending = member.peers().pending(STATUS_MILLIS_MAX);
