@@ -40,6 +40,10 @@ public record Discovery(boolean founder, @Nullable Path clusterIdFile) {
     try (InputStream in = Files.newInputStream(clusterIdFile)) {
       text = new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8).strip();
     } catch (NoSuchFileException e) {
+      // A mistyped path or a missing mount must not look like a cluster that has yet to form.
+      if (!Files.isDirectory(clusterIdFile.resolveSibling("."))) {
+        throw new IOException("its directory does not exist", e);
+      }
       return Optional.empty();
     }
     if (!text.isEmpty() && !isClusterId(text)) {

@@ -155,6 +155,11 @@ public final class DataDirectory implements AutoCloseable {
     return root.resolve(SET_ASIDE);
   }
 
+  /** Returns the cluster of the data that was set aside, if any. */
+  public synchronized Optional<String> formerClusterId() throws IOException {
+    return new IdentityFile(root.resolve(SET_ASIDE)).read().map(Identity::clusterId);
+  }
+
   /** Deletes the data that was set aside, if any. */
   public synchronized void deleteSetAside() throws IOException {
     if (Files.exists(root.resolve(SET_ASIDE))) {

@@ -10,6 +10,7 @@ import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigLoader;
+import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.peer.MemberChange;
 import java.nio.file.Files;
@@ -61,6 +62,24 @@ final class AutoJoinTest {
       start.get(LocalCluster.WAIT_MAX.toSeconds(), TimeUnit.SECONDS);
       cluster.awaitRegistered(node);
       assertFalse(Files.exists(node.config.dataDir().resolve("removed")));
+    }
+  }
+
+  @Test
+  void aFounderThatWasRemovedNeverFormsAnotherCluster() throws Exception {
+    try (LocalCluster cluster = new LocalCluster(root, 1)) {
+      cluster.startAll();
+      LocalNode node = cluster.node(1);
+      String id = node.member().clusterId();
+      node.close();
+      try (DataDirectory directory = DataDirectory.open(node.config.dataDir(), node.name)) {
+        directory.setAside();
+      }
+
+      configure(node, root.resolve("no-cluster-id"));
+      node.start();
+      awaitWaiting(node, "waits to be added to cluster " + id);
+      assertFalse(Files.exists(node.config.dataDir().resolve("identity")));
     }
   }
 

@@ -42,7 +42,7 @@ public final class FirstStart {
   private final StartProgress progress;
   private final Supplier<String> uuids;
 
-  /** The cluster that a peer was seen to belong to. From then on, this node never forms one. */
+  /** The cluster of a peer, or the one that removed this node. It then never forms one. */
   private @Nullable String found;
 
   /**
@@ -73,6 +73,9 @@ public final class FirstStart {
     SortedMap<NodeName, HostPort> peers =
         directory.identity().map(Identity::peers).orElse(config.peers());
     ProbeRounds rounds = new ProbeRounds(config.name(), peers, client);
+    if (directory.identity().isEmpty()) {
+      found = directory.formerClusterId().orElse(null);
+    }
     while (!isFormed()) {
       Optional<Identity> own = directory.identity();
       String named;

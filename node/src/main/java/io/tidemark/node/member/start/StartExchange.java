@@ -266,12 +266,13 @@ public final class StartExchange implements PeerExchange {
     }
     // A node that moves keeps its log until the new identity is durable; MemberStart discards it.
     if (directory.identity().isEmpty()) {
-      directory.deleteSetAside();
+
       new DirectoryDisk(directory).formatRaft(request.clusterId());
     }
     directory.record(
         Identity.joining(
             request.clusterId(), config.name(), members, listeners, request.membersIndex()));
+    directory.deleteSetAside(); // Until now it kept this node from forming a cluster.
   }
 
   @Override
