@@ -11,12 +11,14 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpVersion;
-import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.edge.Credentials;
+import io.tidemark.http.forward.ForwardedRequest;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.forward.ResponseSink;
 import io.tidemark.http.json.ApiJson;
@@ -30,6 +32,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -64,14 +67,16 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   public Result<Boolean> create(Client client, NamespaceName name, long start) {
     HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + name);
     head.headers().set(HttpHeaderNames.IF_NONE_MATCH, "*");
+    NamespaceRule plain = PlainRule.startingAt(start);
+    SequenceRule sequence = Objects.requireNonNull(plain.sequence());
     Map<String, String> rule =
         Map.of(
             "kind",
-            ApiNames.of(Kind.SEQUENCE),
+            ApiNames.of(plain.kind()),
             "mode",
-            ApiNames.of(PlainRule.NEW_KEY_MODE),
+            ApiNames.of(sequence.mode()),
             "start",
-            Long.toString(start));
+            Long.toString(sequence.start()));
     return call(client, head, ApiJson.write(rule), json -> read(json, Namespace.class).frozen());
   }
 
@@ -92,15 +97,18 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     // The forwarder abandons the request without a word if the connection closes.
     ChannelFutureListener closed = _ -> response.failed(ApiError.of(NO_RESPONSE));
     var _ = connection.closeFuture().addListener(closed);
+    ForwardedRequest request =
+        forwarder.send(connection, head, client.context().requestId(), body, response);
     try {
-      var _ = forwarder.send(connection, head, client.context().requestId(), body, response);
       byte[] json = response.complete.get(WAIT_SECONDS_MAX, TimeUnit.SECONDS);
       return response.succeeded
           ? Result.of(parse.apply(json))
           : Result.failure(problem(read(json, ProblemDetails.class)));
     } catch (ExecutionException | TimeoutException e) {
+      request.cancel();
       return Result.failure(NO_RESPONSE);
     } catch (InterruptedException e) {
+      request.cancel();
       Thread.currentThread().interrupt();
       return Result.failure(Problem.unknown(Problem.Code.DRAINING, "this node is stopping", true));
     } finally {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PlainRule {
 
   /** Like Redis, a key that a command creates is monotonic across the cluster. */
-  static final SequenceMode NEW_KEY_MODE = SequenceMode.MONOTONIC;
+  private static final SequenceMode NEW_KEY_MODE = SequenceMode.MONOTONIC;
 
   private PlainRule() {}
 
@@ -97,7 +97,7 @@ final class PlainRule {
     return !counter.frozen() || hasMode(counter, SequenceMode.MONOTONIC);
   }
 
-  /** Returns the first value that was never reserved, or 0 if there is no single counter. */
+  /** Returns the first value that was never reserved, or 0 if the namespace is unfit. */
   static long mark(CounterStatus counter) {
     return Objects.requireNonNullElse(counter.highWaterMark(), 0L);
   }

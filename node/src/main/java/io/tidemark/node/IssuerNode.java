@@ -55,6 +55,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -196,6 +197,7 @@ public final class IssuerNode implements NodeServices {
             () -> LocalIssuing.FOR_VOTERS);
     state.notifyOfChanges(new Invalidation(issuers, access.authorizer()));
     access.authorizer().renew();
+    access.warnIfOpen(config.http());
     access.start(scheduler, proposer);
     watch.reportStale(access::takeStaleTokenIssuers);
     issuance.open(issuers, false, scheduler);
@@ -228,18 +230,31 @@ public final class IssuerNode implements NodeServices {
   }
 
   /**
-   * Shuts down gracefully: rejects new requests, returns unused ranges and ends the lease.
+   * Shuts down gracefully: rejects new requests, returns unused ranges, lets forwarded requests
+   * finish and ends the lease.
    *
    * @return whether the requests in flight finished in time
    */
   public boolean drain() {
     draining = true;
     long millisMax = config.limits().requestMillisMax();
+    // The last third of the time is for ending the lease and closing the ports.
+    long forwardedMillisMax =
+        Math.min(config.limits().changeMillisMax(), config.limits().drainMillisMax() * 2 / 3);
+    CompletableFuture<Boolean> forwarded =
+        watch
+            .drain()
+            .thenApply(_ -> true)
+            .completeOnTimeout(false, forwardedMillisMax, TimeUnit.MILLISECONDS);
     try {
       Open now = open;
       boolean quiet = now == null || now.issuance().stop(millisMax);
       proposer.awaitQuiet(
           environment.nanos().getAsLong() + millisMax * 1_000_000, environment.nanos());
+      if (!forwarded.join()) {
+        LOG.warn(
+            "cutting off forwarded requests that did not finish within {} ms", forwardedMillisMax);
+      }
       if (quiet) {
         left = true;
         lease.leave();

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +59,21 @@ public final class AccessLog {
     Tracing tracer = tracing;
     if (tracer != null && traceparent != null) {
       tracer.onResponse(method, uri.toString(), status, nanos, traceparent);
+    }
+  }
+
+  /** Adds a request to the recent ones, and logs and traces it if that is enabled. */
+  public static void record(
+      RecentRequests.Request request, Supplier<?> uri, Supplier<@Nullable String> traceparent) {
+    RecentRequests.PROCESS.add(request);
+    if (isEnabled()) {
+      write(
+          request.method(),
+          uri.get(),
+          request.status(),
+          request.micros() * 1_000,
+          request.id(),
+          traceparent.get());
     }
   }
 }

@@ -2,7 +2,6 @@ package io.tidemark.http.edge;
 
 import static io.tidemark.http.problem.ApiError.valueOrThrow;
 
-import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
@@ -14,11 +13,9 @@ import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
-import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +56,7 @@ final class AuthenticationFilter {
     if (stale != null) {
       throw ApiError.of(stale).asException();
     }
-    Caller caller = valueOrThrow(admission.authenticate(credential(exchange)));
+    Caller caller = valueOrThrow(admission.authenticate(contexts.credential(exchange)));
     TenantId tenant = tenant(exchange);
     if (tenant != null) {
       caller = valueOrThrow(admission.switchTenant(caller, tenant));
@@ -94,19 +91,5 @@ final class AuthenticationFilter {
     return permission.scope() == Permission.PermissionScope.NAMESPACE && name != null
         ? Requests.namespace(name.toString())
         : null;
-  }
-
-  private Credential credential(Exchange exchange) throws ApiErrorException {
-    Credential direct = Credentials.of(exchange.request());
-    InetAddress client =
-        exchange.request() instanceof NettyHttpRequest<?> netty
-            ? ForwardedClient.verify(netty.getNativeRequest(), contexts.forwardingKey())
-            : null;
-    return client == null
-        ? direct
-        : Credentials.of(
-            exchange.getHeaders().get(Credentials.AUTHORIZATION),
-            exchange.getHeaders().get(Credentials.API_KEY),
-            client);
   }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.http.edge;
 
-import io.micronaut.http.HttpRequest;
 import io.tidemark.node.service.request.Credential;
 import java.net.InetAddress;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +19,6 @@ public final class Credentials {
   static final String AUTHORIZATION = "Authorization";
 
   private Credentials() {}
-
-  /** Returns the credential of a request. */
-  public static Credential of(HttpRequest<?> request) {
-    return of(
-        request.getHeaders().get(AUTHORIZATION),
-        request.getHeaders().get(API_KEY),
-        request.getRemoteAddress().getAddress());
-  }
 
   /**
    * Returns the credential given by the two headers, either of which may be null. A bearer token

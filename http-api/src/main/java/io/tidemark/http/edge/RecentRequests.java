@@ -2,6 +2,7 @@ package io.tidemark.http.edge;
 
 import io.tidemark.access.Redaction;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -37,6 +38,19 @@ public final class RecentRequests {
       String path,
       int status,
       long micros) {
+
+    /** Describes a request that has just completed. */
+    public static Request now(
+        String id, String principal, String method, String path, int status, long nanos) {
+      return new Request(
+          Instant.now().truncatedTo(ChronoUnit.MILLIS),
+          id,
+          principal,
+          method,
+          path,
+          status,
+          nanos / 1_000);
+    }
 
     /**
      * Returns the path with secrets redacted, since a client may have sent a key in place of its

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.tidemark.core.value.TenantId;
@@ -73,8 +74,28 @@ public final class RequestContexts {
     };
   }
 
-  Supplier<@Nullable ForwardingKey> forwardingKey() {
-    return forwardingKey;
+  /** Returns the credential of a routed request, with the address of its client. */
+  public Credential credential(Exchange exchange) throws ApiErrorException {
+    InetSocketAddress from = exchange.request().getRemoteAddress();
+    return Credentials.of(
+        exchange.getHeaders().get(Credentials.AUTHORIZATION),
+        exchange.getHeaders().get(Credentials.API_KEY),
+        exchange.request() instanceof NettyHttpRequest<?> netty
+            ? clientAddress(netty.getNativeRequest(), from, forwardingKey)
+            : from.getAddress());
+  }
+
+  /** Returns the address that an issuer vouches for, or else that of the socket. */
+  private static InetAddress clientAddress(
+      HttpRequest head, SocketAddress from, Supplier<@Nullable ForwardingKey> forwardingKey)
+      throws ApiErrorException {
+    InetAddress forwarded = ForwardedClient.verify(head, forwardingKey);
+    if (forwarded != null) {
+      return forwarded;
+    }
+    return from instanceof InetSocketAddress internet && internet.getAddress() != null
+        ? internet.getAddress()
+        : InetAddress.getLoopbackAddress();
   }
 
   /** Returns a new cache for one connection. */
@@ -94,7 +115,7 @@ public final class RequestContexts {
 
     private final Admission admission;
     private final Supplier<@Nullable ForwardingKey> forwardingKey;
-    private @Nullable InetAddress forwardedFor;
+    private @Nullable InetAddress address;
     private @Nullable ApiError refusal;
     private @Nullable String authorization;
     private @Nullable String apiKey;
@@ -114,19 +135,18 @@ public final class RequestContexts {
       long now = admission.generation();
       InetAddress client;
       try {
-        client = ForwardedClient.verify(head, forwardingKey);
+        client = clientAddress(head, from, forwardingKey);
         refusal = null;
       } catch (ApiErrorException e) {
         refusal = e.error();
         return UNVERIFIED;
       }
       if (generation != now
-          || !Objects.equals(client, forwardedFor)
+          || !client.equals(address)
           || !Objects.equals(presented, authorization)
           || !Objects.equals(presentedKey, apiKey)) {
-        Credential credential =
-            Credentials.of(presented, presentedKey, client != null ? client : address(from));
-        forwardedFor = client;
+        Credential credential = Credentials.of(presented, presentedKey, client);
+        address = client;
         Caller caller = admission.authenticateCached(credential);
         last = new RequestContext(caller == null ? Caller.pending(credential) : caller, "");
         authorization = presented;
@@ -147,12 +167,6 @@ public final class RequestContexts {
      */
     public boolean isCurrent() {
       return generation == admission.generation();
-    }
-
-    private static InetAddress address(SocketAddress from) {
-      return from instanceof InetSocketAddress internet && internet.getAddress() != null
-          ? internet.getAddress()
-          : InetAddress.getLoopbackAddress();
     }
   }
 }

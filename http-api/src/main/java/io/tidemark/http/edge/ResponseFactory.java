@@ -20,9 +20,8 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Builds responses. Every routed response passes through here, including Micronaut's own errors.
@@ -146,14 +145,7 @@ public final class ResponseFactory {
     ServerErrorLog.write(
         refusal, request.getMethodName(), request.getPath(), exchange.id(), exchange.traceparent());
     response.status(HttpStatus.valueOf(type.status()));
-    if (type.status() == HttpStatus.SERVICE_UNAVAILABLE.getCode()
-        || type.status() == HttpStatus.TOO_MANY_REQUESTS.getCode()) {
-      response.header(HttpHeaders.RETRY_AFTER, refusal.retryAfter());
-    } else if (type.status() == HttpStatus.UNAUTHORIZED.getCode()) {
-      response.header(HttpHeaders.WWW_AUTHENTICATE, Credentials.BEARER);
-    } else if (type.status() == HttpStatus.UNSUPPORTED_MEDIA_TYPE.getCode()) {
-      response.header(HttpHeaders.ACCEPT_ENCODING, ContentCodings.NONE);
-    }
+    problemHeaders(refusal, response::header);
     byte[] body = refusal.json(exchange.id(), false);
     return finished(exchange, response, ApiError.MEDIA_TYPE, body);
   }
@@ -178,10 +170,28 @@ public final class ResponseFactory {
     return response.body(body);
   }
 
+  /** Sets the headers that every response has. */
+  public static void commonHeaders(String requestId, BiConsumer<String, String> header) {
+    header.accept(REQUEST_ID, requestId);
+    header.accept("X-Content-Type-Options", "nosniff");
+    header.accept(HttpHeaders.CACHE_CONTROL, "no-store");
+  }
+
+  /** Sets the headers that the status of an error calls for. */
+  public static void problemHeaders(ApiError error, BiConsumer<String, String> header) {
+    int status = error.type().status();
+    if (status == HttpStatus.SERVICE_UNAVAILABLE.getCode()
+        || status == HttpStatus.TOO_MANY_REQUESTS.getCode()) {
+      header.accept(HttpHeaders.RETRY_AFTER, String.valueOf(error.retryAfter()));
+    } else if (status == HttpStatus.UNAUTHORIZED.getCode()) {
+      header.accept(HttpHeaders.WWW_AUTHENTICATE, Credentials.BEARER);
+    } else if (status == HttpStatus.UNSUPPORTED_MEDIA_TYPE.getCode()) {
+      header.accept(HttpHeaders.ACCEPT_ENCODING, ContentCodings.NONE);
+    }
+  }
+
   private void addCommonHeaders(Exchange exchange, MutableHttpResponse<?> response) {
-    response.header(REQUEST_ID, exchange.id());
-    response.header("X-Content-Type-Options", "nosniff");
-    response.header(HttpHeaders.CACHE_CONTROL, "no-store");
+    commonHeaders(exchange.id(), response::header);
     if (!crossOrigin.isOff()) {
       crossOrigin
           .headers(exchange.request().getHeaders().get(HttpHeaders.ORIGIN))
@@ -203,28 +213,22 @@ public final class ResponseFactory {
       mutable.getHeaders().remove(HttpHeaders.CONTENT_LENGTH);
     }
     long nanos = ticker.nanos() - exchange.startNanos();
-    RecentRequests.PROCESS.add(
-        new RecentRequests.Request(
-            Instant.now().truncatedTo(ChronoUnit.MILLIS),
+    String principal =
+        request
+            .getAttribute(RequestRunner.ATTRIBUTE, Exchange.class)
+            .orElse(exchange)
+            .context()
+            .principal();
+    AccessLog.record(
+        RecentRequests.Request.now(
             exchange.id(),
-            request
-                .getAttribute(RequestRunner.ATTRIBUTE, Exchange.class)
-                .orElse(exchange)
-                .context()
-                .principal(),
+            principal,
             request.getMethodName(),
             request.getPath(),
             response.code(),
-            nanos / 1_000));
-    if (AccessLog.isEnabled()) {
-      AccessLog.write(
-          request.getMethodName(),
-          request.getUri(),
-          response.code(),
-          nanos,
-          exchange.id(),
-          exchange.traceparent());
-    }
+            nanos),
+        request::getUri,
+        exchange::traceparent);
     return response;
   }
 }

@@ -36,12 +36,15 @@ import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.edge.TraceContext;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.service.request.Problem;
 import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -57,7 +60,22 @@ public final class ForwardHandler extends ChannelDuplexHandler {
       Pattern.compile(
           "/(health|metrics|version|logs|docs|openapi\\.json|v1/cluster/debug|v1/access/(proof|root-key))(/.*)?");
 
+  /**
+   * This much of a body is outside the budget, like the headers, so that small requests always
+   * pass.
+   */
+  private static final int FREE_BODY_BYTES = ServerLimits.HEADERS_BYTES_MAX;
+
+  private static final int BODY_SECONDS_MAX = 30;
+  private static final ApiError BODY_TOO_SLOW =
+      ApiError.of(
+          Problem.unavailable(
+              Problem.Code.OVERLOADED,
+              "the request's body did not arrive within %d s; retry, or send the request to a voter"
+                  .formatted(BODY_SECONDS_MAX)));
+
   private final Forwarder forwarder;
+  private final Supplier<? extends CharSequence> date;
   private final RequestIds.Series requestIds;
   private final Ticker ticker;
 
@@ -70,7 +88,12 @@ public final class ForwardHandler extends ChannelDuplexHandler {
   private @Nullable ChannelPromise closeWanted;
   private boolean timedOut;
 
-  public ForwardHandler(Forwarder forwarder, RequestIds.Series requestIds, Ticker ticker) {
+  public ForwardHandler(
+      Forwarder forwarder,
+      RequestIds.Series requestIds,
+      Supplier<? extends CharSequence> date,
+      Ticker ticker) {
+    this.date = date;
     this.forwarder = forwarder;
     this.requestIds = requestIds;
     this.ticker = ticker;
@@ -155,6 +178,9 @@ public final class ForwardHandler extends ChannelDuplexHandler {
     private final String id;
     private final long startNanos = ticker.nanos();
     private ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private final InetAddress address;
+    private int budgeted;
+    private @Nullable ScheduledFuture<?> bodyDeadline;
     private @Nullable ForwardedRequest forwarded;
     private boolean begun;
     private boolean closes;
@@ -163,6 +189,7 @@ public final class ForwardHandler extends ChannelDuplexHandler {
       this.context = context;
       this.request = request;
       this.path = path;
+      this.address = Forwarder.address(context.channel());
       this.id = requestIds.of(request.headers().get(ResponseFactory.REQUEST_ID));
       this.closes =
           !request.protocolVersion().isKeepAliveDefault() || !HttpUtil.isKeepAlive(request);
@@ -198,20 +225,45 @@ public final class ForwardHandler extends ChannelDuplexHandler {
         failed(ApiError.malformedBody());
       } else if (length > ServerLimits.BODY_BYTES_MAX - body.size()) {
         failed(ApiError.bodyTooLarge());
-      } else if (!forwarder.bodyBytes().tryAcquire(length)) {
+      } else if (!reserve(body.size() + length)) {
         failed(Forwarder.OVERLOADED);
       } else {
         body.writeBytes(ByteBufUtil.getBytes(part.content()));
         if (part instanceof LastHttpContent) {
           forwarded = forwarder.send(context.channel(), request, id, takeBody(), this);
+        } else if (bodyDeadline == null) {
+          bodyDeadline =
+              context.executor().schedule(this::bodyTimedOut, BODY_SECONDS_MAX, TimeUnit.SECONDS);
         }
       }
+    }
+
+    private boolean reserve(int bodyBytes) {
+      int more = bodyBytes - FREE_BODY_BYTES - budgeted;
+      if (more > 0) {
+        if (!forwarder.arrivingBytes().tryAcquire(address, more)) {
+          return false;
+        }
+        budgeted += more;
+      }
+      return true;
+    }
+
+    private void bodyTimedOut() {
+      closes = true;
+      failed(BODY_TOO_SLOW);
     }
 
     byte[] takeBody() {
       byte[] bytes = body.toByteArray();
       body = new ByteArrayOutputStream(0);
-      forwarder.bodyBytes().release(bytes.length);
+      if (budgeted > 0) {
+        forwarder.arrivingBytes().release(address, budgeted);
+        budgeted = 0;
+      }
+      if (bodyDeadline != null) {
+        bodyDeadline.cancel(false);
+      }
       return bytes;
     }
 
@@ -279,14 +331,11 @@ public final class ForwardHandler extends ChannelDuplexHandler {
           new DefaultHttpResponse(
               HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(error.type().status()));
       head.headers()
-          .set(ResponseFactory.REQUEST_ID, id)
+          .set(HttpHeaderNames.DATE, date.get())
           .set(HttpHeaderNames.CONTENT_TYPE, ApiError.MEDIA_TYPE)
-          .setInt(HttpHeaderNames.CONTENT_LENGTH, problem.length)
-          .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
-          .set("X-Content-Type-Options", "nosniff");
-      if (head.status().equals(HttpResponseStatus.SERVICE_UNAVAILABLE)) {
-        head.headers().set(HttpHeaderNames.RETRY_AFTER, error.retryAfter());
-      }
+          .setInt(HttpHeaderNames.CONTENT_LENGTH, problem.length);
+      ResponseFactory.commonHeaders(id, head.headers()::set);
+      ResponseFactory.problemHeaders(error, head.headers()::set);
       head(head);
       content(
           request.method().equals(HttpMethod.HEAD)
@@ -307,19 +356,10 @@ public final class ForwardHandler extends ChannelDuplexHandler {
 
     private void log(int status) {
       long nanos = ticker.nanos() - startNanos;
-      String method = request.method().name();
-      RecentRequests.PROCESS.add(
-          new RecentRequests.Request(
-              Instant.now().truncatedTo(ChronoUnit.MILLIS),
-              id,
-              "",
-              method,
-              path,
-              status,
-              nanos / 1_000));
-      if (AccessLog.isEnabled()) {
-        AccessLog.write(method, request.uri(), status, nanos, id, traceparent());
-      }
+      AccessLog.record(
+          RecentRequests.Request.now(id, "", request.method().name(), path, status, nanos),
+          request::uri,
+          this::traceparent);
     }
 
     private @Nullable String traceparent() {

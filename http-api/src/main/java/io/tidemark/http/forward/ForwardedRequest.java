@@ -23,7 +23,7 @@ import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.io.ByteArrayOutputStream;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -45,13 +45,22 @@ public final class ForwardedRequest {
   private static final long RETRY_NANOS_MAX = 8_000_000_000L;
 
   private static final long SILENCE_CHECK_MILLIS = 1_000;
+
+  /** Above the longest long poll, and below the time after which an idle connection is closed. */
+  private static final long QUIET_MILLIS_MAX = 110_000;
+
   private static final int REFUSAL_BYTES_MAX = 16 << 10;
-  private static final Set<String> NOT_SERVING = Set.of("draining", "not_ready");
 
   private final Forwarder forwarder;
   private final Channel client;
   private final boolean reads;
   private final int bodyBytes;
+
+  /** Who holds this request open, if it is a long poll. */
+  private final @Nullable Object poller;
+
+  private final CompletableFuture<Boolean> done = new CompletableFuture<>();
+
   private final Function<Target, FullHttpRequest> message;
   private final ResponseSink sink;
   private final ChannelFutureListener clientClosed = _ -> end();
@@ -65,27 +74,54 @@ public final class ForwardedRequest {
       Channel client,
       HttpMethod method,
       int bodyBytes,
+      @Nullable Object poller,
       Function<Target, FullHttpRequest> message,
       ResponseSink sink) {
     this.forwarder = forwarder;
     this.client = client;
     this.reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     this.bodyBytes = bodyBytes;
+    this.poller = poller;
     this.message = message;
     this.sink = sink;
   }
 
   void start() {
-    if (!forwarder.requests().tryAcquire()) {
+    if (!acquire()) {
+      ended = true;
       sink.failed(Forwarder.OVERLOADED);
-    } else if (!forwarder.bodyBytes().tryAcquire(bodyBytes)) {
-      forwarder.requests().release();
-      sink.failed(Forwarder.OVERLOADED);
-    } else {
-      startNanos = client.eventLoop().ticker().nanoTime();
-      var _ = client.closeFuture().addListener(clientClosed);
-      chooseVoter();
+      return;
     }
+    // A client loses nothing if a shutdown cuts off a read that is only waiting.
+    Problem refusal =
+        forwarder
+            .voters()
+            .admit(reads && poller != null ? CompletableFuture.completedFuture(true) : done);
+    if (refusal != null) {
+      fail(refusal);
+      return;
+    }
+    startNanos = client.eventLoop().ticker().nanoTime();
+    var _ = client.closeFuture().addListener(clientClosed);
+    chooseVoter();
+  }
+
+  private boolean acquire() {
+    if (forwarder.requests().tryAcquire()) {
+      if (forwarder.bodyBytes().tryAcquire(bodyBytes)) {
+        if (poller == null || forwarder.longPolls().tryAcquire(poller, 1)) {
+          return true;
+        }
+        forwarder.bodyBytes().release(bodyBytes);
+      }
+      forwarder.requests().release();
+    }
+    return false;
+  }
+
+  /** Abandons the request without telling the sink. Thread-safe. */
+  public void cancel() {
+    client.eventLoop().execute(this::end);
   }
 
   /** Pauses or resumes the response, to match the client's speed. */
@@ -124,11 +160,20 @@ public final class ForwardedRequest {
               } else if (ended) {
                 acquired.getNow().release();
               } else {
-                Attempt next = new Attempt(target, acquired.getNow());
-                attempt = next;
-                next.connection.send(message.apply(target), next);
+                send(new Attempt(target, acquired.getNow()));
               }
             });
+  }
+
+  private void send(Attempt next) {
+    attempt = next;
+    try {
+      next.connection.send(message.apply(next.target), next);
+    } catch (IllegalArgumentException e) {
+      // HTTP/2 is more lenient. The exception's text may quote a credential.
+      end();
+      sink.failed(ApiError.invalid("headers", "must not contain control characters"));
+    }
   }
 
   /** For a request that had no effect. */
@@ -148,13 +193,17 @@ public final class ForwardedRequest {
 
   private boolean retry(Target failed) {
     forwarder.voters().failed(failed);
-    if (ended
-        || attempts >= ATTEMPTS_MAX
-        || client.eventLoop().ticker().nanoTime() - startNanos > RETRY_NANOS_MAX) {
+    if (!mayRetry()) {
       return false;
     }
     chooseVoter();
     return true;
+  }
+
+  private boolean mayRetry() {
+    return !ended
+        && attempts < ATTEMPTS_MAX
+        && client.eventLoop().ticker().nanoTime() - startNanos <= RETRY_NANOS_MAX;
   }
 
   private void fail(Problem problem) {
@@ -175,15 +224,21 @@ public final class ForwardedRequest {
     var _ = client.closeFuture().removeListener(clientClosed);
     forwarder.requests().release();
     forwarder.bodyBytes().release(bodyBytes);
+    if (poller != null) {
+      forwarder.longPolls().release(poller, 1);
+    }
+    done.complete(true);
   }
 
-  private static boolean isNotServing(byte[] problem) {
+  /** Returns the code of a problem if the request had no effect, or else an empty string. */
+  private static String refusalCode(byte[] problem) {
     try {
       JsonFields fields = JsonFields.parse(problem);
-      return NOT_SERVING.contains(fields.text("code").orElse(""))
-          && fields.text("outcome").orElse("").equals("refused");
+      return fields.text("outcome").orElse("").equals("refused")
+          ? fields.text("code").orElse("")
+          : "";
     } catch (MalformedJsonException e) {
-      return false;
+      return "";
     }
   }
 
@@ -193,6 +248,7 @@ public final class ForwardedRequest {
     private final VoterConnections.Connection connection;
     private final Future<?> silenceCheck;
     private boolean heard = true;
+    private long quietMillis;
     private boolean begun;
     private boolean reusable;
 
@@ -216,7 +272,12 @@ public final class ForwardedRequest {
 
     /** A long poll is quiet too, so only the watch can tell that a voter is frozen or cut off. */
     private void checkSilence() {
-      if (!heard && client.isWritable() && forwarder.voters().isSilent(target)) {
+      quietMillis = heard || !client.isWritable() ? 0 : quietMillis + SILENCE_CHECK_MILLIS;
+      if (quietMillis >= QUIET_MILLIS_MAX) {
+        String detail =
+            "voter %s has sent nothing for %d s".formatted(target.name(), quietMillis / 1_000);
+        fail(Problem.unknown(Problem.Code.NO_QUORUM, detail, reads));
+      } else if (quietMillis > 0 && forwarder.voters().isSilent(target)) {
         closed("it has stopped responding");
       }
       heard = false;
@@ -265,7 +326,39 @@ public final class ForwardedRequest {
         return;
       }
       refusalBody.writeBytes(ByteBufUtil.getBytes(part));
-      if (last && !(isNotServing(refusalBody.toByteArray()) && retry(target))) {
+      if (!last) {
+        return;
+      }
+      String code = refusalCode(refusalBody.toByteArray());
+      if (code.equals("not_ready")) {
+        retryIfWatchHasMoved(held);
+      } else if (!(code.equals("draining") && retry(target))) {
+        passOn(held);
+      }
+    }
+
+    /** The refusal may be about the request, so only the watch decides to leave the voter. */
+    private void retryIfWatchHasMoved(HttpResponse held) {
+      var _ =
+          forwarder
+              .voters()
+              .target()
+              .thenAcceptAsync(
+                  found -> {
+                    if (found instanceof Result.Success<Target>(Target next)
+                        && !next.equals(target)
+                        && mayRetry()) {
+                      attempts++;
+                      connect(next);
+                    } else {
+                      passOn(held);
+                    }
+                  },
+                  client.eventLoop());
+    }
+
+    private void passOn(HttpResponse held) {
+      if (!ended) {
         end();
         sink.head(held);
         sink.content(Unpooled.wrappedBuffer(refusalBody.toByteArray()), true);

@@ -8,7 +8,6 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.codec.http.HttpClientCodec;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.FingerprintTrustManagerFactory;
@@ -73,7 +72,7 @@ final class VoterConnections {
                         .pipeline()
                         .addLast(
                             new IdleStateHandler(0, 0, IDLE_SECONDS_MAX),
-                            new HttpClientCodec(),
+                            new VerbatimCodec(),
                             new Connection(channel, target));
                   }
                 })

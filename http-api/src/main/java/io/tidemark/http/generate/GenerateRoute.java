@@ -114,7 +114,9 @@ public final class GenerateRoute implements NettyServerCustomizer {
     Forwarder forwarder = service.forwarder();
     if (forwarder != null) {
       pipeline.addAfter(
-          HANDLER, FORWARDING, new ForwardHandler(forwarder, service.requestIds(), ticker));
+          HANDLER,
+          FORWARDING,
+          new ForwardHandler(forwarder, service.requestIds(), dates::now, ticker));
     }
     // HTTP/2 connections already coalesce their streams' writes. Responses that bypass the codec
     // must also pass through this handler, or they would overtake buffered ones.

@@ -31,7 +31,7 @@ final class ForwardedClientTest {
   }
 
   @Test
-  void theHeaderIsUselessOnAnotherRequest() {
+  void theHeaderIsBoundToTheRequestLineAndTheCredentials() {
     String signature = signed().headers().get(ForwardedClient.HEADER).split(" ", -1)[1];
     List<Consumer<HttpRequest>> changes =
         List.of(

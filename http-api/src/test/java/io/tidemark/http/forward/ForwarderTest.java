@@ -22,6 +22,7 @@ import io.tidemark.http.problem.ApiError;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.ForwardingKey;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,8 +33,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +46,7 @@ final class ForwarderTest {
   private final Deque<Target> targets = new ConcurrentLinkedDeque<>();
   private final CountDownLatch testEnded = new CountDownLatch(1);
   private volatile boolean silent;
+  private final List<CompletableFuture<?>> admitted = new CopyOnWriteArrayList<>();
 
   private final Forwarding voters =
       new Forwarding() {
@@ -54,6 +58,12 @@ final class ForwarderTest {
         @Override
         public void failed(Target target) {
           targets.add(targets.removeFirst());
+        }
+
+        @Override
+        public @Nullable Problem admit(CompletableFuture<?> done) {
+          admitted.add(done);
+          return null;
         }
 
         @Override
@@ -100,6 +110,10 @@ final class ForwarderTest {
    * Adds a voter that succeeds, and returns the status of the response or the issuer's own verdict.
    */
   private String send(HttpMethod method) throws Exception {
+    return send(method, "/v1/keys");
+  }
+
+  private String send(HttpMethod method, String uri) throws Exception {
     InetSocketAddress last = voter(responding(200, "{}")).getAddress();
     Channel client =
         new Bootstrap()
@@ -113,7 +127,7 @@ final class ForwarderTest {
     new Forwarder(new NodeName("i1"), voters, CorsPolicy.NONE)
         .send(
             client,
-            new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, "/v1/keys"),
+            new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, uri),
             "id",
             new byte[0],
             new ResponseSink() {
@@ -139,7 +153,11 @@ final class ForwarderTest {
   void aWriteMovesOnFromVotersThatAreDownDrainingOrStarting() throws Exception {
     voter(responding(500, "{}")).stop(0);
     voter(refusing("draining", "refused"));
-    voter(refusing("not_ready", "refused"));
+    voter(
+        exchange -> {
+          targets.removeFirst(); // The watch has noticed too.
+          refusing("not_ready", "refused").handle(exchange);
+        });
     assertEquals("200", send(HttpMethod.POST));
   }
 
@@ -181,5 +199,27 @@ final class ForwarderTest {
           }
         });
     assertEquals("UNKNOWN", send(HttpMethod.POST));
+  }
+
+  @Test
+  void aRequestThatIsNotReadyDoesNotChangeTheVoter() throws Exception {
+    voter(refusing("not_ready", "refused"));
+    Target first = targets.getFirst();
+    assertEquals("503", send(HttpMethod.GET));
+    assertEquals(first, targets.getFirst());
+  }
+
+  @Test
+  void aShutdownWaitsForRequestsButNotForLongPolls() throws Exception {
+    List<Boolean> awaited = new CopyOnWriteArrayList<>();
+    voter(
+        exchange -> {
+          awaited.add(!admitted.getLast().isDone());
+          responding(200, "{}").handle(exchange);
+        });
+    send(HttpMethod.POST);
+    admitted.getFirst().get(30, TimeUnit.SECONDS);
+    send(HttpMethod.GET, "/v1/events?wait=30s");
+    assertEquals(List.of(true, false), awaited);
   }
 }

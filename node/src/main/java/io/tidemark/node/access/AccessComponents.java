@@ -1,6 +1,5 @@
 package io.tidemark.node.access;
 
-import io.tidemark.access.AccessMode;
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
@@ -29,17 +28,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Wires together the access control components of a serving node. */
 public final class AccessComponents {
 
   private static final long ISSUERS_MILLIS = 5_000;
-  private static final Logger LOG = LoggerFactory.getLogger(AccessComponents.class);
 
   private final HostPort http;
-  private final AccessState known;
+
   private final Authorization authorization;
   private final Authorizer authorizer;
   private final AccessControlService accessControl;
@@ -67,7 +63,7 @@ public final class AccessComponents {
     QuorumRead quorum = new QuorumRead(log, leaderTracker);
     Supplier<@Nullable Problem> read = () -> quorum.confirm(leaderTracker.deadlineNanos());
     this.http = config.http();
-    this.known = new StoredAccess(state, beginsClosed);
+    AccessState known = new StoredAccess(state, beginsClosed);
     TokenState tokenState = new StoredTokens(state);
     this.authorization =
         Authorization.ofMember(
@@ -130,12 +126,7 @@ public final class AccessComponents {
    */
   public void start(
       ScheduledExecutorService scheduler, Proposer proposer, Predicate<IssuerName> staleElsewhere) {
-    if (known.access().mode() == AccessMode.OFF && !http.isLoopback()) {
-      LOG.warn(
-          "access is off: any client that can reach {} has full access; 'tidemark access enable'"
-              + " changes that, see docs/operations/security.md",
-          http);
-    }
+    authorization.warnIfOpen(http);
     authorization.start(scheduler, proposer);
     IssuerKeys keys = issuerKeys.apply(proposer);
     Recurring.run(

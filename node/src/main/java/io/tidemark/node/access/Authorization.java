@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessMode;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.IssuerName;
@@ -7,6 +8,7 @@ import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.access.quota.GrowingShares;
+import io.tidemark.node.config.HostPort;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.LeaderTracker;
@@ -23,9 +25,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A node's {@link Authorizer} and its background work, on a member or on an issuer. */
 public final class Authorization {
+  private static final Logger LOG = LoggerFactory.getLogger(Authorization.class);
   private static final long SWEEP_MILLIS = 1_000;
   private static final long USE_MILLIS = 60_000;
   private static final long REFUSALS_MILLIS = 60_000;
@@ -82,6 +87,16 @@ public final class Authorization {
   /** Returns the token issuers of which an unknown key was seen since the last call. */
   public Set<IssuerName> takeStaleTokenIssuers() {
     return authorizer.externalTokens().takeWanted();
+  }
+
+  /** Logs a warning if access is off and other machines can reach the HTTP address. */
+  public void warnIfOpen(HostPort http) {
+    if (known.access().mode() == AccessMode.OFF && !http.isLoopback()) {
+      LOG.warn(
+          "access is off: any client that can reach {} has full access; 'tidemark access enable'"
+              + " changes that, see docs/operations/security.md",
+          http);
+    }
   }
 
   /** Starts the periodic tasks. */

@@ -179,12 +179,14 @@ public final class IssuerService implements IssuerExchange {
                   state.read(view -> view.cluster().replicatedTimeMillis()),
                   leader == null ? null : leader.value(),
                   serving.getAsBoolean(),
-                  state.read(
-                          view -> find(view, request.incarnation(), request.processNonce()) != null)
-                      ? http.describe()
-                      : null);
+                  state.read(view -> holdsLease(view, request)) ? http.describe() : null);
             },
             Thread::startVirtualThread);
+  }
+
+  private static boolean holdsLease(View view, IssuerWatch.Request request) {
+    IssuerRecord issuer = find(view, request.incarnation(), request.processNonce());
+    return issuer != null && issuer.leaseLeftMillis(view) > 0;
   }
 
   /** Keeps only the names that exist, because nothing would ever take the others. */

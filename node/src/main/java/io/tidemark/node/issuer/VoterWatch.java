@@ -13,6 +13,7 @@ import io.tidemark.node.service.request.Result;
 import java.lang.annotation.Target;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   private static final long RESPONSE_MILLIS_MAX = 1_000;
   private static final long POLL_MILLIS_MAX = 3_000;
   private static final long PAUSE_MILLIS = 50;
+  private static final long PROBE_MILLIS = 1_000;
   private static final Problem NO_VOTER =
       Problem.unavailable(Problem.Code.NO_QUORUM, "this issuer reaches no voter that is serving");
 
@@ -53,7 +55,18 @@ public final class VoterWatch implements Forwarding, Runnable {
    */
   private volatile @Nullable Target responsive;
 
-  /** The voters whose last watch failed. */
+  /** The forwarded requests that a shutdown waits for. */
+  private final Set<CompletableFuture<?>> admitted = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean draining;
+
+  /** Every voter that has responded to a watch, and so may have requests. */
+  private final Map<NodeName, Voters.Voter> watched = new ConcurrentHashMap<>();
+
+  /** The voters that were probed within the last second. */
+  private final Set<NodeName> probed = ConcurrentHashMap.newKeySet();
+
+  /** The voters whose last probe failed, and that have not responded since. */
   private final Set<NodeName> silent = ConcurrentHashMap.newKeySet();
 
   /** The watch in flight, which is abandoned when its voter is reported to have failed. */
@@ -135,6 +148,22 @@ public final class VoterWatch implements Forwarding, Runnable {
   private IssuerWatch.@Nullable Response send(Voters.Voter voter) throws InterruptedException {
     Chosen last = chosen;
     long waitMillis = last != null && last.voter().equals(voter) ? WAIT_MILLIS : 0;
+    running = watch(voter, waitMillis).copy();
+    try {
+      IssuerWatch.Response response = running.get();
+      silent.remove(voter.name());
+      watched.put(voter.name(), voter);
+      return response;
+    } catch (ExecutionException e) {
+      probe(voter); // One late response is no reason to abandon its requests.
+
+      return null;
+    } catch (CancellationException e) {
+      return null;
+    }
+  }
+
+  private CompletableFuture<IssuerWatch.Response> watch(Voters.Voter voter, long waitMillis) {
     IssuerWatch.Request request =
         new IssuerWatch.Request(
             log.incarnation().value(),
@@ -142,18 +171,21 @@ public final class VoterWatch implements Forwarding, Runnable {
             state.appliedIndex(),
             waitMillis,
             staleTokenIssuers.get().stream().map(IssuerName::value).toList());
-    running =
-        voters.call(voter, PeerRpc.ISSUER_WATCH, request, waitMillis + RESPONSE_MILLIS_MAX).copy();
-    try {
-      IssuerWatch.Response response = running.get();
-      silent.remove(voter.name());
-      return response;
-    } catch (ExecutionException e) {
-      silent.add(voter.name());
-      return null;
-    } catch (CancellationException e) {
-      return null;
+    return voters.call(voter, PeerRpc.ISSUER_WATCH, request, waitMillis + RESPONSE_MILLIS_MAX);
+  }
+
+  /** Finds out in the background whether a voter responds, at most once a second. */
+  private void probe(Voters.Voter voter) {
+    NodeName name = voter.name();
+    if (!probed.add(name)) {
+      return;
     }
+    CompletableFuture.delayedExecutor(PROBE_MILLIS, TimeUnit.MILLISECONDS)
+        .execute(() -> probed.remove(name));
+    var _ =
+        CompletableFuture.completedFuture(voter)
+            .thenComposeAsync(to -> watch(to, 0), Thread::startVirtualThread)
+            .handle((_, thrown) -> thrown == null ? silent.remove(name) : silent.add(name));
   }
 
   private void choose(Chosen next) {
@@ -192,7 +224,25 @@ public final class VoterWatch implements Forwarding, Runnable {
 
   @Override
   public boolean isSilent(Target target) {
+    Voters.Voter voter = watched.get(target.name());
+    if (voter != null && !voter.equals(voters.current())) {
+      probe(voter);
+    }
     return silent.contains(target.name());
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
+  @Override
+  public @Nullable Problem admit(CompletableFuture<?> done) {
+    admitted.add(done);
+    var _ = done.whenComplete((_, _) -> admitted.remove(done));
+    return draining ? Problem.unavailable(Problem.Code.DRAINING, "this issuer is stopping") : null;
+  }
+
+  /** Refuses new requests, and returns a future that completes when the admitted ones are done. */
+  public CompletableFuture<?> drain() {
+    draining = true;
+    return CompletableFuture.allOf(admitted.toArray(CompletableFuture<?>[]::new));
   }
 
   @Override

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param step the increment between a sequence's values; null for other kinds
  * @param templated whether a template formats the values
  * @param frozen whether the settings that could cause duplicates have become immutable
- * @param highWaterMark the first value that was never reserved; null without a single counter
+ * @param highWaterMark the first value that was never reserved; null unless the namespace can serve
+ *     as a Redis key
  */
 public record CounterStatus(
     String tenant,
@@ -37,7 +38,14 @@ public record CounterStatus(
   public static CounterStatus of(Listed listed) {
     NamespaceRecord stored = listed.namespace();
     SequenceRule sequence = stored.rule().sequence();
-    OptionalLong mark = listed.highWaterMark();
+    boolean plain =
+        stored.rule().kind() == Kind.SEQUENCE
+            && sequence != null
+            && sequence.template() == null
+            && sequence.step() == 1
+            && sequence.mode() != SequenceMode.GAPLESS;
+    // A key that may only issue can read this, and must not learn what a template hides.
+    OptionalLong mark = plain ? listed.highWaterMark() : OptionalLong.empty();
     return new CounterStatus(
         stored.tenant().value(),
         stored.name().value(),

@@ -17,8 +17,8 @@ import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.api.access.KeySet;
 import io.tidemark.http.api.access.Token;
 import io.tidemark.http.api.access.TokenRequest;
-import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
@@ -35,7 +35,10 @@ final class TokensResource {
 
   private final Services services;
 
-  TokensResource(Services services) {
+  private final RequestContexts contexts;
+
+  TokensResource(Services services, RequestContexts contexts) {
+    this.contexts = contexts;
     this.services = services;
   }
 
@@ -49,7 +52,7 @@ final class TokensResource {
       throws ApiErrorException {
     Tokens.Token token =
         valueOrThrow(
-            services.open().tokens().create(Credentials.of(exchange.request()), body.lifetime()));
+            services.open().tokens().create(contexts.credential(exchange), body.lifetime()));
     String tenant = token.tenant().value();
     if (!exchange.parameter("tenant").orElse(tenant).equals(tenant)) {
       throw ApiError.invalid(
