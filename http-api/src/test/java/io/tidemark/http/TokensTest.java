@@ -119,4 +119,19 @@ final class TokensTest {
     assertProblem(refused, 422, "request_invalid");
     assertEquals(List.of("jwks.keys[0].d"), refused.json().findValuesAsText("field"));
   }
+
+  @Test
+  void theClientAddressThatAnIssuerSendsIsVerified() throws Exception {
+    assertProblem(
+        server.send(
+            "POST",
+            "/v1/tokens",
+            BodyPublishers.noBody(),
+            "Authorization",
+            "Bearer k",
+            "Tidemark-Client",
+            "192.0.2.7 00"),
+        503,
+        "not_ready");
+  }
 }

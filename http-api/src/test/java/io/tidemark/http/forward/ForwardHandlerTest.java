@@ -1,0 +1,88 @@
+package io.tidemark.http.forward;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpVersion;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.service.Forwarding;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class ForwardHandlerTest {
+  private static final String DATE = "Sat, 26 Dec 2026 10:00:00 GMT";
+
+  private final Forwarder forwarder =
+      new Forwarder(
+          new NodeName("i1"),
+          new Forwarding() {
+            @Override
+            public CompletableFuture<Result<Forwarding.Target>> target() {
+              return new CompletableFuture<>();
+            }
+
+            @Override
+            public @Nullable Problem admit(CompletableFuture<?> done) {
+              return null;
+            }
+
+            @Override
+            public void failed(Forwarding.Target target) {}
+
+            @Override
+            public boolean isSilent(Forwarding.Target target) {
+              return false;
+            }
+          },
+          CorsPolicy.NONE);
+
+  /** Returns a connection that has sent a part of a body. */
+  private EmbeddedChannel uploading(int bytes) {
+    RequestIds ids = new RequestIds(RandomGenerator.of("L64X128MixRandom"));
+    EmbeddedChannel client =
+        new EmbeddedChannel(new ForwardHandler(forwarder, ids.series(), () -> DATE, () -> 0));
+    client.freezeTime();
+    client.writeInbound(
+        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/v1/keys"),
+        new DefaultHttpContent(Unpooled.wrappedBuffer(new byte[bytes])));
+    return client;
+  }
+
+  @Test
+  void stalledBodiesNeitherBlockSmallOnesNorStayForever() {
+    List<EmbeddedChannel> stalled = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      stalled.add(uploading(ServerLimits.BODY_BYTES_MAX));
+      assertNull(stalled.getLast().readOutbound());
+    }
+    assertEquals(
+        503, uploading(ServerLimits.BODY_BYTES_MAX).<HttpResponse>readOutbound().status().code());
+    assertNull(uploading(1_000).readOutbound());
+
+    EmbeddedChannel first = stalled.getFirst();
+    first.advanceTimeBy(30, TimeUnit.SECONDS);
+    first.runPendingTasks();
+    HttpResponse refusal = first.readOutbound();
+    assertEquals(503, refusal.status().code());
+    assertEquals(DATE, refusal.headers().get("Date"));
+    assertFalse(first.isOpen());
+    assertNull(uploading(ServerLimits.BODY_BYTES_MAX).readOutbound());
+  }
+}
