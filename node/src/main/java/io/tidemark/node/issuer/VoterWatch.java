@@ -34,6 +34,11 @@ public final class VoterWatch implements Forwarding, Runnable {
   private static final long RESPONSE_MILLIS_MAX = 1_000;
   private static final long POLL_MILLIS_MAX = 3_000;
   private static final long PAUSE_MILLIS = 50;
+
+  /** These last through an election. After them, hundreds of issuers must not burden the voters. */
+  private static final int QUICK_RETRIES = 40;
+
+  private static final long OUTAGE_PAUSE_MILLIS = 400;
   private static final long PROBE_MILLIS = 1_000;
   private static final Problem NO_VOTER =
       Problem.unavailable(Problem.Code.NO_QUORUM, "this issuer reaches no voter that is serving");
@@ -90,9 +95,11 @@ public final class VoterWatch implements Forwarding, Runnable {
   @Override
   public void run() {
     try {
+      int failures = 0;
       while (true) {
-        if (!watchOnce()) {
-          Thread.sleep(PAUSE_MILLIS);
+        failures = watchOnce() ? 0 : Math.min(failures + 1, QUICK_RETRIES);
+        if (failures > 0) {
+          Thread.sleep(failures < QUICK_RETRIES ? PAUSE_MILLIS : OUTAGE_PAUSE_MILLIS);
         }
       }
     } catch (InterruptedException e) {
