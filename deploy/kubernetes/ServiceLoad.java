@@ -44,7 +44,7 @@ final class ServiceLoad {
 
   private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
   private static final Duration RESPONSE_MAX = Duration.ofSeconds(10);
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final Duration PAUSE = Duration.ofMillis(400);
 
   /** After a restore, snowflakes are refused for two minutes. */
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(200);

@@ -37,7 +37,7 @@ cluster_has() { # CONDITION
   return 1
 }
 
-cluster_field() { api /v1/cluster --retry 5 --retry-all-errors | jq -r "$1"; }
+cluster_field() { api /v1/cluster | jq -r "$1"; }
 
 # Waits until the cluster consists of exactly these voters, all of them serving, caught up and in the Service.
 await_voters() { # COUNT
@@ -53,7 +53,7 @@ has_ready_pods() { # SELECTOR COUNT
     >/dev/null
 }
 
-make_leader() { api /v1/cluster/transfer-leader -d "{\"to\":\"$1\"}" >/dev/null; }
+make_leader() { await "$1 to lead" 60 api /v1/cluster/transfer-leader -d "{\"to\":\"$1\"}"; }
 
 run_cron_job() { # NAME
   local job=$1-$RANDOM

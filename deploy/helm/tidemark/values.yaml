@@ -80,7 +80,7 @@ issuers:
 # The reconciler, the shipper, the Jobs and the init containers.
 tools:
   resources:
-    requests: {cpu: 20m, memory: 128Mi}
+    requests: {cpu: 100m, memory: 128Mi}
     limits: {memory: 320Mi}
   nodeSelector: {}
   tolerations: []
