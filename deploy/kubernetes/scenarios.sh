@@ -101,8 +101,10 @@ shorten_certificates() {
   secret tidemark-authority authority.crt >"$state/home/authority.crt"
   secret tidemark-authority authority.key >"$state/home/authority.key"
   for name in tidemark-{0..2}.crt; do
-    short=$(secret tidemark-voter-tls "$name" \
-      | openssl x509 -CA "$state/home/authority.crt" -CAkey "$state/home/authority.key" -days 20)
+    secret tidemark-voter-tls "${name%.crt}.key" >"$state/home/voter.key"
+    short=$(secret tidemark-voter-tls "$name" | openssl x509 -x509toreq -copy_extensions copy -key "$state/home/voter.key" \
+      | openssl req -x509 -in /dev/stdin -copy_extensions copy -addext basicConstraints=CA:FALSE \
+        -CA "$state/home/authority.crt" -CAkey "$state/home/authority.key" -days 20)
     kubectl patch secret tidemark-voter-tls -p "$(jq -n --arg name "$name" --arg short "$short" '{stringData: {($name): $short}}')" \
       >/dev/null
   done
