@@ -10,5 +10,5 @@ service: {type: LoadBalancer, trafficDistribution: PreferClose}
 ingress: {enabled: true, className: nginx, host: ids.example.com, tlsSecret: ingress}
 networkPolicy: {clients: [{namespaceSelector: {matchLabels: {team: shop}}}]}
 backup: {enabled: true}
-restore: {enabled: true, file: tidemark.snapshot, raiseBy: 1000000, oldClusterStopped: true}
+restore: {enabled: true, file: tidemark.snapshot, raiseBy: 1000000, oldClusterStopped: true, notAfter: "2027-01-01T18:00:00Z"}
 shipper: {enabled: true, to: "kafka://kafka:9092/events"}

@@ -237,7 +237,8 @@ restore() { # FILE
   kubectl delete configmap tidemark-cluster >/dev/null
   kubectl delete secret tidemark-root-key >/dev/null
   install_release -f "$state/home/values.yaml" \
-    --set "restore.enabled=true,restore.file=$1,restore.raiseBy=10000000,restore.oldClusterStopped=true"
+    --set "restore.enabled=true,restore.file=$1,restore.raiseBy=10000000,restore.oldClusterStopped=true" \
+    --set "restore.notAfter=$(date -u -d '1 hour' +%FT%TZ)"
   read_key
   tell_load key "$key"
   await_voters 3

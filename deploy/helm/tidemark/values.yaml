@@ -167,6 +167,7 @@ backup:
   enabled: false
   schedule: "0 */6 * * *"
   retain: 28
+  timeoutSeconds: 3600
   # Default: the claim NAME-backups, which is created once and which an uninstall keeps.
   existingClaim: ""
   storage:
@@ -185,6 +186,9 @@ restore:
   raiseBy: null
   # Confirms that no node of the old cluster will ever run again.
   oldClusterStopped: false
+  # A time within the next 24 hours, such as "2027-01-01T18:00:00Z". Values that are left behind then can't restore again.
+  notAfter: ""
+  timeoutSeconds: 3600
   # More options for "tidemark snapshot restore", such as ["--hold", "invoices"].
   extraArgs: []
 

@@ -9,6 +9,8 @@ spec:
   successfulJobsHistoryLimit: 1
   jobTemplate:
     spec:
+      # Otherwise a pod that never starts would block all later backups, without failing.
+      activeDeadlineSeconds: {{ int .Values.backup.timeoutSeconds }}
       template:
         metadata:
           labels: {{- include "tidemark.selector" (list . "backup") | nindent 12 }}

@@ -15,7 +15,8 @@
 {{- define "tidemark.claimArgument" }}
 {{- $labels := include "tidemark.selector" (list (first .) (index . 2)) | fromYaml }}
 {{- $spec := include "tidemark.claimSpec" (last .) | fromYaml }}
-{{- dict "apiVersion" "v1" "kind" "PersistentVolumeClaim" "metadata" (dict "name" (index . 1) "labels" $labels) "spec" $spec | toJson | printf "--claim=%s" | quote }}
+{{- $kept := dict "argocd.argoproj.io/sync-options" "Prune=false,Delete=false" "argocd.argoproj.io/compare-options" "IgnoreExtraneous" }}
+{{- dict "apiVersion" "v1" "kind" "PersistentVolumeClaim" "metadata" (dict "name" (index . 1) "labels" $labels "annotations" $kept) "spec" $spec | toJson | printf "--claim=%s" | quote }}
 {{- end }}
 
 {{- $name := include "tidemark.name" . }}

@@ -35,10 +35,13 @@ spec:
             - operate
             - --name={{ $name }}
             - --domain={{ include "tidemark.domain" . }}
+            - --ready-port=8081
             - --routing-delay={{ .Values.preStopSeconds }}
             {{- range include "tidemark.keyRoles" . | fromJsonArray }}
             - --api-key={{ . }}
             {{- end }}
+          # Until the cluster id is recorded, voters that all lost their volumes would form a second cluster.
+          readinessProbe: {tcpSocket: {port: 8081}, periodSeconds: 2}
           env: {{- include "tidemark.clientEnv" (list . (include "tidemark.endpoints" .)) | nindent 12 }}
           volumeMounts:
             - {name: client, mountPath: /secrets/client, readOnly: true}

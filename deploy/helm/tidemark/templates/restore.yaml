@@ -3,6 +3,9 @@
 {{- $restore := .Values.restore }}
 {{- if not $restore.oldClusterStopped }}{{ fail "two clusters from one backup issue the same IDs: stop the old one for good, then set restore.oldClusterStopped" }}{{ end }}
 {{- if eq (kindIs "invalid" $restore.raiseBy) (kindIs "invalid" $restore.reservedAtMost) }}{{ fail "give either restore.raiseBy or restore.reservedAtMost; see docs/operations/restore.md" }}{{ end }}
+{{- $rules := printf "- {apiGroups: [\"\"], resources: [configmaps], resourceNames: [%s-cluster], verbs: [get, update]}" $name }}
+{{ include "tidemark.account" (dict "root" . "name" "restore" "hook" true "rules" $rules) }}
+---
 # Restores the first voter's claim. The other voters then join it.
 apiVersion: batch/v1
 kind: Job
@@ -15,12 +18,13 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   backoffLimit: 0
+  activeDeadlineSeconds: {{ int $restore.timeoutSeconds }}
   template:
     metadata:
       labels: {{- include "tidemark.selector" (list . "restore") | nindent 8 }}
     spec:
       {{- include "tidemark.pod" (list . .Values.voters) | nindent 6 }}
-      serviceAccountName: {{ $name }}-prepare
+      serviceAccountName: {{ $name }}-restore
       restartPolicy: Never
       # Argo CD runs this Job on every sync. It then does nothing, but can mount the claim only beside its voter.
       affinity:
@@ -39,6 +43,7 @@ spec:
             - --name={{ $name }}
             - --data-dir=/var/lib/tidemark/node
             - --root-key-file=/secrets/client/api.key
+            - --not-after={{ required "restore.enabled needs restore.notAfter, a time within the next 24 hours" $restore.notAfter }}
             - --
             - {{ required "restore.enabled needs restore.file" $restore.file | printf "/backups/%s" | quote }}
             - --old-cluster-stopped

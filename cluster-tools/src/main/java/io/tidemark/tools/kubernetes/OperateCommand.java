@@ -6,6 +6,8 @@ import io.tidemark.tools.cluster.reconcile.Progress;
 import io.tidemark.tools.cluster.reconcile.Reconciler;
 import io.tidemark.tools.cluster.reconcile.Target;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +54,13 @@ final class OperateCommand extends PodCommand {
           "How long a voter keeps serving after it has left the client Service (default: 5).")
   private int routingSeconds = 5;
 
+  @Option(
+      names = "--ready-port",
+      paramLabel = "PORT",
+      description =
+          "Accept connections on this port once the cluster id is recorded, for a readiness probe.")
+  private int readyPort;
+
   private String reported = "";
 
   @Override
@@ -64,13 +73,29 @@ final class OperateCommand extends PodCommand {
             (endpoint, call) -> new ApiClient(List.of(endpoint)).call(call),
             this::step,
             Duration.ofSeconds(routingSeconds));
+    boolean announced = readyPort == 0;
     while (true) {
       try {
         operator.round(roles);
       } catch (IOException e) {
         report(String.valueOf(e.getMessage()));
       }
+      if (!announced && operator.hasRecorded()) {
+        announced = true;
+        ServerSocket probes = new ServerSocket(readyPort);
+        Thread.ofPlatform().daemon().name("tidemark-ready").start(() -> acceptAll(probes));
+      }
       TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+    }
+  }
+
+  private static void acceptAll(ServerSocket probes) {
+    try (probes) {
+      while (true) {
+        probes.accept().close();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -12,9 +12,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Keeps a cluster as its record describes it. Nothing else in the chart changes the members, so a
@@ -30,6 +33,7 @@ final class Operator {
   private final BiFunction<Endpoint, ApiCall, ApiResult> client;
   private final Predicate<String> step;
   private final Duration routingDelay;
+  private boolean recorded;
 
   /**
    * @param step makes at most one change towards a list of voters, and returns whether the voters
@@ -68,22 +72,39 @@ final class Operator {
           "the voters belong to cluster %s, but ConfigMap %s-cluster names %s; nothing is changed until they agree"
               .formatted(id, release.name(), record.get(ClusterRecord.CLUSTER_ID)));
     }
-    reconcile(record);
+    recorded = true;
+    reconcile(record, member);
     for (String role : roles) {
       supplyKey(role, member);
     }
   }
 
-  private record Member(Endpoint endpoint, String clusterId) {}
+  /** Returns whether a round has found the voters' cluster id in the record, or put it there. */
+  boolean hasRecorded() {
+    return recorded;
+  }
+
+  /**
+   * @param ready the members that this one reports as ready
+   */
+  private record Member(Endpoint endpoint, String clusterId, Set<String> ready) {}
 
   /** Returns the first node that belongs to a cluster. One that lost its volume doesn't. */
   private Member findMember() throws IOException {
     List<String> reasons = new ArrayList<>();
     for (Endpoint endpoint : endpoints.get()) {
       try {
-        String id = call(endpoint, ApiCall.get("/v1/cluster")).path("cluster_id").asText("");
+        JsonNode cluster = call(endpoint, ApiCall.get("/v1/cluster"));
+        String id = cluster.path("cluster_id").asText("");
         if (!id.isEmpty()) {
-          return new Member(endpoint, id);
+          Set<String> ready =
+              cluster
+                  .path("members")
+                  .valueStream()
+                  .filter(member -> member.path("ready").asBoolean())
+                  .map(member -> member.path("name").asText())
+                  .collect(Collectors.toSet());
+          return new Member(endpoint, id, ready);
         }
         reasons.add(endpoint + " is in no cluster yet");
       } catch (IOException e) {
@@ -93,9 +114,10 @@ final class Operator {
     throw new IOException("waiting for a member: " + String.join("; ", reasons));
   }
 
-  private void reconcile(ClusterRecord record) throws IOException, InterruptedException {
+  private void reconcile(ClusterRecord record, Member member)
+      throws IOException, InterruptedException {
     int voters = record.voters();
-    routeClients(record);
+    routeClients(record, member.ready());
     if (!step.test(release.peers(voters, domain))) {
       return;
     }
@@ -112,12 +134,21 @@ final class Operator {
 
   /**
    * Takes the voters that are to be removed out of the client Service, because they would refuse
-   * requests for seconds before a probe noticed. Puts them back if the order was cancelled.
+   * requests for seconds before a probe noticed. Puts them back if the order was cancelled, or if
+   * too few of the others are ready to take over.
    */
-  private void routeClients(ClusterRecord record) throws IOException, InterruptedException {
+  private void routeClients(ClusterRecord record, Set<String> ready)
+      throws IOException, InterruptedException {
+    long staying =
+        IntStream.range(0, record.voters())
+            .mapToObj(release::voter)
+            .filter(ready::contains)
+            .count();
+    boolean blocked = staying <= record.voters() / 2;
     boolean changed = false;
     for (int ordinal = 1; ordinal < record.membersMax(); ordinal++) {
-      changed |= label(release.voter(ordinal), String.valueOf(ordinal < record.voters()));
+      changed |=
+          label(release.voter(ordinal), String.valueOf(blocked || ordinal < record.voters()));
     }
     if (changed) {
       Thread.sleep(routingDelay);

@@ -44,6 +44,11 @@ final class Preparation {
       }
       return;
     }
+    if (backup.isEmpty() && !hasVolumes() && release.secret("authority").isPresent()) {
+      throw new RefusedException(
+          "Secret %1$s-authority shows that a cluster ran here, but its volumes and ConfigMap are gone, and a new cluster would issue its IDs again; restore a backup, or delete the Secrets %1$s-authority, %1$s-voter-tls and %1$s-issuer-tls to start anew"
+              .formatted(release.name()));
+    }
     int membersMax = voters;
     for (int ordinal = 0; ordinal < Release.VOTERS_MAX; ordinal++) {
       if (release.api().get(Release.CLAIMS, release.claim(ordinal)).isPresent()) {
@@ -62,6 +67,15 @@ final class Preparation {
             .with(ClusterRecord.MEMBERS_MAX, membersMax)
             .with(ClusterRecord.RESTORED_FROM, backup);
     release.api().create("configmaps", record.object());
+  }
+
+  private boolean hasVolumes() throws IOException, InterruptedException {
+    for (int ordinal = 0; ordinal < Release.VOTERS_MAX; ordinal++) {
+      if (claimId(release.claim(ordinal)).isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private RefusedException leftOver(String object) {
@@ -84,11 +98,10 @@ final class Preparation {
     if (release.secret(suffix).isPresent()) {
       return;
     }
-    ClusterRecord record = ClusterRecord.read(release);
-    if (record.hasCluster()) {
+    if (ClusterRecord.read(release).hasCluster() || hasVolumes()) {
       throw new RefusedException(
-          "Secret %1$s-%2$s is missing, but cluster %3$s exists, and a new %4$s key would not fit its data; create the Secret from your copy: kubectl create secret generic %1$s-%2$s --from-file=%4$s.key"
-              .formatted(release.name(), suffix, record.get(ClusterRecord.CLUSTER_ID), kind));
+          "Secret %1$s-%2$s is missing, but the cluster has data, which a new %3$s key might not fit; create the Secret from your copy, or from a new key if the cluster never had one: kubectl create secret generic %1$s-%2$s --from-file=%3$s.key"
+              .formatted(release.name(), suffix, kind));
     }
     if (release.createSecret(suffix, Map.of(kind + ".key", generator.get() + "\n"))) {
       log.accept("created Secret %s-%s".formatted(release.name(), suffix));

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +31,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Example:",
       "  tidemark kubernetes restore --name tidemark --data-dir /var/lib/tidemark/node \\",
-      "      --root-key-file root.key -- tidemark.snapshot --raise-by 1000000 --old-cluster-stopped"
+      "    --root-key-file root.key --not-after 2027-01-01T18:00:00Z \\",
+      "    -- tidemark.snapshot --raise-by 1000000 --old-cluster-stopped"
     })
 final class RestoreCommand extends PodCommand {
   @Mixin private ReleaseOptions options;
@@ -48,6 +51,13 @@ final class RestoreCommand extends PodCommand {
       description = "The file with the new cluster's root key.")
   private Path rootKey = Path.of("");
 
+  @Option(
+      names = "--not-after",
+      required = true,
+      paramLabel = "TIME",
+      description = "Refuse after this time, at most a day from now, such as 2027-01-01T18:00:00Z.")
+  private Instant notAfter = Instant.EPOCH;
+
   @Parameters(
       paramLabel = "ARGUMENT",
       arity = "1..*",
@@ -56,16 +66,23 @@ final class RestoreCommand extends PodCommand {
 
   @Override
   void run() throws IOException, InterruptedException, RefusedException {
-    restore(options.connect());
+    restore(options.connect(), Instant.now());
   }
 
-  void restore(Release release) throws IOException, InterruptedException, RefusedException {
+  void restore(Release release, Instant now)
+      throws IOException, InterruptedException, RefusedException {
     ClusterRecord record = ClusterRecord.read(release);
     if (record.hasCluster()) {
       print(
           "cluster %s exists, so nothing is restored"
               .formatted(record.get(ClusterRecord.CLUSTER_ID)));
       return;
+    }
+    // The values may stay in Git, and be applied again when the namespace is lost years later.
+    if (now.isAfter(notAfter) || now.plus(Duration.ofDays(1)).isBefore(notAfter)) {
+      throw new RefusedException(
+          "restore.notAfter is %s, which is not within the next 24 hours; restoring a backup twice with one bound issues IDs again, so check the file and the bound, and set a new time"
+              .formatted(notAfter));
     }
     if (Files.exists(dataDir)) {
       throw new RefusedException(

@@ -46,6 +46,7 @@ final class KubernetesCommandsTest {
   private Preparation preparation;
   private String clusterId = "first";
   private int keysCreated;
+  private boolean secondIsReady = true;
 
   @BeforeEach
   void start() throws IOException {
@@ -85,7 +86,8 @@ final class KubernetesCommandsTest {
                     ? "{\"cluster_id\":null}"
                     : call.path().equals("/v1/keys")
                         ? "{\"key\":\"key%d\"}".formatted(++keysCreated)
-                        : "{\"cluster_id\":\"%s\"}".formatted(clusterId)),
+                        : "{\"cluster_id\":\"%s\",\"members\":[{\"name\":\"tm-0\",\"ready\":true},{\"name\":\"tm-1\",\"ready\":%s}]}"
+                            .formatted(clusterId, secondIsReady)),
         step,
         Duration.ZERO);
   }
@@ -207,6 +209,13 @@ final class KubernetesCommandsTest {
     operator(_ -> !atTheStep.addAll(List.of(servesClients("tm-2"), servesClients("tm-3"))))
         .round(List.of());
     assertEquals(List.of(true, false), atTheStep);
+
+    secondIsReady = false;
+    operator(_ -> false).round(List.of());
+    assertTrue(servesClients("tm-3"), "too few of the others are ready");
+    secondIsReady = true;
+    operator(_ -> false).round(List.of());
+    assertFalse(servesClients("tm-3"));
     install(5);
     assertTrue(servesClients("tm-3"));
   }
@@ -290,20 +299,49 @@ final class KubernetesCommandsTest {
     assertEquals(release.peers(1, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
     settle();
     preparation.record(3, DOMAIN, "a");
-    RestoreCommand command = new RestoreCommand();
     StringWriter out = new StringWriter();
+    restoreCommand(out).restore(release, NOW);
+    assertTrue(out.toString().contains("nothing is restored"));
+    assertFalse(Files.exists(directory.resolve("node")));
+  }
+
+  @Test
+  void aRestoreRunsOnlyOnTheDayThatItWasOrderedFor() throws Exception {
+    preparation.record(3, DOMAIN, "a");
+    RestoreCommand command = restoreCommand(new StringWriter());
+    for (Instant now : List.of(NOW.plusSeconds(1), NOW.minus(Duration.ofHours(25)))) {
+      assertFails(RefusedException.class, "restore.notAfter", () -> command.restore(release, now));
+    }
+  }
+
+  private RestoreCommand restoreCommand(StringWriter out) {
+    RestoreCommand command = new RestoreCommand();
     new CommandLine(command)
         .setOut(new PrintWriter(out))
         .parseArgs(
             "--name=tm",
             "--data-dir=" + directory.resolve("node"),
             "--root-key-file=none",
+            "--not-after=" + NOW,
             "--",
             "a",
             "--raise-by=1");
-    command.restore(release);
-    assertTrue(out.toString().contains("nothing is restored"));
-    assertFalse(Files.exists(directory.resolve("node")));
+    return command;
+  }
+
+  @Test
+  void noKeyIsInventedForVolumesThatOutlivedTheRecord() {
+    add("persistentvolumeclaims/data-tm-1");
+    assertFails(RefusedException.class, "tm-master-key is missing", () -> prepare(3));
+  }
+
+  @Test
+  void aClusterWhoseVolumesAndRecordAreGoneIsOnlyRestored() throws Exception {
+    install(3);
+    kubernetes.objects.remove("configmaps/tm-cluster");
+    assertFails(RefusedException.class, "restore a backup", () -> prepare(3));
+    preparation.record(3, DOMAIN, "a");
+    assertEquals("a", ClusterRecord.read(release).get(ClusterRecord.RESTORED_FROM));
   }
 
   @Test
