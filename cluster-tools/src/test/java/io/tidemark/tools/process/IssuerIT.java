@@ -88,7 +88,7 @@ final class IssuerIT {
     cluster.spares().forEach(issuer -> issuer.startIssuer(cluster.peers()));
     cluster.everyone().forEach(node -> node.awaitReady(RealCluster.PATIENCE));
     cluster.putNamespaces();
-    root = command("access", "enable", "-o", "plain").strip();
+    root = commandOn(cluster.node(0), "access", "enable", "-o", "plain").strip();
     cluster.everyone().forEach(node -> node.show(root));
   }
 
@@ -169,7 +169,7 @@ final class IssuerIT {
 
   private void checkClients() {
     command("snapshot", "save", cluster.directory().resolve("saved.snapshot").toString());
-    try (TidemarkClient client = TidemarkClient.builder().urls(url()).apiKey(root).build()) {
+    try (TidemarkClient client = TidemarkClient.builder().urls(url(first)).apiKey(root).build()) {
       String number = client.generateFor("it-monotonic", "order-1");
       assertEquals(Optional.of(number), client.find("it-monotonic", "order-1"));
     }
@@ -181,16 +181,20 @@ final class IssuerIT {
     return voter.cluster().path("issuers").findValuesAsText("name");
   }
 
-  private String url() {
-    return "http://127.0.0.1:" + first.httpPort();
+  private static String url(RealNode node) {
+    return "http://127.0.0.1:" + node.httpPort();
   }
 
   /** Runs a command whose only endpoint is an issuer. */
   private String command(String... arguments) {
+    return commandOn(first, arguments);
+  }
+
+  private String commandOn(RealNode node, String... arguments) {
     try (RealProcess process =
         RealProcess.start(
             cluster.directory().resolve(arguments[0] + ".log"),
-            Map.of("TIDEMARK_ENDPOINTS", url(), "TIDEMARK_API_KEY", root),
+            Map.of("TIDEMARK_ENDPOINTS", url(node), "TIDEMARK_API_KEY", root),
             List.of(arguments))) {
       assertEquals(0, process.exitCode(), process::output);
       return process.output();
