@@ -2,7 +2,6 @@ package io.tidemark.node.feed;
 
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
-import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.issuer.IssuerRecord;
@@ -51,6 +50,7 @@ public final class IssuerService implements IssuerExchange {
   private final StateReader state;
   private final ChangeFeed feed;
   private final IssuerUpdates updates;
+  private final IssuerBatches batches;
   private final Acknowledgements acknowledgements;
   private final HttpPort http;
   private final BooleanSupplier serving;
@@ -71,6 +71,7 @@ public final class IssuerService implements IssuerExchange {
     this.log = log;
     this.state = state;
     this.feed = feed;
+    this.batches = new IssuerBatches(log, nanos);
     this.updates = new IssuerUpdates(beginsClosed, config.limits().holdMillisMax());
     this.acknowledgements = new Acknowledgements(nanos);
     this.http = new HttpPort(config.httpAddress(), config.tls(), nanos);
@@ -102,7 +103,8 @@ public final class IssuerService implements IssuerExchange {
     List<Envelope> envelopes = EntryEncoding.decode(request.entry()).envelopes();
     String refusal = state.read(view -> refusal(view, envelopes, request.processNonce()));
     return refusal.isEmpty()
-        ? log.submit(new Entry(envelopes), bounded(request.timeoutMillis()))
+        ? batches
+            .submit(envelopes, request.entry().length, bounded(request.timeoutMillis()))
             .thenApply(Propose.Response::of)
         : CompletableFuture.completedFuture(Propose.Response.of(new Submission.Refused(refusal)));
   }

@@ -21,6 +21,7 @@ import io.tidemark.node.member.read.ReadPoints;
 import io.tidemark.node.member.watch.LeaderWatch;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteLog implements ReplicatedLog {
   private static final long POLL_MILLIS_MAX = 1_500;
+  private static final long FAILURE_PAUSE_MILLIS = 100;
 
   /** The voter gives up earlier than the issuer, so that its reason arrives. */
   private static final long VOTER_MILLIS_MAX = 1_200;
@@ -110,7 +112,17 @@ public final class RemoteLog implements ReplicatedLog {
                 voters.avoid(voter);
               }
               return submission;
-            });
+            })
+        .thenCompose(RemoteLog::paced);
+  }
+
+  /** Delays a failure, because reservations are retried at once, by every issuer of the cluster. */
+  private static CompletableFuture<Submission> paced(Submission submission) {
+    return submission instanceof Submission.Committed
+        ? CompletableFuture.completedFuture(submission)
+        : new CompletableFuture<Submission>()
+            .completeOnTimeout(submission, FAILURE_PAUSE_MILLIS, TimeUnit.MILLISECONDS)
+            .thenApplyAsync(failure -> failure, Thread::startVirtualThread);
   }
 
   @Override
