@@ -19,9 +19,15 @@ issuers() {
   rounds=$((rounds < 3 ? 3 : rounds)) warm_up=$((settle * 2 / 3)) in_rounds issuer_round
   fact issuers voter "peak resident memory, MiB" "$(peak_resident_mib "n$voter")"
   fact issuers issuer "peak resident memory, MiB" "$(peak_resident_mib i1)"
+  fact issuers voter "private memory, MiB" "$(private_mib "n$voter")"
+  fact issuers issuer "private memory, MiB" "$(private_mib i1)"
   stop i1
   simulate_issuers
   awk -F '\t' '$1 == "issuers" && $6 { exit 1 }' "$samples" || die "requests failed, so the ratios mean nothing"
+}
+
+private_mib() { # server
+  awk '$1 == "RssAnon:" { printf "%d\n", $2 / 1024 }' "/proc/${pid_of[$1]}/status"
 }
 
 start_issuer() {
@@ -73,7 +79,7 @@ simulate_issuers() {
   [ "$(gauge_of "$leader" tidemark_raft_leader)" = 1 ] || die "the leader changed, so its CPU time means nothing"
   fact issuers "$name" "IDs issued" $((after[0] - before[0]))
   fact issuers "$name" "failed requests" $((after[1] - before[1]))
-  for figure in "leader's CPU ms" "all voters' CPU ms" "log entries"; do
+  for figure in "leader CPU ms" "total voter CPU ms" "log entries"; do
     fact issuers "no issuers" "$figure per second" "${idle[i]}"
     fact issuers "$name" "$figure per second" "${busy[i]}"
     fact issuers "$name" "$figure per issuer and second" \
