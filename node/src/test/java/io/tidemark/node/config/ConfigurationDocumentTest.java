@@ -42,6 +42,8 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.SKIP_ENTRY, "none"),
           entry(ConfigKey.MOVE, "`none`"),
           entry(ConfigKey.UPGRADE, "`automatic`"),
+          entry(ConfigKey.ZONE, "none"),
+          entry(ConfigKey.PREFERRED_LEADER_ZONE, "none"),
           entry(ConfigKey.CORS_ORIGINS, "none"),
           entry(ConfigKey.TLS_CERTIFICATE, "none: clear text"),
           entry(ConfigKey.OUTBOUND_CA_FILE, "none"),
