@@ -181,14 +181,14 @@ final class SnapshotFileTest {
   @Test
   void aSnapshotOfALaterVersionIsRefusedWithAnUpgradeHint() throws IOException {
     byte[] later = smallSnapshot();
-    ByteBuffer.wrap(later).putInt(VERSION_OFFSET, 3);
+    ByteBuffer.wrap(later).putInt(VERSION_OFFSET, 4);
     Files.write(file(), resealed(later));
     BrokenSnapshotException refused =
         assertThrows(BrokenSnapshotException.class, () -> SnapshotFile.verify(file()));
     assertTrue(
         refused
             .toString()
-            .endsWith("has format version 3, this node knows up to 2; upgrade this node"),
+            .endsWith("has format version 4, this node knows up to 3; upgrade this node"),
         refused.toString());
   }
 
