@@ -46,7 +46,7 @@ final class EncryptedStoreTest extends StoreConformance {
     return HybridStore.openEmpty(directory.resolve("conformance"), MAP_BYTES, dataKey);
   }
 
-  /** The suite's tables are in LMDB unless the store is told otherwise. */
+  /** The suite's tables are in LMDB by default. */
   @Nested
   final class InRocksDb extends StoreConformance {
     @Override

@@ -26,7 +26,7 @@ public final class MasterKeyOptions {
 
   /**
    * Returns the given flag for a printed command line, after a space. A key command may contain a
-   * secret, so a placeholder stands for it.
+   * secret, so a placeholder replaces it.
    */
   public String arguments() {
     if (file != null) {

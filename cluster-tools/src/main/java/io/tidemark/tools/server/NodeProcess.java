@@ -78,7 +78,7 @@ final class NodeProcess {
     JSON
   }
 
-  /** Runs a node until it is told to stop, and returns the exit code. */
+  /** Runs a node until it receives a stop signal, and returns the exit code. */
   int run(NodeName name, NodeLimits limits, @Nullable Path outboundCaFile, MemberRun.Launch start)
       throws InterruptedException {
     LogQueue.use();

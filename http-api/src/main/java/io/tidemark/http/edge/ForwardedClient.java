@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The header in which an issuer tells a voter the address of its client: {@code ADDRESS HMAC}. The
  * HMAC covers the address, the method, the target and the credentials. It covers neither the body
- * nor a time: whoever can read a forwarded request can repeat it, with any body, until the voter
+ * nor a time: anyone who can read a forwarded request can repeat it, with any body, until the voter
  * restarts. Only HTTPS on the voters prevents that.
  */
 public final class ForwardedClient {

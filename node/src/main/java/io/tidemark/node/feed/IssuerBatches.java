@@ -18,7 +18,8 @@ import java.util.function.LongSupplier;
  * so without this a few hundred issuers would overload the leader. Thread-safe.
  *
  * <ol>
- *   <li>Commands are submitted at most once, in the order of their arrival.
+ *   <li>Commands are submitted at most once. Those of one request stay in order, but requests may
+ *       overtake each other, as they may on the network.
  *   <li>Few entries are in flight, so issuers can't crowd out the members' own commands.
  *   <li>A request whose sender is about to give up is refused instead of submitted.
  * </ol>

@@ -36,7 +36,7 @@ public final class IssuerLease {
   /**
    * Registers this process, retrying indefinitely.
    *
-   * @param waiting is told why an attempt failed
+   * @param waiting receives the reason for each failed attempt
    */
   public IncarnationNumber register(IssuerCommand.Register command, Consumer<String> waiting)
       throws InterruptedException {

@@ -399,7 +399,7 @@ class IssuerRulesTest {
             (table, size) -> {
               Size before = Objects.requireNonNull(hundred.get(table));
               if (table.equals(EventRecord.TABLE.name())) {
-                // The audit log has one event per minute with reservations, whoever makes them.
+                // The audit log has one event per minute with reservations, from any node.
                 assertTrue(size.rows() - before.rows() <= minutes, size::toString);
               } else {
                 assertEquals(before.rows(), size.rows(), table);
