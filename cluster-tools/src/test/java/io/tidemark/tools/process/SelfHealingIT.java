@@ -81,6 +81,13 @@ final class SelfHealingIT {
     lost.wipe();
     cluster.start(lost);
     awaitWaiting(lost, "waits to be added");
+    // Until a peer has reconnected, it reports the node as down, which the reconciler leaves alone.
+    for (RealNode peer : cluster.nodes().subList(1, 3)) {
+      peer.await(
+          RealCluster.PATIENCE,
+          "sees that n1 is empty",
+          () -> peer.cluster().at("/members/0/awaits_rejoin").asBoolean());
+    }
     String output = reconcile(3);
     assertTrue(output.contains("remove n1, which lost its data"), output);
     assertVoters(3);
