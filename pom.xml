@@ -78,6 +78,10 @@
     <kafka.version>4.4.0</kafka.version>
     <jakarta-validation.version>3.1.1</jakarta-validation.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <!-- Served to browsers. console-tests/package.json has the first two in the same versions. -->
+    <lit-html.version>3.3.2</lit-html.version>
+    <uplot.version>1.6.30</uplot.version>
+    <swagger-ui.version>5.35.1</swagger-ui.version>
     <!-- For the starter. The platform has most of its parts, in this version. -->
     <spring-boot.version>3.5.10</spring-boot.version>
 
@@ -156,6 +160,28 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>lit-html</artifactId>
+        <version>${lit-html.version}</version>
+        <!-- Its only dependency is a set of TypeScript declarations. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars.npm</groupId>
+        <artifactId>uplot</artifactId>
+        <version>${uplot.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars</groupId>
+        <artifactId>swagger-ui</artifactId>
+        <version>${swagger-ui.version}</version>
       </dependency>
       <dependency>
         <groupId>org.hdrhistogram</groupId>

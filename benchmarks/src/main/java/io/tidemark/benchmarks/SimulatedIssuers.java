@@ -54,6 +54,7 @@ public final class SimulatedIssuers {
               PeerTls.OFF,
               null,
               new TreeSet<>(),
+              true,
               null,
               null);
       issuers.add(

@@ -143,6 +143,7 @@ final class TrainingCluster implements AutoCloseable {
             PeerTls.OFF,
             null,
             new TreeSet<>(),
+            true,
             null,
             null);
     // It stops first, while it can still return its IDs.

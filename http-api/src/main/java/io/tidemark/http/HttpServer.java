@@ -9,6 +9,7 @@ import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.ssl.CertificateProvider;
 import io.micronaut.inject.qualifiers.Qualifiers;
+import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
@@ -94,14 +95,18 @@ public final class HttpServer {
    */
   public static HttpServer start(Dependencies content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
-    return start(content, address, tls, CorsPolicy.NONE);
+    return start(content, address, tls, CorsPolicy.NONE, new ConsoleConfig(true));
   }
 
-  /** Starts the server with a CORS policy. */
+  /** Starts the server with the given settings for browsers. */
   public static HttpServer start(
-      Dependencies content, HostPort address, @Nullable TlsFiles tls, CorsPolicy crossOrigin)
+      Dependencies content,
+      HostPort address,
+      @Nullable TlsFiles tls,
+      CorsPolicy crossOrigin,
+      ConsoleConfig console)
       throws IOException {
-    return start(content, address.host(), address.port(), tls, crossOrigin);
+    return start(content, address.host(), address.port(), tls, crossOrigin, console);
   }
 
   /**
@@ -110,7 +115,12 @@ public final class HttpServer {
    * @param port 0 for any free port
    */
   static HttpServer start(
-      Dependencies content, String host, int port, @Nullable TlsFiles tls, CorsPolicy crossOrigin)
+      Dependencies content,
+      String host,
+      int port,
+      @Nullable TlsFiles tls,
+      CorsPolicy crossOrigin,
+      ConsoleConfig console)
       throws IOException {
     NodeCertificate certificate = tls == null ? null : certificate(tls);
     ApplicationContext context =
@@ -134,6 +144,7 @@ public final class HttpServer {
     context.registerSingleton(Ticker.class, content.ticker());
     context.registerSingleton(BlockingLimit.class, content.waiting());
     context.registerSingleton(CorsPolicy.class, crossOrigin);
+    context.registerSingleton(ConsoleConfig.class, console);
     if (certificate != null) {
       context.registerSingleton(
           CertificateProvider.class, certificate, Qualifiers.byName(NodeCertificate.NAME));

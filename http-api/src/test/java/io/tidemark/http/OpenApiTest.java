@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -150,13 +151,19 @@ final class OpenApiTest {
   }
 
   @Test
-  void browsersGetAPageWithoutScripts() throws Exception {
+  void theReferencePageLoadsOnlyFilesOfThisNode() throws Exception {
     Reply page = server.get("/docs", "Accept", "text/html,*/*;q=0.8");
     assertEquals("text/html; charset=utf-8", page.header("Content-Type"));
     assertTrue(page.header("Content-Security-Policy").startsWith("default-src 'none'"));
-    assertFalse(page.body().contains("<script"));
-    for (String id : Contract.DOCUMENT.findValuesAsText("operationId")) {
-      assertTrue(page.body().contains("id=\"" + id + "\""), id);
+    List<String> files =
+        Pattern.compile("\"(/docs/assets/.+?)\"")
+            .matcher(page.body())
+            .results()
+            .map(link -> link.group(1))
+            .toList();
+    assertEquals(3, files.size());
+    for (String file : files) {
+      assertEquals(200, server.get(file).status(), file);
     }
   }
 }

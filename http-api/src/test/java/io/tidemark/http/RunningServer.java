@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.cluster.Release;
@@ -49,7 +50,12 @@ final class RunningServer implements AutoCloseable {
   }
 
   RunningServer(@Nullable TlsFiles tls, CorsPolicy crossOrigin) throws IOException {
-    server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin);
+    this(tls, crossOrigin, new ConsoleConfig(true));
+  }
+
+  RunningServer(@Nullable TlsFiles tls, CorsPolicy crossOrigin, ConsoleConfig console)
+      throws IOException {
+    server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin, console);
   }
 
   static HttpServer.Dependencies content(FakeNode node, PrometheusMeterRegistry registry) {

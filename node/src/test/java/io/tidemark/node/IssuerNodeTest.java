@@ -127,6 +127,7 @@ final class IssuerNodeTest {
                 tls,
                 null,
                 new TreeSet<>(),
+                true,
                 null,
                 null),
             new SimpleMeterRegistry(),

@@ -65,6 +65,12 @@ public final class IssuerOptions {
   private @Nullable String corsOrigins;
 
   @Option(
+      names = "--console",
+      paramLabel = "true|false",
+      description = "Serve the web console at /console (default: true).")
+  private @Nullable String console;
+
+  @Option(
       names = "--outbound-ca-file",
       paramLabel = "FILE",
       description = "Also trust the CAs in this PEM file when connecting to the trace collector.")
@@ -149,6 +155,7 @@ public final class IssuerOptions {
     put(flags, "peers", peers);
     put(flags, "zone", zone);
     put(flags, "cors_origins", corsOrigins);
+    put(flags, "console", console);
     put(flags, "outbound_ca_file", outboundCaFile);
     put(flags, "tls.certificate", tlsCertificate);
     put(flags, "tls.key", tlsKey);

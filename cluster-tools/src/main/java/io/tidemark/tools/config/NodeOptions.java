@@ -149,6 +149,12 @@ public final class NodeOptions {
   private @Nullable String corsOrigins;
 
   @Option(
+      names = "--console",
+      paramLabel = "true|false",
+      description = "Serve the web console at /console (default: true).")
+  private @Nullable String console;
+
+  @Option(
       names = "--outbound-ca-file",
       paramLabel = "FILE",
       description =
@@ -262,6 +268,7 @@ public final class NodeOptions {
     put(flags, "preferred_leader_zone", preferredLeaderZone);
     put(flags, "outbound_ca_file", outboundCaFile);
     put(flags, "cors_origins", corsOrigins);
+    put(flags, "console", console);
     put(flags, "tls.certificate", tlsCertificate);
     put(flags, "tls.key", tlsKey);
     put(flags, "peer_tls.mode", peerTlsMode);

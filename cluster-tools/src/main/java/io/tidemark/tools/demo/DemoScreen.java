@@ -48,6 +48,9 @@ final class DemoScreen {
     out.println();
     out.print(Columns.aligned(List.of("NODE", "HTTP", "RAFT", "PID", "LOG"), rows));
     out.println();
+    out.printf("Console:       http://%s/console%n", nodes.getFirst().http());
+    out.printf("API reference: http://%s/docs%n", nodes.getFirst().http());
+    out.println();
     out.println("Try:");
     examples().forEach(example -> out.println("  " + example));
     out.println();

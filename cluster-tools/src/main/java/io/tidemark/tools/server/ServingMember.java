@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.HttpServer;
+import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.cluster.Release;
@@ -47,6 +48,7 @@ public final class ServingMember implements Member {
       @Nullable HostPort redis,
       @Nullable TlsFiles tls,
       SortedSet<String> corsOrigins,
+      boolean console,
       NodeLimits limits,
       Map<String, String> values) {}
 
@@ -72,6 +74,7 @@ public final class ServingMember implements Member {
             config.redis(),
             config.tls(),
             config.corsOrigins(),
+            config.console(),
             config.limits(),
             ConfigReport.values(config));
     return start(
@@ -101,6 +104,7 @@ public final class ServingMember implements Member {
             config.redis(),
             config.tls(),
             config.corsOrigins(),
+            config.console(),
             config.limits(),
             values);
     return start(
@@ -162,7 +166,11 @@ public final class ServingMember implements Member {
             new BlockingLimit(ports.limits().waitersMax()));
     try {
       return HttpServer.start(
-          content, ports.http(), ports.tls(), new CorsPolicy(ports.corsOrigins()));
+          content,
+          ports.http(),
+          ports.tls(),
+          new CorsPolicy(ports.corsOrigins()),
+          new ConsoleConfig(ports.console()));
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);

@@ -122,6 +122,9 @@ final class IssuerIT {
                 null)
             .status());
     assertEquals(first.name(), first.get("/health").json().path("node").asText());
+    Answer console = first.call("GET", "/console/namespaces/a%2Fb", Map.of(), null);
+    assertEquals(200, console.status());
+    assertNotEquals("1.1 " + first.name(), console.header("Via"));
   }
 
   private void checkNetworksAndRevocation() throws IOException {

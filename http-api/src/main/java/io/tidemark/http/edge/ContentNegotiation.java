@@ -20,7 +20,7 @@ public final class ContentNegotiation {
    * @param offers media types without parameters, in the server's order of preference
    * @return empty if the client accepts none
    */
-  static Optional<String> choose(@Nullable String header, List<String> offers) {
+  public static Optional<String> choose(@Nullable String header, List<String> offers) {
     if (header == null || header.equals("*/*")) {
       return Optional.of(offers.getFirst());
     }

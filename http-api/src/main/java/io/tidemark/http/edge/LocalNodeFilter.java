@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps Micronaut's protection against web pages that call a node on localhost, but exempts the
- * origins that the operator allows.
+ * node's own pages and the origins that the operator allows.
  */
 @Replaces(CorsFilter.class)
 @ServerFilter(Filter.MATCH_ALL_PATTERN)
@@ -37,7 +37,9 @@ public class LocalNodeFilter extends CorsFilter {
   @Override
   protected boolean shouldDenyToPreventDriveByLocalhostAttack(
       String origin, HttpRequest<?> request) {
+    // Pages can't forge this header. It identifies the console behind a proxy that rewrites Host.
     return !crossOrigin.allows(origin)
+        && !"same-origin".equals(request.getHeaders().get("Sec-Fetch-Site"))
         && super.shouldDenyToPreventDriveByLocalhostAttack(origin, request);
   }
 }

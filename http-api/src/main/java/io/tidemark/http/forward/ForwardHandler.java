@@ -58,7 +58,7 @@ public final class ForwardHandler extends ChannelDuplexHandler {
   /** A reset of the root key is local so that it is refused: it needs a particular voter's disk. */
   private static final Pattern LOCAL =
       Pattern.compile(
-          "/(health|metrics|version|logs|docs|openapi\\.json|v1/cluster/debug|v1/access/(proof|root-key))(/.*)?");
+          "/|/(health|metrics|version|logs|console|docs|openapi\\.json|v1/cluster/debug|v1/access/(proof|root-key))(/.*)?");
 
   /**
    * This much of a body is outside the budget, like the headers, so that small requests always

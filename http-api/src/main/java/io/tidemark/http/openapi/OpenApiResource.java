@@ -1,6 +1,5 @@
 package io.tidemark.http.openapi;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -21,20 +20,39 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Serves {@code GET /openapi.json} and {@code GET /docs}. Both are built on first use. */
+/** Serves {@code GET /openapi.json} and {@code GET /docs}. The document is built on first use. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 @PublicRoute
 @Tag(name = "Node")
 final class OpenApiResource {
 
+  /** Swagger UI. The files that it loads are served by {@code ConsoleFilter}. */
+  private static final String PAGE =
+      """
+      <!doctype html>
+      <html lang="en">
+      <meta charset="utf-8">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <title>Tidemark: HTTP API</title>
+      <link rel="icon" href="data:,">
+      <link rel="stylesheet" href="/docs/assets/lib/swagger-ui/swagger-ui.css">
+      <script defer src="/docs/assets/lib/swagger-ui/swagger-ui-bundle.js"></script>
+      <script type="module" src="/docs/assets/start.js"></script>
+      <main id="reference"></main>
+      <noscript>This page needs JavaScript. It shows <a href="/openapi.json">openapi.json</a>.</noscript>
+      """;
+
+  /** Swagger UI's style sheet has its icons as data URLs. */
+  private static final String POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self';"
+          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
   private final Router router;
   private final ResponseFactory responses;
-  private @Nullable Rendered rendered;
+  private @Nullable String document;
 
   /** An OpenAPI 3.1 document. */
   record OpenApi() {}
-
-  private record Rendered(String json, String page) {}
 
   OpenApiResource(Router router, ResponseFactory responses) {
     this.router = router;
@@ -48,7 +66,7 @@ final class OpenApiResource {
       content = @Content(schema = @Schema(implementation = OpenApi.class)))
   HttpResponse<?> getOpenApi(Exchange exchange) throws ApiErrorException {
     responses.negotiate(exchange, List.of(ResponseFactory.JSON));
-    return responses.text(exchange, ResponseFactory.JSON, rendered().json());
+    return responses.text(exchange, ResponseFactory.JSON, document());
   }
 
   /** Get the API reference as an HTML page. */
@@ -59,18 +77,16 @@ final class OpenApiResource {
   HttpResponse<?> getDocs(Exchange exchange) throws ApiErrorException {
     responses.negotiate(exchange, List.of(MediaType.TEXT_HTML));
     return responses
-        .text(exchange, "text/html; charset=utf-8", rendered().page())
-        .header("Content-Security-Policy", ReferencePage.POLICY);
+        .text(exchange, "text/html; charset=utf-8", PAGE)
+        .header("Content-Security-Policy", POLICY)
+        .header("Referrer-Policy", "no-referrer");
   }
 
-  private synchronized Rendered rendered() {
-    Rendered cached = rendered;
-    if (cached == null) {
-      ObjectNode document = OpenApiDocument.of(methods());
-      cached = new Rendered(document.toString(), ReferencePage.of(document));
-      rendered = cached;
+  private synchronized String document() {
+    if (document == null) {
+      document = OpenApiDocument.of(methods()).toString();
     }
-    return cached;
+    return document;
   }
 
   private Map<String, Method> methods() {

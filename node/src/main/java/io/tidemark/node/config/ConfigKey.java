@@ -24,6 +24,7 @@ record ConfigKey(String path) {
   static final ConfigKey ADVERTISE = new ConfigKey("advertise");
   static final ConfigKey PEERS = new ConfigKey("peers");
   static final ConfigKey CORS_ORIGINS = new ConfigKey("cors_origins");
+  static final ConfigKey CONSOLE = new ConfigKey("console");
   static final ConfigKey ZONE = new ConfigKey("zone");
   static final ConfigKey PREFERRED_LEADER_ZONE = new ConfigKey("preferred_leader_zone");
   static final ConfigKey JOIN = new ConfigKey("join");
@@ -95,6 +96,7 @@ record ConfigKey(String path) {
                 ZONE,
                 PREFERRED_LEADER_ZONE,
                 CORS_ORIGINS,
+                CONSOLE,
                 TLS_CERTIFICATE,
                 TLS_KEY,
                 OUTBOUND_CA_FILE,

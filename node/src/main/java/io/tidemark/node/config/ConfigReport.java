@@ -104,6 +104,9 @@ public record ConfigReport(List<EffectiveSetting> settings, LoadedConfig loaded)
     if (key.equals(ConfigKey.CORS_ORIGINS)) {
       return String.join(",", config.corsOrigins());
     }
+    if (key.equals(ConfigKey.CONSOLE)) {
+      return String.valueOf(config.console());
+    }
     TlsFiles tls = config.tls();
     if (key.equals(ConfigKey.TLS_CERTIFICATE)) {
       return tls == null ? "" : tls.certificate().toString();

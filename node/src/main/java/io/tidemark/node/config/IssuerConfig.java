@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param peers the Raft addresses of some voters; the issuer learns the others from them
  * @param zone empty if it has none
  * @param tls the certificate for HTTPS, or null for plain HTTP
+ * @param console whether this issuer serves the web console
  * @param redis where to serve the Redis protocol, or null
  * @param outboundCaFile additional CAs to trust, or null
  */
@@ -30,6 +31,7 @@ public record IssuerConfig(
     PeerTls peerTls,
     @Nullable TlsFiles tls,
     SortedSet<String> corsOrigins,
+    boolean console,
     @Nullable HostPort redis,
     @Nullable Path outboundCaFile) {
   public IssuerConfig {

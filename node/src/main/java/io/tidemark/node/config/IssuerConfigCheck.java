@@ -32,6 +32,7 @@ final class IssuerConfigCheck {
           ConfigKey.PEERS,
           ConfigKey.ZONE,
           ConfigKey.CORS_ORIGINS,
+          ConfigKey.CONSOLE,
           ConfigKey.TLS_CERTIFICATE,
           ConfigKey.TLS_KEY,
           ConfigKey.OUTBOUND_CA_FILE,
@@ -84,6 +85,7 @@ final class IssuerConfigCheck {
         new PeerTlsCheck(settings, NodeConfigCheck::path, errors::add, this::warn)
             .resultForIssuer();
     TlsFiles tls = shared.tls();
+    boolean console = shared.console();
     Path outboundCaFile = shared.outboundCaFile();
     SortedSet<String> origins =
         isSet(ConfigKey.CORS_ORIGINS)
@@ -108,6 +110,7 @@ final class IssuerConfigCheck {
             peerTls,
             tls,
             origins,
+            console,
             redis,
             outboundCaFile);
     return new LoadedIssuerConfig(config, warnings, values(config));
@@ -202,6 +205,7 @@ final class IssuerConfigCheck {
     values.put(ConfigKey.NAME.path(), config.name().value());
     values.put(ConfigKey.HTTP.path(), config.http().toString());
     values.put(ConfigKey.ADVERTISE.path(), config.advertisedHttp().toString());
+    values.put(ConfigKey.CONSOLE.path(), String.valueOf(config.console()));
     values.put(ConfigKey.PEER_TLS_MODE.path(), config.peerTls().mode().toString());
     return values;
   }

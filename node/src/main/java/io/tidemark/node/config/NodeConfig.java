@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param tls the certificate and key for HTTPS; null for plaintext
  * @param peerTls TLS between this node and its peers
  * @param corsOrigins the origins that may call this node from a browser; {@code *} for all
+ * @param console whether this node serves the web console
  * @param skipEntry a log entry to skip because it fails on every member
  * @param move whether addresses in {@code peers} are meant to differ from the recorded ones
  * @param upgrade whether this node holds the feature level until an operator finishes an upgrade
@@ -51,6 +52,7 @@ public record NodeConfig(
     @Nullable TlsFiles tls,
     PeerTls peerTls,
     SortedSet<String> corsOrigins,
+    boolean console,
     Optional<LogPosition> skipEntry,
     Move move,
     UpgradeMode upgrade,
@@ -102,6 +104,7 @@ public record NodeConfig(
         null,
         PeerTls.OFF,
         new TreeSet<>(),
+        true,
         Optional.empty(),
         Move.NONE,
         UpgradeMode.AUTOMATIC,
@@ -151,6 +154,7 @@ public record NodeConfig(
         tls,
         settings,
         corsOrigins,
+        console,
         skipEntry,
         move,
         upgrade,
@@ -176,6 +180,7 @@ public record NodeConfig(
         tls,
         peerTls,
         corsOrigins,
+        console,
         Optional.of(position),
         move,
         upgrade,
@@ -201,6 +206,7 @@ public record NodeConfig(
         tls,
         peerTls,
         corsOrigins,
+        console,
         skipEntry,
         allowed,
         upgrade,
@@ -226,6 +232,7 @@ public record NodeConfig(
         tls,
         peerTls,
         corsOrigins,
+        console,
         skipEntry,
         move,
         upgrade,
@@ -251,6 +258,7 @@ public record NodeConfig(
         tls,
         peerTls,
         corsOrigins,
+        console,
         skipEntry,
         move,
         upgrade,
@@ -276,6 +284,7 @@ public record NodeConfig(
         tls,
         peerTls,
         corsOrigins,
+        console,
         skipEntry,
         move,
         upgrade,

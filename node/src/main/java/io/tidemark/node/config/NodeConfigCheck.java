@@ -8,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,6 +85,7 @@ final class NodeConfigCheck {
     requireNoCollision(redis, raft, "raft");
     BackupSchedule backup = backup();
     TlsFiles tls = tls();
+    boolean console = console();
     Path outboundCaFile = outboundCaFile();
     MasterKeyConfig masterKeys = masterKeys(dataDir);
     Zones zones = new Zones(zone(ConfigKey.ZONE), zone(ConfigKey.PREFERRED_LEADER_ZONE));
@@ -121,6 +123,7 @@ final class NodeConfigCheck {
               tls,
               peerTls,
               corsOrigins,
+              console,
               Optional.ofNullable(skipEntry),
               move,
               upgrade,
@@ -156,6 +159,20 @@ final class NodeConfigCheck {
     throw new IllegalArgumentException(
         "'%s' is neither '%s', '%s' nor a cluster id, which 'tidemark cluster status -o json' prints"
             .formatted(text, NodeConfig.JOIN_AUTO, NodeConfig.JOIN_EXISTING));
+  }
+
+  /** Returns whether the web console is served. */
+  boolean console() {
+    return !Boolean.FALSE.equals(orDefault(ConfigKey.CONSOLE, NodeConfigCheck::bool, true));
+  }
+
+  private static boolean bool(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default ->
+          throw new IllegalArgumentException("'%s' is neither true nor false".formatted(text));
+    };
   }
 
   private @Nullable Path clusterIdFile() {

@@ -45,6 +45,7 @@ final class ConfigurationDocumentTest {
           entry(ConfigKey.ZONE, "none"),
           entry(ConfigKey.PREFERRED_LEADER_ZONE, "none"),
           entry(ConfigKey.CORS_ORIGINS, "none"),
+          entry(ConfigKey.CONSOLE, "`true`"),
           entry(ConfigKey.TLS_CERTIFICATE, "none: clear text"),
           entry(ConfigKey.OUTBOUND_CA_FILE, "none"),
           entry(ConfigKey.TLS_KEY, "none"),

@@ -55,6 +55,15 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
+  void theConsoleIsOnUnlessItIsTurnedOff() throws IOException {
+    assertTrue(valid("", FLAGS, Map.of()).config().console());
+    assertFalse(valid("", FLAGS, Map.of("TIDEMARK_CONSOLE", "false")).config().console());
+    assertFalse(valid(file("console: false"), FLAGS, Map.of()).config().console());
+    String error = refused("", FLAGS, Map.of("TIDEMARK_CONSOLE", "maybe")).getFirst();
+    assertTrue(error.contains("'maybe' is neither true nor false"), error);
+  }
+
+  @Test
   void corsOriginsAreReadFromEverySourceAndNormalizedAsBrowsersDo() throws IOException {
     List<String> both = List.of("http://localhost:3000", "https://app.example.com");
     String text = "https://App.Example.com:443, http://localhost:3000";
