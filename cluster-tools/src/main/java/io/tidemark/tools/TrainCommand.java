@@ -156,7 +156,7 @@ final class TrainCommand implements Callable<Integer> {
   private static boolean awaitReady(ApiClient client) {
     for (int i = 0; i < READY_TRIES_MAX; i++) {
       if (call(client, "GET", "/health/readiness", null)
-              instanceof ApiResult.Response(var _, int status, var _, var _, var _)
+              instanceof ApiResult.Response(var _, int status, var _, var _, var _, var _)
           && status == 200) {
         return true;
       }

@@ -9,7 +9,9 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.node.service.EventFilter;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,50 @@ final class EventsTest {
     assertEquals(
         "retry: 100\n\nid: c-2\ndata: " + FakeEvents.SECOND.line() + "\n\nid: c-2\n\n",
         stream.body());
+  }
+
+  @Test
+  void theNewestEventsArePagedByHeaders() throws Exception {
+    Reply first = server.get("/v1/events?order=newest");
+    assertEquals(lines(FakeEvents.SECOND.line()), first.body());
+    assertEquals("true", first.header("Tidemark-More"));
+    Reply second = server.get("/v1/events?order=newest&before=" + first.header("Last-Event-ID"));
+    assertEquals(lines(FakeEvents.FIRST.line()), second.body());
+    assertEquals("false", second.header("Tidemark-More"));
+  }
+
+  @Test
+  void filtersApplyInBothOrders() throws Exception {
+    for (String order : List.of("oldest", "newest")) {
+      server.get(
+          "/v1/events?action=key&object=a%2Bb&principal=key:a&request_id=r-1&from=2026-12-22T10:00%2B01:00&to=2026-12-23&order="
+              + order);
+      assertEquals(
+          new EventFilter(
+              "key",
+              "a+b",
+              "key:a",
+              "r-1",
+              Instant.parse("2026-12-22T09:00:00Z"),
+              Instant.parse("2026-12-23T23:59:59.999Z")),
+          server.node.events.lastFilter);
+      server.get("/v1/events?action=&from=&before=&order=" + order);
+      assertEquals(EventFilter.ALL, server.node.events.lastFilter);
+    }
+  }
+
+  @Test
+  void contradictoryOrMalformedParametersAreRefused() throws Exception {
+    for (String query :
+        List.of(
+            "order=up",
+            "before=c-2",
+            "order=newest&after=c-1",
+            "order=newest&wait=1s",
+            "from=yesterday",
+            "to=%2B999999999-01-01")) {
+      assertProblem(server.get("/v1/events?" + query), 422, "request_invalid");
+    }
   }
 
   @Test

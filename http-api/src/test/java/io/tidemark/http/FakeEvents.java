@@ -1,6 +1,11 @@
 package io.tidemark.http;
 
+import io.tidemark.http.api.Page;
+import io.tidemark.http.api.event.Checkpoint;
+import io.tidemark.http.api.event.Event;
+import io.tidemark.node.service.EventFilter;
 import io.tidemark.node.service.Events;
+import io.tidemark.node.service.Events.Missing;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -19,6 +24,8 @@ final class FakeEvents implements Events {
 
   private final Function<RequestContext, @Nullable Problem> denial;
 
+  volatile EventFilter lastFilter = EventFilter.ALL;
+
   FakeEvents(Function<RequestContext, @Nullable Problem> denial) {
     this.denial = denial;
   }
@@ -30,21 +37,39 @@ final class FakeEvents implements Events {
 
   @Override
   public Result<Page> after(
-      RequestContext context, Optional<String> after, int limit, Duration wait) {
+      RequestContext context,
+      Optional<String> after,
+      EventFilter filter,
+      int limit,
+      Duration wait) {
+    lastFilter = filter;
     return respond(
         context,
         switch (after.orElse("")) {
           case "" ->
               new Page(
-                  Optional.empty(), List.of(FIRST, SECOND).subList(0, Math.min(2, limit)), "c-2");
-          case "c-1" -> new Page(Optional.empty(), List.of(SECOND), "c-2");
-          case "c-2" -> new Page(Optional.empty(), List.of(), "c-2");
+                  Optional.empty(),
+                  List.of(FIRST, SECOND).subList(0, Math.min(2, limit)),
+                  "c-2",
+                  false);
+          case "c-1" -> new Page(Optional.empty(), List.of(SECOND), "c-2", false);
+          case "c-2" -> new Page(Optional.empty(), List.of(), "c-2", false);
           default ->
               new Page(
                   Optional.of(new Missing("forked", after.get(), Optional.of("c-1"))),
                   List.of(SECOND),
-                  "c-2");
+                  "c-2",
+                  false);
         });
+  }
+
+  @Override
+  public Result<Page> before(
+      RequestContext context, Optional<String> before, EventFilter filter, int limit) {
+    lastFilter = filter;
+    Event event = before.isEmpty() ? SECOND : FIRST;
+    return respond(
+        context, new Page(Optional.empty(), List.of(event), event.id(), before.isEmpty()));
   }
 
   @Override

@@ -24,6 +24,7 @@ public final class ApiClient {
   private static final int CONNECT_MILLIS_MAX = 2_000;
   private static final String LAST_EVENT = "Last-Event-ID";
   private static final String SCOPE = "Tidemark-Scope";
+  private static final String MORE = "Tidemark-More";
   private static final int BODY_BYTES_MAX = 16 << 20;
 
   private final List<Endpoint> endpoints;
@@ -133,7 +134,8 @@ public final class ApiClient {
           status,
           new String(bytes, StandardCharsets.UTF_8),
           Objects.requireNonNullElse(connection.getHeaderField(LAST_EVENT), ""),
-          Objects.requireNonNullElse(connection.getHeaderField(SCOPE), ""));
+          Objects.requireNonNullElse(connection.getHeaderField(SCOPE), ""),
+          Boolean.parseBoolean(connection.getHeaderField(MORE)));
     }
   }
 

@@ -23,13 +23,20 @@ public sealed interface ApiResult {
    * @param lastEvent the position at which to resume an event feed; empty for other responses
    * @param scope the scope of an event feed; empty for other responses, or if the node is too old
    *     to report it
+   * @param moreEvents whether events beyond {@code lastEvent} remain to be examined
    */
-  record Response(Endpoint endpoint, int status, String text, String lastEvent, String scope)
+  record Response(
+      Endpoint endpoint,
+      int status,
+      String text,
+      String lastEvent,
+      String scope,
+      boolean moreEvents)
       implements ApiResult {
 
     /** Creates a response that is not an event feed. */
     public Response(Endpoint endpoint, int status, String text) {
-      this(endpoint, status, text, "", "");
+      this(endpoint, status, text, "", "", false);
     }
 
     /** Returns whether the status is 2xx. */

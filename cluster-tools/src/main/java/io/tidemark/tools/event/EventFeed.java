@@ -19,7 +19,9 @@ public final class EventFeed {
 
   private final ClientOptions client;
   private final JsonMapper mapper = new JsonMapper();
+  private final EventQueryOptions query;
   private String last;
+  private boolean more;
   private String scope = "";
 
   /**
@@ -28,7 +30,12 @@ public final class EventFeed {
    * @param after the id of the event to start after; empty to start at the oldest
    */
   public EventFeed(ClientOptions client, String after) {
+    this(client, after, new EventQueryOptions());
+  }
+
+  EventFeed(ClientOptions client, String after, EventQueryOptions query) {
     this.client = client;
+    this.query = query;
     this.last = after;
   }
 
@@ -48,7 +55,8 @@ public final class EventFeed {
 
   /** Fetches the next page. It is empty if there are no new events, or the wait timed out. */
   public Page next(boolean wait) throws JsonProcessingException {
-    String path = PATH + (last.isEmpty() ? "" : "&after=" + last);
+    String cursor = query.isNewestFirst() ? "&before=" : "&after=";
+    String path = query.addedTo(PATH) + (last.isEmpty() ? "" : cursor + last);
     ApiCall call =
         new ApiCall(
             "GET",
@@ -61,6 +69,7 @@ public final class EventFeed {
       return new Page.Failed(result);
     }
     scope = response.scope();
+    more = response.moreEvents();
     List<String> lines = response.text().lines().toList();
     String gap = "";
     if (!lines.isEmpty() && !mapper.readTree(lines.getFirst()).has("id")) {
@@ -95,6 +104,11 @@ public final class EventFeed {
   /** Returns the {@link FeedScope} of the last page; empty if the node didn't report one. */
   public String scope() {
     return scope;
+  }
+
+  /** Returns whether the node has more events to examine, even if the last page was empty. */
+  boolean hasMore() {
+    return more;
   }
 
   /** Returns the gapless sequence number at the end of an event id, or 0 if there is none. */

@@ -15,16 +15,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Prints events. */
 @Command(
     name = "list",
-    description = "List audit events, oldest first.",
+    description = "List audit events, by default oldest first.",
     footer = {
       "",
       "Examples:",
       "  tidemark events list",
+      "  tidemark events list --newest --object invoices --limit 20",
       "  tidemark events list --after latest --follow -o json"
     })
 final class EventsListCommand implements Callable<Integer> {
@@ -34,6 +36,7 @@ final class EventsListCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private EventQueryOptions query;
 
   @Option(
       names = "--after",
@@ -44,9 +47,20 @@ final class EventsListCommand implements Callable<Integer> {
   @Option(names = "--follow", description = "Keep printing new events as they arrive.")
   private boolean follow;
 
+  @Option(names = "--limit", paramLabel = "N", description = "Stop after this many events.")
+  private long limit = Long.MAX_VALUE;
+
   @Override
   public Integer call() throws JsonProcessingException {
-    EventFeed feed = new EventFeed(client, after);
+    if (query.isNewestFirst() && (follow || !after.isEmpty())) {
+      throw new ParameterException(
+          spec.commandLine(), "--newest can't be combined with --after or --follow");
+    }
+    if (limit < 1) {
+      throw new ParameterException(spec.commandLine(), "--limit must be at least 1");
+    }
+    EventFeed feed = new EventFeed(client, after, query);
+    long left = limit;
     boolean wait = false;
     while (true) {
       switch (feed.next(wait)) {
@@ -57,8 +71,9 @@ final class EventsListCommand implements Callable<Integer> {
           if (!gap.isEmpty()) {
             spec.commandLine().getErr().println("not all events are here: " + gap);
           }
-          CommandOutput.print(spec, text(lines));
-          if (lines.isEmpty() && !follow) {
+          CommandOutput.print(spec, text(lines.stream().limit(left).toList()));
+          left -= lines.size();
+          if (left <= 0 || (lines.isEmpty() && !feed.hasMore() && !follow)) {
             return ExitCode.OK.code();
           }
           wait = follow;

@@ -103,6 +103,34 @@ final class EventCommandsTest {
   }
 
   @Test
+  void aFilteredListContinuesAfterAnEmptyPageUpToItsLimit() {
+    try (FakeNode node =
+        FakeNode.answering(200, sample.lines(0, EVENTS))
+            .withHeader("Tidemark-More", "true")
+            .withHeader("Last-Event-ID", "c-9")) {
+      node.first("");
+      CommandRun list =
+          run(
+              "events",
+              "list",
+              "--newest",
+              "--object",
+              "a b",
+              "--limit",
+              "3",
+              "-o",
+              "json",
+              "--endpoints",
+              node.url());
+      assertEquals(sample.lines(0, 3).strip(), list.out().strip(), list::err);
+      assertTrue(
+          node.calls().get(1).contains("order=newest&object=a+b&before=c-9"),
+          node.calls()::toString);
+      assertEquals(2, run("events", "list", "--newest", "--follow").exit());
+    }
+  }
+
+  @Test
   void theListShowsActionsAndObjects() {
     try (FakeNode node = FakeNode.answering(200, "")) {
       node.first(sample.lines(0, EVENTS));

@@ -26,7 +26,9 @@ import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.http.problem.ApiError;
 import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.node.service.EventFilter;
 import io.tidemark.node.service.EventScope;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Events.Missing;
@@ -34,7 +36,13 @@ import io.tidemark.node.service.Events.Page;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +61,12 @@ final class EventsResource {
   /** A header, because existing readers take every line of the body for an event or a gap. */
   private static final String SCOPE = "Tidemark-Scope";
 
+  /** Whether events remain to be examined. A page can be empty although they do. */
+  private static final String MORE = "Tidemark-More";
+
+  private static final String NEWEST = "newest";
+  private static final String OLDEST = "oldest";
+
   /** A stream is a series of long polls. The client reconnects each time and misses no events. */
   private static final Duration STREAM_WAIT = Duration.ofSeconds(30);
 
@@ -67,11 +81,21 @@ final class EventsResource {
   }
 
   /**
-   * List audit events, oldest first. Each action adds fields of its own.
+   * List audit events. Each action adds fields of its own. With a filter or {@code order=newest}, a
+   * page can be short or empty before the end: continue from the header {@code Last-Event-ID} while
+   * {@code Tidemark-More} is true.
    *
    * @param after the id of the last event received, or {@code latest}
    * @param wait how long to wait for a new event, such as 30s
    * @param limit the maximum number of items to return
+   * @param order {@code oldest} or {@code newest} first
+   * @param before with {@code order=newest}: the {@code Last-Event-ID} of the previous page
+   * @param action only this action, or those of a group such as {@code transaction}
+   * @param object only events about this object, such as a namespace
+   * @param principal only events caused by this principal
+   * @param requestId only events caused by this request
+   * @param from the earliest time or UTC day, inclusive
+   * @param to the latest time or UTC day, inclusive
    * @param lastEvent the event id to resume after
    */
   @Get
@@ -86,8 +110,12 @@ final class EventsResource {
       headers = {
         @Header(
             name = LAST_EVENT,
-            description = "The event id to resume after",
+            description = "The position to continue from, as `after` or, newest first, as `before`",
             schema = @Schema(type = "string")),
+        @Header(
+            name = MORE,
+            description = "Whether events beyond that position remain to be examined",
+            schema = @Schema(type = "boolean")),
         @Header(
             name = SCOPE,
             description = "Whose events the caller reads: `cluster` or `tenant:NAME`",
@@ -99,6 +127,14 @@ final class EventsResource {
       @QueryValue @Nullable String after,
       @QueryValue @Nullable String wait,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(Events.PAGE_MAX) int limit,
+      @QueryValue @Schema(allowableValues = {OLDEST, NEWEST}) @Nullable String order,
+      @QueryValue @Nullable String before,
+      @QueryValue @Nullable String action,
+      @QueryValue @Nullable String object,
+      @QueryValue @Nullable String principal,
+      @QueryValue("request_id") @Nullable String requestId,
+      @QueryValue @Nullable String from,
+      @QueryValue @Nullable String to,
       @io.micronaut.http.annotation.Header(LAST_EVENT) @Nullable String lastEvent)
       throws ApiErrorException {
     String type = responses.negotiate(exchange, List.of(LINES, STREAM));
@@ -107,10 +143,27 @@ final class EventsResource {
         Optional.ofNullable(lastEvent == null ? after : lastEvent).filter(text -> !text.isEmpty());
     Duration timeout =
         Requests.wait(wait, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
-    Page page = valueOrThrow(events().after(exchange.context(), cursor, limit, timeout));
+    EventFilter filter =
+        new EventFilter(
+            orEmpty(action),
+            orEmpty(object),
+            orEmpty(principal),
+            orEmpty(requestId),
+            time("from", from, LocalTime.MIN),
+            time("to", to, LocalTime.MAX));
+    Optional<String> end = Optional.ofNullable(before).filter(text -> !text.isEmpty());
+    boolean newest =
+        isNewestFirst(
+            orEmpty(order), end.isPresent(), cursor.isPresent() || wait != null || stream);
+    Page page =
+        valueOrThrow(
+            newest
+                ? events().before(exchange.context(), end, filter, limit)
+                : events().after(exchange.context(), cursor, filter, limit, timeout));
     return responses
         .text(exchange, type + "; charset=utf-8", stream ? stream(page) : lines(page))
         .header(LAST_EVENT, page.last())
+        .header(MORE, Boolean.toString(page.more()))
         .header(SCOPE, EventScope.of(exchange.context().caller()));
   }
 
@@ -145,6 +198,46 @@ final class EventsResource {
   @Errors(Code.PERSON_NOT_FOUND)
   ErasedPerson erasePerson(Exchange exchange, @PathVariable String name) throws ApiErrorException {
     return new ErasedPerson(valueOrThrow(events().erase(exchange.context(), name)));
+  }
+
+  private static boolean isNewestFirst(String order, boolean hasBefore, boolean follows)
+      throws ApiErrorException {
+    boolean newest = order.equals(NEWEST);
+    if (!newest && !order.isEmpty() && !order.equals(OLDEST)) {
+      throw ApiError.invalid("order", "must be oldest or newest").asException();
+    }
+    if (newest && follows) {
+      throw ApiError.invalid(
+              "order",
+              "must be oldest with after, wait or a stream; newest first, continue with before")
+          .asException();
+    }
+    if (!newest && hasBefore) {
+      throw ApiError.invalid("before", "needs order=newest").asException();
+    }
+    return newest;
+  }
+
+  private static @Nullable Instant time(String parameter, @Nullable String text, LocalTime ofDay)
+      throws ApiErrorException {
+    if (text == null || text.isEmpty()) {
+      return null;
+    }
+    try {
+      Instant time =
+          text.contains("T")
+              ? OffsetDateTime.parse(text).toInstant()
+              : LocalDate.parse(text).atTime(ofDay).toInstant(ZoneOffset.UTC);
+      return Instant.ofEpochMilli(time.toEpochMilli());
+    } catch (DateTimeException | ArithmeticException e) {
+      throw ApiError.invalid(
+              parameter, "must be a time such as 2026-12-22T10:00:00Z, or a day such as 2026-12-22")
+          .asException();
+    }
+  }
+
+  private static String orEmpty(@Nullable String text) {
+    return text == null ? "" : text;
   }
 
   private static String lines(Page page) {

@@ -1,6 +1,5 @@
 package io.tidemark.node.event;
 
-import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventOutcome;
@@ -12,16 +11,16 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.EventScope;
+import io.tidemark.node.service.EventFilter;
 import io.tidemark.node.service.Events;
-import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.Events.Checkpoint;
+import io.tidemark.node.service.Events.Missing;
+import io.tidemark.node.service.Transactions.Page;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -72,13 +71,13 @@ public final class EventService implements Events {
 
   @Override
   public Result<Page> after(
-      RequestContext context, Optional<String> after, int limit, Duration wait) {
-    if (after.isPresent() && !after.get().equals(LATEST) && numberOf(after.get()) < 0) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "'%s' is not an event id; use the id of the last event that you received"
-                  .formatted(after.get())));
+      RequestContext context,
+      Optional<String> after,
+      EventFilter filter,
+      int limit,
+      Duration wait) {
+    if (isMalformed(after)) {
+      return notAnId(after.get());
     }
     Position position = state.read(view -> position(view, after));
     if (position.missing().isPresent()) {
@@ -91,20 +90,84 @@ public final class EventService implements Events {
     }
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     long next = position.next();
-    List<Event> events = new ArrayList<>();
+    // Readers without a filter take an empty page for the end.
+    long budget = filter.equals(EventFilter.ALL) ? Long.MAX_VALUE : SCANNED_MAX;
     while (true) {
       long from = next;
-      next = state.read(view -> collect(view, context.caller(), from, limit, events));
-      if (!events.isEmpty()
+      long scannedMax = budget;
+      EventSelection.Scan scan =
+          state.read(
+              view ->
+                  new EventSelection(view, context.caller(), filter)
+                      .forwards(from, limit, scannedMax));
+      next = scan.last() + 1;
+      budget -= scan.scanned();
+      if (!scan.events().isEmpty()
+          || budget == 0
           || position.missing().isPresent()
           || nanos.getAsLong() - end >= 0
           || Thread.currentThread().isInterrupted()) {
-        long last = next - 1;
-        return Result.of(
-            new Page(position.missing(), events, state.read(view -> idOf(view, last))));
+        return Result.of(page(position.missing(), scan));
       }
       LockSupport.parkNanos(POLL_NANOS);
     }
+  }
+
+  @Override
+  public Result<Page> before(
+      RequestContext context, Optional<String> before, EventFilter filter, int limit) {
+    if (isMalformed(before)) {
+      return notAnId(before.get());
+    }
+    Optional<String> id = before.filter(text -> !text.equals(LATEST));
+    if (id.isPresent() && !isInHistory(id.get())) {
+      // This node may just be behind the one that served the event.
+      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
+      if (readFailure != null) {
+        return Result.failure(readFailure);
+      }
+      if (!isInHistory(id.get())) {
+        return Result.failure(
+            Problem.refused(
+                Problem.Code.EVENT_NOT_FOUND,
+                "this cluster has no event '%s'; list the events again from the newest"
+                    .formatted(id.get())));
+      }
+    }
+    long number = id.map(EventService::numberOf).orElse(Long.MAX_VALUE);
+    EventSelection.Scan scan =
+        state.read(
+            view ->
+                new EventSelection(view, context.caller(), filter)
+                    .backwards(number, limit, SCANNED_MAX));
+    return Result.of(page(Optional.empty(), scan));
+  }
+
+  /** Returns whether an event is stored, or older than all that are. */
+  private boolean isInHistory(String id) {
+    long number = numberOf(id);
+    return state.read(
+        view -> {
+          EventHead head = EventHead.of(view);
+          return number < head.first() || (number < head.next() && idOf(view, number).equals(id));
+        });
+  }
+
+  private Page page(Optional<Missing> missing, EventSelection.Scan scan) {
+    return new Page(
+        missing, scan.events(), state.read(view -> idOf(view, scan.last())), scan.more());
+  }
+
+  private static boolean isMalformed(Optional<String> position) {
+    return position.filter(id -> !id.equals(LATEST) && numberOf(id) < 0).isPresent();
+  }
+
+  private static Result<Page> notAnId(String text) {
+    return Result.failure(
+        Problem.refused(
+            Problem.Code.PAGE_TOKEN_INVALID,
+            "'%s' is not an event id; use the id of the last event that you received"
+                .formatted(text)));
   }
 
   @Override
@@ -171,26 +234,6 @@ public final class EventService implements Events {
         (outcome, position) -> outcome instanceof EventOutcome.Recorded ? true : null);
   }
 
-  /** Collects the events that the caller may read, and returns the next position. */
-  private static long collect(View view, Caller caller, long from, int limit, List<Event> events) {
-    boolean all = EventScope.isCluster(caller);
-    TenantRecord tenant = TenantRecord.of(view, caller.tenant());
-    // An earlier tenant may have had the same name.
-    long since = tenant == null ? 0 : tenant.createdMillis();
-    long[] next = {from};
-    view.table(EventRecord.TABLE)
-        .scan(
-            from,
-            (number, event) -> {
-              if (all || (event.tenant().equals(caller.tenant()) && event.timeMillis() >= since)) {
-                events.add(new Event(idOf(event), event.line()));
-              }
-              next[0] = number + 1;
-              return events.size() < limit;
-            });
-    return next[0];
-  }
-
   private static Position position(View view, Optional<String> after) {
     EventHead head = EventHead.of(view);
     if (after.isEmpty()) {
@@ -237,10 +280,8 @@ public final class EventService implements Events {
     return event == null ? EventChain.id(view.cluster().clusterId(), number) : idOf(event);
   }
 
-  /** Extracts the id, with which every line begins. */
   private static String idOf(EventRecord event) {
-    int begin = event.line().indexOf(':') + 2;
-    return event.line().substring(begin, event.line().indexOf('"', begin));
+    return EventLines.value(event, "id");
   }
 
   /** Returns the number in an event id, or -1 if the id is malformed. */

@@ -15,6 +15,9 @@ public interface Events {
   /** The maximum page size. */
   int PAGE_MAX = 5_000;
 
+  /** The most events that one request examines, if it has a filter or reads the newest first. */
+  int SCANNED_MAX = 20_000;
+
   /** The longest wait for an event. */
   Duration WAIT_MAX = Duration.ofSeconds(60);
 
@@ -28,7 +31,17 @@ public interface Events {
    * @param limit 1 to {@link #PAGE_MAX}
    * @param wait how long to wait if there is no event yet, at most {@link #WAIT_MAX}
    */
-  Result<Page> after(RequestContext context, Optional<String> after, int limit, Duration wait);
+  Result<Page> after(
+      RequestContext context, Optional<String> after, EventFilter filter, int limit, Duration wait);
+
+  /**
+   * Returns the events before a given one, newest first. Can block until the request deadline.
+   *
+   * @param before the previous page's {@link Page#last}; empty to start at the newest
+   * @param limit 1 to {@link #PAGE_MAX}
+   */
+  Result<Page> before(
+      RequestContext context, Optional<String> before, EventFilter filter, int limit);
 
   /**
    * Resolves a {@code person:...} pseudonym used in events. Can block until the request deadline.
@@ -53,8 +66,9 @@ public interface Events {
    *
    * @param missing why they don't directly follow the requested event; empty if they do
    * @param last the position to continue from, even if the caller could read none of the events
+   * @param more whether events beyond {@code last} remain to be examined
    */
-  record Page(Optional<Missing> missing, List<Event> events, String last) {}
+  record Page(Optional<Missing> missing, List<Event> events, String last, boolean more) {}
 
   /**
    * An event.
