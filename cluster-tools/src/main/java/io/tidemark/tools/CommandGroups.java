@@ -21,7 +21,9 @@ final class CommandGroups implements IHelpSectionRenderer {
           new Group(
               "Cluster operations", List.of("cluster", "member", "node", "snapshot", "upgrade")),
           new Group("Monitoring and troubleshooting", List.of("check", "debug", "bench")),
-          new Group("Security", List.of("access", "key", "token", "tenant", "certs", "encryption")),
+          new Group(
+              "Security",
+              List.of("access", "whoami", "key", "token", "tenant", "certs", "encryption")),
           new Group("Audit", List.of("events", "ship")),
           new Group("Other", List.of("completion", "train", "version", "help")));
 

@@ -3,6 +3,7 @@ package io.tidemark.tools;
 import io.tidemark.tools.access.AccessCommand;
 import io.tidemark.tools.access.KeyCommand;
 import io.tidemark.tools.access.TokenCommand;
+import io.tidemark.tools.access.WhoamiCommand;
 import io.tidemark.tools.bench.BenchCommand;
 import io.tidemark.tools.certs.CertsCommand;
 import io.tidemark.tools.check.CheckCommand;
@@ -141,6 +142,7 @@ public final class Tidemark implements Runnable {
       case "encryption" -> new EncryptionCommand();
       case "namespace" -> new NamespaceCommand();
       case "access" -> new AccessCommand();
+      case "whoami" -> new WhoamiCommand();
       case "key" -> new KeyCommand();
       case "token" -> new TokenCommand();
       case "tenant" -> new TenantCommand();

@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.web.router.Router;
 import io.micronaut.web.router.UriRouteInfo;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
+import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
@@ -20,6 +22,7 @@ import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -98,6 +101,10 @@ final class AccessTest {
       Reply wrong = send(method, path, "wrong", "");
       if (route.equals(FOR_ANY_KEY)) {
         assertProblem(anonymous, 401, "credentials_required");
+      } else if (route.equals("GET /v1/caller")) {
+        assertProblem(anonymous, 401, "credentials_required");
+        assertProblem(wrong, 401, "credentials_invalid");
+        assertEquals("[]", forbidden.json().path("permissions").toString());
       } else if (anonymous.status() != 401) {
         open.add(route);
       } else {
@@ -297,5 +304,44 @@ final class AccessTest {
             .asText()
             .startsWith("role cluster-auditor is cluster-wide"),
         flagged::body);
+  }
+
+  @Test
+  void aCallerLearnsItsEffectivePermissions() throws Exception {
+    List<Grant> list = new ArrayList<>(grants(Role.ADMIN, "orders*", "refunds").list());
+    list.addAll(grants(Role.ISSUER, "orders-eu", "tickets").list());
+    list.addAll(grants(Role.READER).list());
+    server.node.admission.make("shop", ACME, new Grants(list));
+
+    assertEquals(
+        """
+        {"principal":"key:shop","tenant":"acme","access":"enforce","root":false,"permissions":[\
+        {"permission":"issue","namespaces":["orders*","refunds","tickets"]},\
+        {"permission":"read","namespaces":["*"]},\
+        {"permission":"manage","namespaces":["orders*","refunds"]}]}\
+        """,
+        send("GET", "/v1/caller", "shop", "").json().toString());
+    assertProblem(send("GET", "/v1/caller?tenant=other", "shop", ""), 403, "not_allowed");
+  }
+
+  @Test
+  void aRootKeyLearnsWhatItMayDoInAnotherTenant() throws Exception {
+    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
+
+    JsonNode caller = send("GET", "/v1/caller?tenant=acme", "root", "").json();
+
+    assertEquals("acme", caller.path("tenant").asText());
+    assertTrue(caller.path("root").asBoolean());
+    assertEquals(Permission.values().length, caller.path("permissions").size());
+  }
+
+  @Test
+  void whileAccessIsOffAnAnonymousCallerHasEveryPermission() throws Exception {
+    JsonNode caller = server.get("/v1/caller").json();
+
+    assertTrue(caller.path("principal").isNull());
+    assertEquals("off", caller.path("access").asText());
+    assertFalse(caller.path("root").asBoolean());
+    assertEquals(Permission.values().length, caller.path("permissions").size());
   }
 }

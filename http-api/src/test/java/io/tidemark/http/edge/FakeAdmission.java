@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
@@ -100,5 +101,10 @@ public final class FakeAdmission implements Admission {
   @Override
   public long generation() {
     return generation.get();
+  }
+
+  @Override
+  public AccessMode mode() {
+    return callers.isEmpty() ? AccessMode.OFF : AccessMode.ENFORCE;
   }
 }

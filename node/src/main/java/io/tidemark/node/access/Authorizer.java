@@ -226,4 +226,9 @@ public final class Authorizer implements Admission {
   public @Nullable Problem confirm(Permission permission) {
     return isInForce(permission) ? null : freshness.await();
   }
+
+  @Override
+  public AccessMode mode() {
+    return callers.mode();
+  }
 }

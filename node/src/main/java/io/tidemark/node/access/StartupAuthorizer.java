@@ -1,5 +1,6 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -65,6 +66,13 @@ public final class StartupAuthorizer implements Admission {
   public @Nullable Problem confirm(Permission permission) {
     Authorizer open = authorizer.get();
     return open == null ? null : open.confirm(permission);
+  }
+
+  /** Until the mode is known, it is the strictest. */
+  @Override
+  public AccessMode mode() {
+    Authorizer open = authorizer.get();
+    return open == null ? AccessMode.ENFORCE : open.mode();
   }
 
   @Override

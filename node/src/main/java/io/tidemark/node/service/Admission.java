@@ -1,5 +1,6 @@
 package io.tidemark.node.service;
 
+import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -54,4 +55,7 @@ public interface Admission {
 
   /** Returns a counter that increases whenever earlier authentication results may be outdated. */
   long generation();
+
+  /** Returns the access mode as last known to this node. */
+  AccessMode mode();
 }

@@ -1,0 +1,31 @@
+package io.tidemark.tools.access;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.FakeNode;
+import org.junit.jupiter.api.Test;
+
+final class WhoamiCommandTest {
+
+  private static final String CALLER =
+      """
+      {"principal":"key:a","tenant":"acme","access":"enforce","root":false,\
+      "permissions":[{"permission":"issue","namespaces":["orders*","refunds"]}]}
+      """;
+
+  @Test
+  void printsTheCallerAndItsPermissions() {
+    try (FakeNode node = FakeNode.answering(200, CALLER)) {
+      assertEquals(
+          """
+          key:a in tenant acme, access: enforce
+
+          PERMISSION  NAMESPACES
+          issue       orders*,refunds
+          """,
+          CommandRun.run("whoami", "--endpoints", node.url()).out());
+      assertEquals(CALLER, CommandRun.run("whoami", "--endpoints", node.url(), "-o", "json").out());
+    }
+  }
+}

@@ -1,0 +1,72 @@
+package io.tidemark.http.api.access;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.access.AccessMode;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Permission;
+import io.tidemark.node.service.request.Caller;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who the caller is, and what it may do.
+ *
+ * @param principal {@code key:ID} for a key and its tokens, {@code token:ISSUER:SUBJECT} for an
+ *     external token; null without a credential
+ * @param tenant the tenant that the request acts in: that of the credential, {@code default}
+ *     without one, or the one that a root key names in the query
+ * @param access the cluster's access mode
+ * @param root whether the credential has the root role, which other tenants and changes to
+ *     destinations need in every access mode
+ * @param permissions what the caller may do; in tenant {@code default}, everything unless access is
+ *     enforced
+ */
+public record CallerIdentity(
+    @Nullable String principal,
+    String tenant,
+    @Schema(oneOf = AccessMode.class) String access,
+    boolean root,
+    List<HeldPermission> permissions) {
+
+  /**
+   * A permission that the caller has.
+   *
+   * @param permission the permission
+   * @param namespaces patterns within the tenant: an exact name, or a prefix and {@code *}, which
+   *     matches any suffix, even an empty one. Only issue, read and manage can have patterns other
+   *     than {@code *}
+   */
+  public record HeldPermission(
+      @Schema(oneOf = Permission.class) String permission, List<String> namespaces) {}
+
+  /** Converts an authenticated caller. */
+  public static CallerIdentity of(Caller caller, AccessMode mode) {
+    Grants effective = caller.open() ? Grants.ROOT : caller.grants();
+    return new CallerIdentity(
+        caller.isAnonymous() ? null : caller.principal().text(),
+        caller.tenant().value(),
+        mode.word(),
+        caller.grants().isRoot(),
+        Stream.of(Permission.values())
+            .map(each -> new HeldPermission(each.word(), patterns(effective, each)))
+            .filter(held -> !held.namespaces().isEmpty())
+            .toList());
+  }
+
+  /** Returns the patterns on which a permission is granted, without those that others cover. */
+  private static List<String> patterns(Grants grants, Permission permission) {
+    List<NamePattern> all =
+        grants.list().stream()
+            .filter(grant -> grant.allows(permission, null))
+            .flatMap(grant -> grant.namespaces().stream())
+            .distinct()
+            .sorted()
+            .toList();
+    return all.stream()
+        .filter(each -> all.stream().noneMatch(other -> !other.equals(each) && other.covers(each)))
+        .map(NamePattern::text)
+        .toList();
+  }
+}
