@@ -19,12 +19,12 @@ import java.util.List;
  * Obtains a new root key by proving read access to a node's data directory. The node returns the
  * path of a proof file, and this command reads it locally and sends back its content.
  */
-final class NewRootKey {
+public final class NewRootKey {
 
   private NewRootKey() {}
 
   /** The outcome of requesting a root key. */
-  sealed interface Result {
+  public sealed interface Result {
 
     /**
      * A new root key.
@@ -46,7 +46,7 @@ final class NewRootKey {
   }
 
   /** Requests a key from the first node whose data directory is readable on this machine. */
-  static Result create(List<Endpoint> endpoints) {
+  public static Result create(List<Endpoint> endpoints) {
     List<String> reasons = new ArrayList<>();
     for (Endpoint endpoint : endpoints) {
       ApiClient node = new ApiClient(List.of(endpoint));

@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  tidemark demo",
+      "  tidemark demo --sample-data --access",
       "  tidemark demo --nodes 5 --data-dir ./demo --http-port 9080"
     })
 public final class DemoCommand implements Callable<Integer> {
@@ -62,6 +63,14 @@ public final class DemoCommand implements Callable<Integer> {
       description = "The first of the nodes' consecutive Raft ports (default: ${DEFAULT-VALUE}).")
   private int raftPort = 7400;
 
+  @Option(
+      names = "--sample-data",
+      description = "Fill the cluster with a made-up shop, and keep a light load running.")
+  private boolean sampleData;
+
+  @Option(names = "--access", description = "Enforce access control, and print the root key.")
+  private boolean access;
+
   public DemoCommand(Map<String, String> environment) {
     this.environment = environment;
   }
@@ -78,6 +87,13 @@ public final class DemoCommand implements Callable<Integer> {
               List.of("no distribution to start nodes from; use the launcher: ./tidemark demo")));
     }
     List<String> taken = DemoPorts.taken(nodes, httpPort, raftPort);
+    if (sampleData) {
+      DemoPorts.addIfTaken(
+          webhookPort(),
+          "webhooks of the sample shop",
+          httpPort > raftPort ? "--http-port" : "--raft-port",
+          taken);
+    }
     if (!taken.isEmpty()) {
       return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, taken));
     }
@@ -87,7 +103,16 @@ public final class DemoCommand implements Callable<Integer> {
     DemoScreen screen =
         new DemoScreen(
             spec.commandLine().getOut(), spec.commandLine().getErr(), demoNodes, launcher);
-    return new DemoRun(demoNodes, launcher, screen, System::nanoTime).run(directory).code();
+    DemoSetup setup =
+        new DemoSetup(demoNodes, access, sampleData ? new ShopWebhooks(webhookPort()) : null);
+    return new DemoRun(demoNodes, launcher, screen, setup, System::nanoTime).run(directory).code();
+  }
+
+  /**
+   * Follows the nodes' ports. It is the same in every run, because compensations keep their URL.
+   */
+  private int webhookPort() {
+    return Math.max(httpPort, raftPort) + nodes;
   }
 
   private void checkOptions() {
@@ -105,11 +130,12 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private void checkPort(String option, int port) {
-    if (port < 1 || port + nodes - 1 > PORT_MAX) {
+    int ports = sampleData ? nodes + 1 : nodes;
+    if (port < 1 || port + ports - 1 > PORT_MAX) {
       throw new ParameterException(
           spec.commandLine(),
           "%s %d: the range of %d ports must lie within 1 to %d"
-              .formatted(option, port, nodes, PORT_MAX));
+              .formatted(option, port, ports, PORT_MAX));
     }
   }
 

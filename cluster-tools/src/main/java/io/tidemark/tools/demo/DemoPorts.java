@@ -21,7 +21,7 @@ final class DemoPorts {
     return lines;
   }
 
-  private static void addIfTaken(int port, String use, String option, List<String> lines) {
+  static void addIfTaken(int port, String use, String option, List<String> lines) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(InetAddress.ofLiteral(DemoNode.HOST), port));
     } catch (IOException e) {

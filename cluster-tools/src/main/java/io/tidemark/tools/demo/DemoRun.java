@@ -37,6 +37,7 @@ final class DemoRun {
   private final List<DemoNode> nodes;
   private final DemoLauncher launcher;
   private final DemoScreen screen;
+  private final DemoSetup setup;
   private final LongSupplier nanos;
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
   private final Map<DemoNode, Process> processes = new LinkedHashMap<>();
@@ -44,10 +45,16 @@ final class DemoRun {
   /**
    * @param nanos a monotonic clock
    */
-  DemoRun(List<DemoNode> nodes, DemoLauncher launcher, DemoScreen screen, LongSupplier nanos) {
+  DemoRun(
+      List<DemoNode> nodes,
+      DemoLauncher launcher,
+      DemoScreen screen,
+      DemoSetup setup,
+      LongSupplier nanos) {
     this.nodes = List.copyOf(nodes);
     this.launcher = launcher;
     this.screen = screen;
+    this.setup = setup;
     this.nanos = nanos;
   }
 
@@ -66,9 +73,10 @@ final class DemoRun {
       for (DemoNode node : nodes) {
         start(node);
       }
-      result = awaitReady() ? watch() : ExitCode.FAILED;
+      result = awaitReady(directory) ? watch() : ExitCode.FAILED;
       return result;
     } finally {
+      setup.close();
       stopAll();
       if (result == ExitCode.OK) {
         directory.close();
@@ -109,7 +117,7 @@ final class DemoRun {
   }
 
   /** Waits for all nodes to become ready. Returns false if one exits or the wait times out. */
-  private boolean awaitReady() throws InterruptedException {
+  private boolean awaitReady(DemoDirectory directory) throws InterruptedException {
     long started = nanos.getAsLong();
     Set<DemoNode> waiting = new LinkedHashSet<>(nodes);
     while (!waiting.isEmpty()) {
@@ -138,9 +146,24 @@ final class DemoRun {
         return false;
       }
     }
+    return present(directory);
+  }
+
+  /** Sets up the ready cluster and shows it. Returns false if that fails. */
+  private boolean present(DemoDirectory directory) throws InterruptedException {
+    try {
+      setup.prepareAccess(directory.path());
+    } catch (IOException e) {
+      if (stopIsNext()) {
+        return true;
+      }
+      screen.say("can't set up access: " + e.getMessage());
+      return false;
+    }
     Map<DemoNode, Long> pids = new LinkedHashMap<>();
     processes.forEach((node, process) -> pids.put(node, process.pid()));
-    screen.showCluster(pids);
+    screen.showCluster(pids, setup);
+    setup.startShop(screen);
     return true;
   }
 

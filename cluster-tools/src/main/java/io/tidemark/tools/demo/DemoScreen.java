@@ -34,7 +34,7 @@ final class DemoScreen {
     err.flush();
   }
 
-  void showCluster(Map<DemoNode, Long> pids) {
+  void showCluster(Map<DemoNode, Long> pids, DemoSetup setup) {
     List<List<String>> rows = new ArrayList<>();
     for (DemoNode node : nodes) {
       rows.add(
@@ -50,15 +50,25 @@ final class DemoScreen {
     out.println();
     out.printf("Console:       http://%s/console%n", nodes.getFirst().http());
     out.printf("API reference: http://%s/docs%n", nodes.getFirst().http());
+    if (setup.rootKey() != null) {
+      out.println("Root key:      " + setup.rootKey());
+    }
     out.println();
     out.println("Try:");
-    examples().forEach(example -> out.println("  " + example));
+    String curl = "curl ";
+    if (setup.isEnforced()) {
+      out.println("  export TIDEMARK_API_KEY=" + setup.rootKey());
+      curl += "-H \"X-API-Key: $TIDEMARK_API_KEY\" ";
+    }
+    for (String example : examples(setup.hasSampleData())) {
+      out.println("  " + example.replace("curl ", curl));
+    }
     out.println();
     out.println("Ctrl-C stops all nodes.");
     out.flush();
   }
 
-  private List<String> examples() {
+  private List<String> examples(boolean sampleData) {
     String first = "http://" + nodes.get(0).http();
     String second = "http://" + nodes.get(1).http();
     String third = "http://" + nodes.get(2).http();
@@ -69,7 +79,9 @@ final class DemoScreen {
     return List.of(
         "curl -X POST %s/generate".formatted(first),
         "curl -X POST %s/generate -d '{\"format\":\"ulid\",\"count\":5}'".formatted(second),
-        "curl -X PUT %s/v1/namespaces/orders -d '{\"kind\":\"sequence\"}'".formatted(third),
+        sampleData
+            ? "curl %s/v1/namespaces/invoices/gaps".formatted(third)
+            : "curl -X PUT %s/v1/namespaces/orders -d '{\"kind\":\"sequence\"}'".formatted(third),
         "curl -X POST %s/generate -d '{\"namespace\":\"orders\"}'".formatted(first),
         "curl %s/v1/cluster".formatted(second),
         "./tidemark cluster status" + endpoints,

@@ -1,0 +1,112 @@
+package io.tidemark.tools.demo;
+
+import io.tidemark.access.KeyText;
+import io.tidemark.node.config.KeyFile;
+import io.tidemark.tools.access.NewRootKey;
+import io.tidemark.tools.client.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** Prepares a running demo cluster as {@code --access} and {@code --sample-data} ask. */
+final class DemoSetup implements AutoCloseable {
+
+  private final DemoApi api;
+  private final boolean enforced;
+  private final @Nullable ShopWebhooks webhooks;
+  private @Nullable String rootKey;
+  private @Nullable Thread shop;
+
+  /**
+   * @param webhooks the sample shop's receiver, which this instance closes; null for no sample data
+   */
+  DemoSetup(List<DemoNode> nodes, boolean enforced, @Nullable ShopWebhooks webhooks) {
+    this.api = new DemoApi(nodes.stream().map(DemoNode::endpoint).toList());
+    this.enforced = enforced;
+    this.webhooks = webhooks;
+  }
+
+  boolean isEnforced() {
+    return enforced;
+  }
+
+  boolean hasSampleData() {
+    return webhooks != null;
+  }
+
+  /** Returns the root key, or null if the demo has no use for one. */
+  @Nullable String rootKey() {
+    return rootKey;
+  }
+
+  /**
+   * Sets up access. Sample data needs a root key in every access mode, to allow its destination.
+   */
+  void prepareAccess(Path directory) throws IOException {
+    if (enforced || hasSampleData()) {
+      rootKey = obtainRootKey(directory.resolve("root.key"));
+      if (enforced) {
+        api.withKey(rootKey).put("/v1/access", Map.of("mode", "enforce"));
+      }
+    }
+  }
+
+  private String obtainRootKey(Path file) throws IOException {
+    if (Files.exists(file)) {
+      String saved = Files.readString(file).strip();
+      if (KeyText.parse(saved).isPresent() && api.withKey(saved).canGet("/v1/access")) {
+        return saved;
+      }
+    }
+    return switch (NewRootKey.create(api.endpoints())) {
+      case NewRootKey.Result.Created created -> {
+        Files.deleteIfExists(file);
+        KeyFile.write(file, KeyText.parse(created.key()).orElseThrow());
+        yield created.key();
+      }
+      case NewRootKey.Result.Refused(Failure failure) ->
+          throw new IOException(String.join(" ", failure.lines()));
+    };
+  }
+
+  /** Fills the cluster and keeps it busy, in the background, if sample data was asked for. */
+  void startShop(DemoScreen screen) {
+    if (webhooks != null && rootKey != null) {
+      SampleShop sample = new SampleShop(api.withKey(rootKey), webhooks.url());
+      shop = Thread.ofVirtual().name("tidemark-demo-shop").start(() -> runShop(sample, screen));
+    }
+  }
+
+  private static void runShop(SampleShop sample, DemoScreen screen) {
+    try {
+      screen.say("adding sample data");
+      Checkout checkout = sample.open(LocalDate.now(ZoneOffset.UTC));
+      screen.say("the sample data is ready, and a light load keeps running");
+      new ShopLoad(checkout, new Random()).run();
+    } catch (IOException e) {
+      if (!Thread.currentThread().isInterrupted()) {
+        screen.say(
+            "the sample data is incomplete: %s; start the demo again, or with another --data-dir"
+                .formatted(e.getMessage()));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (shop != null) {
+      shop.interrupt();
+    }
+    if (webhooks != null) {
+      webhooks.close();
+    }
+  }
+}
