@@ -142,6 +142,7 @@ public final class HttpServer {
     context.registerSingleton(Diagnostics.class, content.diagnostics());
     context.registerSingleton(RandomGenerator.class, content.random());
     context.registerSingleton(Ticker.class, content.ticker());
+    context.registerSingleton(InstantSource.class, content.wall());
     context.registerSingleton(BlockingLimit.class, content.waiting());
     context.registerSingleton(CorsPolicy.class, crossOrigin);
     context.registerSingleton(ConsoleConfig.class, console);

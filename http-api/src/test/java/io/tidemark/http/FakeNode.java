@@ -20,19 +20,28 @@ import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.peer.MemberChange;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.service.AccessControl;
+import io.tidemark.node.service.AccessControl.Changed;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Backups;
+import io.tidemark.node.service.Backups.Backup;
 import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.ClusterMembership;
+import io.tidemark.node.service.ClusterObservation.Check;
+import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.service.ClusterOperations.Commit;
+import io.tidemark.node.service.ClusterOperations.DrainChange;
 import io.tidemark.node.service.Compensations;
 import io.tidemark.node.service.Decoding;
+import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.Destinations;
 import io.tidemark.node.service.Documents;
 import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Gaps;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
@@ -43,6 +52,9 @@ import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Namespaces.Change;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
@@ -129,6 +141,7 @@ final class FakeNode
   volatile Health health = UP;
   volatile Health issuingHealth = UP;
   volatile @Nullable Overview overview;
+  volatile List<NodeTraffic> traffic = List.of();
   volatile List<Reading> readings = List.of();
 
   /** Whom leadership was to be handed to. */
@@ -278,6 +291,7 @@ final class FakeNode
     waits = count -> true;
     runs = false;
     overview = null;
+    traffic = List.of();
     health = UP;
     issuingHealth = UP;
     readings = List.of();
@@ -585,7 +599,11 @@ final class FakeNode
 
   @Override
   public Result<Page> list(
-      RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
+      RequestContext context,
+      int limit,
+      Optional<String> pageToken,
+      Consistency consistency,
+      String search) {
     reads.add(consistency);
     Problem denial = denial(context);
     if (denial != null) {
@@ -594,7 +612,8 @@ final class FakeNode
     List<Listed> rest = new ArrayList<>();
     namespaces.forEach(
         (name, stored) -> {
-          if (pageToken.isEmpty() || name.value().compareTo(pageToken.get()) > 0) {
+          if (name.value().contains(search)
+              && (pageToken.isEmpty() || name.value().compareTo(pageToken.get()) > 0)) {
             rest.add(listed(stored));
           }
         });
@@ -605,6 +624,12 @@ final class FakeNode
             page.size() < rest.size()
                 ? Optional.of(page.getLast().namespace().name().value())
                 : Optional.empty()));
+  }
+
+  @Override
+  public List<NodeTraffic> traffic(RequestContext context) {
+    asked.add(context);
+    return traffic;
   }
 
   @Override

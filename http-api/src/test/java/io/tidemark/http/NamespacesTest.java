@@ -655,4 +655,12 @@ final class NamespacesTest {
         server.put("/v1/namespaces/a", "{\"kind\":\"sequence\",\"never_issued\":\"yes\"}"),
         "never_issued");
   }
+
+  @Test
+  void aListCanBeSearched() throws Exception {
+    server.put("/v1/namespaces/orders", "{}");
+
+    assertEquals(
+        List.of("orders"), server.get("/v1/namespaces?search=rde").json().findValuesAsText("name"));
+  }
 }

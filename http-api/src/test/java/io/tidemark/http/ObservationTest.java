@@ -5,6 +5,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.namespace.Kind;
@@ -15,8 +16,10 @@ import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.config.Zones;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.service.ClusterObservation;
 import io.tidemark.node.service.ClusterObservation.Check;
@@ -339,5 +342,31 @@ final class ObservationTest {
   private static void assertJson(String expected, Reply reply) throws Exception {
     assertEquals("application/json", reply.header("Content-Type"), reply.body());
     assertEquals(new JsonMapper().readTree(expected), reply.json());
+  }
+
+  @Test
+  void trafficHasTheCountersOfEachNode() throws Exception {
+    List<TrafficCounts.Bucket> waits =
+        List.of(new TrafficCounts.Bucket(0L, 2), new TrafficCounts.Bucket(null, 3));
+    server.node.traffic =
+        List.of(
+            new NodeTraffic("i1", NodeTraffic.ISSUER, 14L, new TrafficCounts(1_000, 30, 3, waits)));
+
+    assertEquals(
+        """
+        [{"name":"i1","role":"issuer","incarnation":14,"time":"1970-01-01T00:00:01Z","ids":30,"requests":3,\
+        "latency_buckets":[{"le_micros":0,"count":2},{"le_micros":null,"count":3}]}]\
+        """,
+        server.get("/v1/cluster/traffic").json().path("nodes").toString());
+  }
+
+  @Test
+  void findingsAreServedByANodeThatIsNotReady() throws Exception {
+    server.node.closed = Problem.unavailable(Problem.Code.NOT_READY, "it is registering");
+
+    JsonNode worst = server.get("/v1/cluster/findings").json().at("/findings/0");
+
+    assertEquals("quorum", worst.path("check").asText());
+    assertEquals("critical", worst.path("severity").asText());
   }
 }

@@ -91,6 +91,8 @@ final class RequestContextTest {
         "GET    | /v1/ids/17                         | -",
         "POST   | /v1/ids/decode                     | {\"id\":\"17\"}",
         "GET    | /v1/cluster                        | -",
+        "GET    | /v1/cluster/findings          | -",
+        "GET    | /v1/cluster/traffic           | -",
         "GET    | /v1/cluster/limits                 | -",
         "PATCH  | /v1/cluster/limits                 | {}",
         "POST   | /v1/cluster/commit                 | {}",

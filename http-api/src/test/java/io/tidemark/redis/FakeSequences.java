@@ -10,14 +10,22 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.Page;
+import io.tidemark.http.api.cluster.Health;
+import io.tidemark.http.api.namespace.Preview;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.ClusterObservation.Overview;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Namespaces.Change;
+import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Problem;
@@ -207,7 +215,11 @@ final class FakeSequences implements NodeServices, Namespaces {
 
   @Override
   public Result<Page> list(
-      RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
+      RequestContext context,
+      int limit,
+      Optional<String> pageToken,
+      Consistency consistency,
+      String search) {
     throw new UnsupportedOperationException();
   }
 

@@ -24,6 +24,7 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.meter.IssuingMeters;
 import io.tidemark.node.meter.ServingMeters;
 import io.tidemark.node.operate.DrainService;
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.request.Problem;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,6 +54,7 @@ final class Issuance implements DrainService.Work {
   private final Confirmation confirmation;
   private final PeriodClock periodClock;
   private final IssuingService service;
+  private final IssuingMeters meters;
   private volatile @Nullable Issuers issuers;
 
   /**
@@ -77,6 +79,11 @@ final class Issuance implements DrainService.Work {
     this.periodClock =
         new PeriodClock(known::replicatedMillis, environment.nanos(), environment.wall(), limits);
     this.service = new IssuingService(limits, leaderTracker, log);
+    this.meters = new IssuingMeters(environment.registry());
+  }
+
+  TrafficCounts traffic() {
+    return meters.traffic(environment.wall().millis());
   }
 
   IssuingService service() {
@@ -127,7 +134,7 @@ final class Issuance implements DrainService.Work {
             () -> ThreadLocalRandom.current().nextLong(),
             new SecureRandomBits(),
             new FailedReservations(),
-            new IssuingMeters(environment.registry()));
+            meters);
     return new Issuers(context, rules, cluster.replicatedTimeMillis());
   }
 
@@ -143,6 +150,7 @@ final class Issuance implements DrainService.Work {
     Recurring.run(scheduler, "reserve again", TICK_MILLIS, () -> opened.replenish(claimWorkers));
     Recurring.run(scheduler, "time out waiting requests", TICK_MILLIS, service::expireWaits);
     Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
+    Recurring.run(scheduler, "total the issued IDs", IssuingMeters.COLLECT_MILLIS, meters::collect);
     service.open(opened);
     issuers = opened; // Last, so that a concurrent drain never sees a half-open node.
   }

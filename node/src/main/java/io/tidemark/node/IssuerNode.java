@@ -200,6 +200,7 @@ public final class IssuerNode implements NodeServices {
     access.warnIfOpen(config.http());
     access.start(scheduler, proposer);
     watch.reportStale(access::takeStaleTokenIssuers);
+    watch.reportTraffic(issuance::traffic);
     issuance.open(issuers, false, scheduler);
     return new Open(
         issuance,

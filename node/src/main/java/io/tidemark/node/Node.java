@@ -29,6 +29,8 @@ import io.tidemark.node.operate.ClusterStatusService;
 import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.operate.LeaderZoneService;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.NodeTraffic;
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.process.Build;
@@ -50,6 +52,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -59,6 +62,8 @@ import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -325,6 +330,17 @@ public final class Node implements NodeServices {
   }
 
   @Override
+  public List<NodeTraffic> traffic(RequestContext context) {
+    return ClusterStatusService.traffic(member);
+  }
+
+  @Override
+  public Optional<StateReport> stateReport(RequestContext context) {
+    Serving open = servingIfInitialized();
+    return open == null || draining ? Optional.empty() : Optional.of(open.survey().report());
+  }
+
+  @Override
   public Health health() {
     return ClusterStatusService.health(member, trouble());
   }
@@ -430,6 +446,12 @@ public final class Node implements NodeServices {
     @Override
     public long clockMillis() {
       return wall.millis();
+    }
+
+    @Override
+    public @Nullable TrafficCounts traffic() {
+      Serving open = serving;
+      return open == null ? null : open.issuance().traffic();
     }
 
     @Override

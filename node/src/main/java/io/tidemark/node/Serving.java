@@ -48,6 +48,7 @@ import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.MembershipService;
 import io.tidemark.node.operate.OperationsService;
+import io.tidemark.node.operate.StateSurvey;
 import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.peer.Peers;
@@ -117,6 +118,7 @@ public final class Serving {
   private final EncryptionComponents encryption;
   private final IdIssuing guarded;
   private final ServingNode services;
+  private final StateSurvey survey;
   private final @Nullable ScheduledExecutorService backupThread;
 
   Serving(
@@ -267,6 +269,7 @@ public final class Serving {
             new GuardedCompensations(
                 compensations.compensations(), transactions, access.authorizer()),
             compensations.destinations());
+    this.survey = new StateSurvey(state, new SequenceForecast(printing, wall), wall, nanos);
     applied.setAuthorizer(access.authorizer());
     this.guarded =
         new GuardedIssuing(new ExplainedIssuing(issuing, namespaces), access.authorizer());
@@ -388,6 +391,10 @@ public final class Serving {
     }
     proposer.close();
     return quiet;
+  }
+
+  StateSurvey survey() {
+    return survey;
   }
 
   Issuance issuance() {

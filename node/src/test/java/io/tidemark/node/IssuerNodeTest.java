@@ -52,6 +52,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -148,6 +149,7 @@ final class IssuerNodeTest {
   @Test
   void issuersFollowTheClusterAndStopWithoutIt() throws Exception {
     idsAreUniqueAcrossNodes();
+    theVoterKnowsTheTrafficOfEveryNode();
     changesAreInForceOnIssuers();
     RequestContext admin = aRevokedKeyStopsAtOnce();
     withoutAVoterIssuersStopAndThenResume(admin);
@@ -169,6 +171,19 @@ final class IssuerNodeTest {
         take(node, ANYONE, new IssueRequest.Source.OfKind(Kind.SNOWFLAKE));
       }
     }
+  }
+
+  private void theVoterKnowsTheTrafficOfEveryNode() throws InterruptedException {
+    await(
+        () ->
+            voter.traffic(ANYONE).stream().filter(node -> node.counts().ids() == 200).count() == 3);
+
+    assertEquals(
+        Set.of("n1 voter 20", "i1 issuer 20", "i2 issuer 20"),
+        voter.traffic(ANYONE).stream()
+            .map(node -> "%s %s %d".formatted(node.name(), node.role(), node.counts().requests()))
+            .collect(Collectors.toSet()));
+    assertEquals(List.of(), voter.stateReport(ANYONE).orElseThrow().risks());
   }
 
   private void changesAreInForceOnIssuers() {

@@ -1,12 +1,12 @@
 package io.tidemark.tools.bench;
 
 import io.tidemark.http.api.id.GenerateRequest;
+import io.tidemark.http.check.Tenths;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
-import io.tidemark.tools.output.Tenths;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

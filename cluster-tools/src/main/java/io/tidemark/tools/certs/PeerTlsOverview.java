@@ -2,8 +2,8 @@ package io.tidemark.tools.certs;
 
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Member;
+import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.node.config.PeerTlsMode;
-import io.tidemark.node.peer.CertificateValidity;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -37,20 +37,13 @@ public record PeerTlsOverview(Cluster cluster) {
 
   /** Returns one line for each certificate that is due for renewal. */
   public List<String> expiringCertificates(Instant now) {
-    List<String> lines = new ArrayList<>();
-    for (Member member : cluster.members()) {
-      Instant end = member.peerCertificateEnds();
-      if (end != null) {
-        CertificateValidity term = new CertificateValidity(end, now);
-        if (term.isRenewalDue()) {
-          String name = member.name();
-          lines.add(
-              "%s: its certificate for peers %s; renew it: tidemark certs renew %s"
-                  .formatted(name, term, name));
-        }
-      }
-    }
-    return lines;
+    return new ClusterChecks(cluster)
+        .expiringCertificates(now).entrySet().stream()
+            .map(
+                due ->
+                    "%s: its certificate for peers %s; renew it: tidemark certs renew %s"
+                        .formatted(due.getKey(), due.getValue(), due.getKey()))
+            .toList();
   }
 
   /** Returns the next step of the migration to TLS, or an empty string if none is in progress. */

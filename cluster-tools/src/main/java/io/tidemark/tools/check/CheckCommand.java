@@ -1,5 +1,6 @@
 package io.tidemark.tools.check;
 
+import io.tidemark.http.check.CheckResult;
 import picocli.CommandLine.Command;
 
 /** Groups the monitoring checks. */
@@ -11,8 +12,8 @@ import picocli.CommandLine.Command;
           + " CRITICAL or 3 UNKNOWN. An invalid command line is also UNKNOWN."
     },
     synopsisSubcommandLabel = "COMMAND",
-    exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
-    exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
+    exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
+    exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     subcommands = {
       CheckLivenessCommand.class,
       CheckQuorumCommand.class,

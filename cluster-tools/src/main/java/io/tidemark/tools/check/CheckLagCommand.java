@@ -1,10 +1,9 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.tools.check.ClusterReading.MemberMetric;
-import io.tidemark.tools.check.Finding.Thresholds;
+import io.tidemark.http.check.CheckResult;
+import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Tenths;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,8 +17,8 @@ import picocli.CommandLine.Spec;
     description =
         "Check how many committed log entries the slowest member has yet to apply. An"
             + " unresponsive member is a warning.",
-    exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
-    exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
+    exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
+    exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check lag --warning 500 --critical 5000"})
 final class CheckLagCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -28,32 +27,21 @@ final class CheckLagCommand implements Callable<Integer> {
   @Option(
       names = {"-w", "--warning"},
       paramLabel = "ENTRIES",
-      defaultValue = "1000",
+      defaultValue = "" + ClusterChecks.LAG_WARNING,
       description = "Warn above this many entries (default: ${DEFAULT-VALUE}).")
   private double warning;
 
   @Option(
       names = {"-c", "--critical"},
       paramLabel = "ENTRIES",
-      defaultValue = "10000",
+      defaultValue = "" + ClusterChecks.LAG_CRITICAL,
       description = "Critical above this many entries (default: ${DEFAULT-VALUE}).")
   private double critical;
 
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    MemberMetric lag = new MemberMetric("", "", member -> ClusterReading.number(member.lag()));
-    return ClusterReading.evaluate(
-            "lag",
-            client,
-            reading ->
-                reading.each(
-                    "lag",
-                    thresholds,
-                    List.of(lag),
-                    worst ->
-                        "the largest lag is %s, of %s"
-                            .formatted(Tenths.plain(worst.value()), worst.label())))
-        .print(spec, client);
+    return PluginOutput.print(
+        spec, client, Checks.evaluate("lag", client, checks -> checks.lag(thresholds)));
   }
 }

@@ -1,8 +1,9 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.tools.check.Finding.Level;
-import io.tidemark.tools.check.Finding.Measure;
-import io.tidemark.tools.check.Finding.Thresholds;
+import io.tidemark.http.check.CheckResult;
+import io.tidemark.http.check.CheckResult.Level;
+import io.tidemark.http.check.CheckResult.Measure;
+import io.tidemark.http.check.CheckResult.Thresholds;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
@@ -24,8 +25,8 @@ import picocli.CommandLine.Spec;
     description =
         "Check that the process behind each endpoint is live. Needs no quorum. With a"
             + " single endpoint, a failure is critical.",
-    exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
-    exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
+    exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
+    exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check liveness --endpoints http://10.0.0.1:8080"})
 final class CheckLivenessCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -64,9 +65,11 @@ final class CheckLivenessCommand implements Callable<Integer> {
             : "%d of %d live, not %s"
                 .formatted(
                     endpoints.size() - dead.size(), endpoints.size(), String.join(", ", dead));
-    return new Finding(
-            "liveness", level, summary, List.of(new Measure("dead", dead.size(), "", thresholds)))
-        .print(spec, client);
+    return PluginOutput.print(
+        spec,
+        client,
+        new CheckResult(
+            "liveness", level, summary, List.of(new Measure("dead", dead.size(), "", thresholds))));
   }
 
   private static boolean isLive(Endpoint endpoint) {

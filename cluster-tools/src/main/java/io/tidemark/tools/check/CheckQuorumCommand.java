@@ -1,17 +1,19 @@
 package io.tidemark.tools.check;
 
 import io.tidemark.http.api.cluster.CommittedEntry;
-import io.tidemark.http.api.cluster.Member;
+import io.tidemark.http.check.CheckResult;
+import io.tidemark.http.check.CheckResult.Level;
+import io.tidemark.http.check.CheckResult.Measure;
+import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.http.check.ClusterChecks;
+import io.tidemark.http.check.Tenths;
 import io.tidemark.tools.certs.PeerTlsOverview;
-import io.tidemark.tools.check.Finding.Level;
-import io.tidemark.tools.check.Finding.Measure;
-import io.tidemark.tools.check.Finding.Thresholds;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Tenths;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,8 +30,8 @@ import picocli.CommandLine.Spec;
           + " if the members' histories differ; a warning if a voter doesn't respond.",
       "The thresholds apply to the commit latency."
     },
-    exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
-    exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
+    exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
+    exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check quorum --warning 100 --critical 1000"})
 final class CheckQuorumCommand implements Callable<Integer> {
   private static final String CHECK = "quorum";
@@ -54,21 +56,13 @@ final class CheckQuorumCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Thresholds thresholds = Checks.thresholds(spec, warning, critical);
-    return ClusterReading.evaluate(CHECK, client, reading -> committed(reading, thresholds))
-        .print(spec, client);
+    return PluginOutput.print(
+        spec, client, Checks.evaluate(CHECK, client, checks -> committed(checks, thresholds)));
   }
 
-  private Finding committed(ClusterReading reading, Thresholds thresholds) {
-    List<String> silent = new ArrayList<>();
-    int voters = 0;
-    for (Member member : reading.cluster().members()) {
-      if ("voter".equals(member.role())) {
-        voters++;
-        if (!"up".equals(member.state())) {
-          silent.add(member.name());
-        }
-      }
-    }
+  private CheckResult committed(ClusterChecks checks, Thresholds thresholds) {
+    List<String> silent = checks.silentVoters();
+    int voters = checks.voters().size();
     String responding =
         "%d of %d voters answer%s"
             .formatted(
@@ -79,7 +73,7 @@ final class CheckQuorumCommand implements Callable<Integer> {
     ApiResult result =
         client.call(new ApiCall("POST", "/v1/cluster/commit", "{}", "application/json", true));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return new Finding(
+      return new CheckResult(
           CHECK,
           Level.CRITICAL,
           "no majority commits: " + result.why() + "; " + responding,
@@ -89,11 +83,11 @@ final class CheckQuorumCommand implements Callable<Integer> {
         new Measure(
             "commit", response.as(CommittedEntry.class).millis().doubleValue(), "ms", thresholds);
     List<String> warnings =
-        new ArrayList<>(new PeerTlsOverview(reading.cluster()).expiringCertificates(Instant.now()));
-    List<String> mismatches = historyMismatches(reading);
+        new ArrayList<>(new PeerTlsOverview(checks.cluster()).expiringCertificates(Instant.now()));
+    Collection<String> mismatches = checks.historyMismatches().values();
     warnings.addAll(mismatches);
     boolean healthy = silent.isEmpty() && warnings.isEmpty();
-    return new Finding(
+    return new CheckResult(
         CHECK,
         thresholds
             .of(millis.value())
@@ -105,18 +99,5 @@ final class CheckQuorumCommand implements Callable<Integer> {
                 responding,
                 warnings.isEmpty() ? "" : "; " + String.join("; ", warnings)),
         List.of(millis));
-  }
-
-  private static List<String> historyMismatches(ClusterReading reading) {
-    List<String> mismatches = new ArrayList<>();
-    for (Member member : reading.cluster().members()) {
-      List<String> others = member.historyDiffersFrom();
-      if (others != null && !others.isEmpty()) {
-        mismatches.add(
-            "the history of %s differs from that of %s"
-                .formatted(member.name(), String.join(", ", others)));
-      }
-    }
-    return mismatches;
   }
 }

@@ -1,17 +1,9 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.http.api.cluster.Member;
-import io.tidemark.tools.check.Finding.Level;
+import io.tidemark.http.check.CheckResult;
+import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.tools.client.ClientOptions;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,8 +18,8 @@ import picocli.CommandLine.Spec;
           + " inconsistent.",
       "A cluster without zones is OK."
     },
-    exitCodeOnInvalidInput = Finding.Level.UNKNOWN_CODE,
-    exitCodeOnExecutionException = Finding.Level.UNKNOWN_CODE,
+    exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
+    exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check zones"})
 final class CheckZonesCommand implements Callable<Integer> {
   private static final String CHECK = "zones";
@@ -37,77 +29,6 @@ final class CheckZonesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return ClusterReading.evaluate(CHECK, client, CheckZonesCommand::judge).print(spec, client);
-  }
-
-  private static Finding judge(ClusterReading reading) {
-    List<Member> voters =
-        reading.cluster().members().stream()
-            .filter(member -> "voter".equals(member.role()))
-            .toList();
-    if (voters.stream()
-        .allMatch(voter -> voter.zone() == null && voter.preferredLeaderZone() == null)) {
-      return new Finding(CHECK, Level.OK, "no voter reports a zone", List.of());
-    }
-    SortedMap<String, List<String>> zones = group(voters, Member::zone);
-    List<String> warnings = new ArrayList<>();
-    zones.forEach(
-        (zone, names) -> {
-          if (2 * names.size() >= voters.size()) {
-            warnings.add(
-                "zone %s holds %d of %d voters, so its loss would leave no majority"
-                    .formatted(zone, names.size(), voters.size()));
-          }
-        });
-    List<Member> up = voters.stream().filter(CheckZonesCommand::isUp).toList();
-    name(up, voter -> voter.zone() == null, "no zone is set on ", warnings);
-    name(voters, voter -> !isUp(voter), "nothing known of ", warnings);
-    SortedMap<String, List<String>> preferred = group(up, Member::preferredLeaderZone);
-    if (preferred.size() > 1) {
-      warnings.add("the voters prefer different leader zones: " + describe(preferred));
-    } else if (preferred.size() == 1) {
-      name(
-          up,
-          voter -> voter.preferredLeaderZone() == null,
-          "no preferred leader zone is set on ",
-          warnings);
-      if (up.size() == voters.size() && !zones.containsKey(preferred.firstKey())) {
-        warnings.add("no voter is in the preferred leader zone " + preferred.firstKey());
-      }
-    }
-    return warnings.isEmpty()
-        ? new Finding(CHECK, Level.OK, "the voters are in " + describe(zones), List.of())
-        : new Finding(CHECK, Level.WARNING, String.join("; ", warnings), List.of());
-  }
-
-  private static boolean isUp(Member voter) {
-    return "up".equals(voter.state());
-  }
-
-  /** Adds a warning that names the affected voters, if there are any. */
-  private static void name(
-      List<Member> voters, Predicate<Member> affected, String prefix, List<String> warnings) {
-    List<String> names = voters.stream().filter(affected).map(Member::name).toList();
-    if (!names.isEmpty()) {
-      warnings.add(prefix + String.join(", ", names));
-    }
-  }
-
-  private static SortedMap<String, List<String>> group(
-      List<Member> voters, Function<Member, @Nullable String> zoneOf) {
-    SortedMap<String, List<String>> names = new TreeMap<>();
-    for (Member voter : voters) {
-      String zone = zoneOf.apply(voter);
-      if (zone != null) {
-        names.computeIfAbsent(zone, _ -> new ArrayList<>()).add(voter.name());
-      }
-    }
-    return names;
-  }
-
-  private static String describe(SortedMap<String, List<String>> zones) {
-    return zones.entrySet().stream()
-        .map(zone -> "%s (%s)".formatted(zone.getKey(), String.join(", ", zone.getValue())))
-        .collect(Collectors.joining(", "));
+    return PluginOutput.print(spec, client, Checks.evaluate(CHECK, client, ClusterChecks::zones));
   }
 }

@@ -1,6 +1,14 @@
 package io.tidemark.tools.check;
 
-import io.tidemark.tools.check.Finding.Thresholds;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.check.CheckResult;
+import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.http.check.ClusterChecks;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.Failure;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -16,5 +24,26 @@ final class Checks {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), e.getMessage(), e);
     }
+  }
+
+  /** Fetches the cluster status from any endpoint and evaluates it. A failed fetch is UNKNOWN. */
+  static CheckResult evaluate(
+      String check, ClientOptions client, Function<ClusterChecks, CheckResult> judge) {
+    ApiResult result = client.call(ApiCall.get("/v1/cluster"));
+    return switch (result) {
+      case ApiResult.Response response when response.succeeded() ->
+          response
+              .tryAs(Cluster.class)
+              .map(ClusterChecks::new)
+              .map(judge)
+              .orElseGet(
+                  () -> CheckResult.unknown(check, response.endpoint() + " did not answer JSON"));
+      case ApiResult.Response response ->
+          CheckResult.unknown(check, Failure.of(response).lines().getFirst());
+      case ApiResult.Unreachable unreachable ->
+          CheckResult.unknown(
+              check, "no endpoint answered: " + String.join("; ", unreachable.reasons()));
+      case ApiResult.Unknown unknown -> CheckResult.unknown(check, unknown.reason());
+    };
   }
 }

@@ -14,6 +14,8 @@ import picocli.CommandLine.Command;
     subcommands = {
       ClusterStatusCommand.class,
       ClusterHealthCommand.class,
+      ClusterFindingsCommand.class,
+      ClusterTrafficCommand.class,
       LimitsCommand.class,
       TransferLeaderCommand.class,
       ReconcileCommand.class,

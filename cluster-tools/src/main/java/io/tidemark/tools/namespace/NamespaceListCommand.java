@@ -7,9 +7,11 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** Prints all namespaces. */
@@ -29,10 +31,21 @@ final class NamespaceListCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
 
+  @Option(
+      names = "--search",
+      paramLabel = "TEXT",
+      description = "Print only the namespaces whose name contains this text, ignoring case.")
+  private @Nullable String search;
+
   @Override
   public Integer call() throws JsonProcessingException {
     return Pages.print(
-        spec, client, NamespacePath.ALL, NamespacePage.class, HEADER, NamespaceListCommand::row);
+        spec,
+        client,
+        Pages.withParameter(NamespacePath.ALL, "search", search),
+        NamespacePage.class,
+        HEADER,
+        NamespaceListCommand::row);
   }
 
   private static List<String> row(Namespace namespace) {

@@ -256,4 +256,15 @@ final class NamespaceCommandsTest {
           node.calls().getFirst());
     }
   }
+
+  @Test
+  void listSendsTheSearchText() {
+    try (FakeNode node = FakeNode.answering(200, "{\"namespaces\":[]}")) {
+      CommandRun.run("namespace", "list", "--search", "a&b", "--endpoints", node.url());
+
+      assertTrue(
+          node.calls().getFirst().contains("/v1/namespaces?search=a%26b&limit="),
+          node.calls()::toString);
+    }
+  }
 }

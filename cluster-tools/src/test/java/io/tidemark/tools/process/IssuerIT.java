@@ -38,6 +38,7 @@ final class IssuerIT {
     issueEverywhere(cluster.everyone());
     checkForwardedRequests();
     checkNetworksAndRevocation();
+    checkStatusRoutes();
     checkClients();
 
     second.kill();
@@ -100,6 +101,27 @@ final class IssuerIT {
         answer.json().path("ids").forEach(id -> assertTrue(ids.add(kind + " " + id), id::toString));
       }
     }
+  }
+
+  private void checkStatusRoutes() {
+    assertTrue(first.get("/v1/caller").json().path("root").asBoolean());
+    assertTrue(
+        first.get("/v1/cluster/findings").json().findValuesAsText("check").contains("limits"));
+    assertEquals(
+        List.of("it-monotonic"),
+        first.get("/v1/namespaces?search=MONO").json().findValuesAsText("name"));
+    first.await(
+        RealCluster.PATIENCE,
+        "the traffic of every node",
+        () ->
+            first
+                    .get("/v1/cluster/traffic")
+                    .json()
+                    .path("nodes")
+                    .valueStream()
+                    .filter(node -> node.path("ids").asLong() > 0)
+                    .count()
+                == 5);
   }
 
   private void checkForwardedRequests() {

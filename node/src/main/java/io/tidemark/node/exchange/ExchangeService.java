@@ -58,6 +58,7 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.OFFER_CHECKPOINT, exchange);
     addMethod(builder, PeerRpc.READ_CHECKPOINT, exchange);
     addMethod(builder, PeerRpc.REPORT_KEYS, exchange);
+    addMethod(builder, PeerRpc.REPORT_TRAFFIC, exchange);
     addMethod(builder, PeerRpc.ISSUER_PROPOSE, exchange);
     addMethod(builder, PeerRpc.ISSUER_POLL, exchange);
     addMethod(builder, PeerRpc.ISSUER_WATCH, exchange);

@@ -1,5 +1,6 @@
 package io.tidemark.node.exchange;
 
+import io.tidemark.node.peer.TrafficCounts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,15 @@ public final class IssuerWatch {
    * @param appliedIndex the log index up to which the issuer has applied all changes
    * @param waitMillis how long to wait for a change
    * @param staleTokenIssuers the token issuers that seem to have published a new key
+   * @param traffic what the issuer has issued; null if it doesn't report that
    */
   public record Request(
       long incarnation,
       String processNonce,
       long appliedIndex,
       long waitMillis,
-      List<String> staleTokenIssuers) {}
+      List<String> staleTokenIssuers,
+      @Nullable TrafficCounts traffic) {}
 
   /**
    * @param changed whether the issuer should poll

@@ -1,5 +1,6 @@
 package io.tidemark.node.exchange;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -49,5 +50,10 @@ public interface PeerExchange {
   /** Returns what handles the requests of issuers. */
   default IssuerExchange issuers() {
     return IssuerExchange.STARTING;
+  }
+
+  /** Returns the counters of this member and of the issuers that watch it. */
+  default CompletableFuture<ReportTraffic.Response> reportTraffic(ReportTraffic.Request request) {
+    return CompletableFuture.completedFuture(new ReportTraffic.Response(null, List.of()));
   }
 }

@@ -98,6 +98,14 @@ public final class PeerRpc<Q, A> {
           ReportKeys.Response.class,
           PeerExchange::reportKeys);
 
+  /** Asks for the counters of issued IDs. */
+  public static final PeerRpc<ReportTraffic.Request, ReportTraffic.Response> REPORT_TRAFFIC =
+      new PeerRpc<>(
+          "ReportTraffic",
+          ReportTraffic.Request.class,
+          ReportTraffic.Response.class,
+          PeerExchange::reportTraffic);
+
   public static final PeerRpc<IssuerPropose.Request, Propose.Response> ISSUER_PROPOSE =
       new PeerRpc<>(
           "IssuerPropose",

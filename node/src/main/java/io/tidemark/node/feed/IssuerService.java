@@ -21,11 +21,13 @@ import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.service.ForwardingKey;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +54,7 @@ public final class IssuerService implements IssuerExchange {
   private final IssuerUpdates updates;
   private final IssuerBatches batches;
   private final Acknowledgements acknowledgements;
+  private final IssuerTraffic traffic;
   private final HttpPort http;
   private final BooleanSupplier serving;
   private final Set<String> staleTokenIssuers = ConcurrentHashMap.newKeySet();
@@ -74,6 +77,7 @@ public final class IssuerService implements IssuerExchange {
     this.batches = new IssuerBatches(log, nanos);
     this.updates = new IssuerUpdates(beginsClosed, config.limits().holdMillisMax());
     this.acknowledgements = new Acknowledgements(nanos);
+    this.traffic = new IssuerTraffic(nanos);
     this.http = new HttpPort(config.httpAddress(), config.tls(), nanos);
     this.serving = serving;
   }
@@ -96,6 +100,11 @@ public final class IssuerService implements IssuerExchange {
   /** Returns the key that issuers sign forwarded requests with. */
   public ForwardingKey forwardingKey() {
     return http.key();
+  }
+
+  /** Returns the counters of the issuers that watch this voter. */
+  public List<NodeTraffic> traffic() {
+    return traffic.latest();
   }
 
   @Override
@@ -168,9 +177,15 @@ public final class IssuerService implements IssuerExchange {
 
   @Override
   public CompletableFuture<IssuerWatch.Response> watch(IssuerWatch.Request request) {
-    if (state.read(view -> find(view, request.incarnation(), request.processNonce()) != null)) {
+    Optional<IssuerRecord> issuer =
+        state.read(
+            view -> Optional.ofNullable(find(view, request.incarnation(), request.processNonce())));
+    if (issuer.isPresent()) {
       acknowledgements.add(request.incarnation(), request.appliedIndex());
       noteStale(request.staleTokenIssuers());
+      if (request.traffic() != null) {
+        traffic.add(issuer.get().name(), request.incarnation(), request.traffic());
+      }
     }
     return feed.awaitChange(request.appliedIndex(), bounded(request.waitMillis()))
         .thenApplyAsync(

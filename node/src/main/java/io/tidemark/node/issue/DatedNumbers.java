@@ -161,6 +161,7 @@ public final class DatedNumbers {
                       Instant.ofEpochMilli(span.window().endMillis()))));
     }
     Command command = placement.reservation(namespace, count);
+    long begun = context.nanos().getAsLong();
     Proposal proposal =
         context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())).join();
     if (issuers.isDropped()) {
@@ -168,6 +169,7 @@ public final class DatedNumbers {
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
       context.metrics().issued(Kind.SEQUENCE, count);
+      context.metrics().committed(context.nanos().getAsLong() - begun);
       SequencePrinting printing = context.printing();
       return Result.of(
           printing.ids(

@@ -399,6 +399,9 @@ public final class IdempotentIssuer {
           IssuedIds.of(ids, isReplay, until(kept));
       case IdempotentOutcome.RefBound(_, RefRecord ref, boolean isReplay) -> {
         SequenceRule rule = namespace.rule().sequence();
+        if (rule != null && !isReplay) {
+          context.metrics().issued(Kind.SEQUENCE, 1); // Other kinds are counted when generated.
+        }
         List<String> ids =
             rule == null
                 ? List.of(ref.entry().id())

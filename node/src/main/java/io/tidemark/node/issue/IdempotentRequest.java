@@ -37,6 +37,18 @@ record IdempotentRequest(
   /** Starts the request. In the common case no thread waits, and the first proposal settles it. */
   CompletableFuture<Result<IssuedIds>> start(BlockingRunner blocking) {
     IssuingContext context = issuer.context();
+    long begun = context.nanos().getAsLong();
+    return submit(blocking)
+        .whenComplete(
+            (result, _) -> {
+              if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
+                context.metrics().committed(context.nanos().getAsLong() - begun);
+              }
+            });
+  }
+
+  private CompletableFuture<Result<IssuedIds>> submit(BlockingRunner blocking) {
+    IssuingContext context = issuer.context();
     long deadline = context.sight().changeDeadlineNanos();
     Submission submission = issuer.prepareWithoutBlocking(request, fromMemory);
     if (submission == null) {

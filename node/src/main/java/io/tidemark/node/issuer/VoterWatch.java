@@ -6,6 +6,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.IssuerWatch;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.request.Problem;
@@ -48,6 +49,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   private final CachedState state;
   private final long requestMillisMax;
   private volatile Supplier<Set<IssuerName>> staleTokenIssuers = Set::of;
+  private volatile Supplier<@Nullable TrafficCounts> traffic = () -> null;
 
   /** The requests that wait for a voter. */
   private final Set<CompletableFuture<Result<Target>>> waiting = ConcurrentHashMap.newKeySet();
@@ -89,6 +91,11 @@ public final class VoterWatch implements Forwarding, Runnable {
   /** Passes on the token issuers whose keys a voter should fetch again. */
   public void reportStale(Supplier<Set<IssuerName>> tokenIssuers) {
     staleTokenIssuers = tokenIssuers;
+  }
+
+  /** Sets the source of the counters that each watch carries to the voter. */
+  public void reportTraffic(Supplier<@Nullable TrafficCounts> counts) {
+    traffic = counts;
   }
 
   /** Watches until the thread is interrupted. */
@@ -177,7 +184,8 @@ public final class VoterWatch implements Forwarding, Runnable {
             log.processNonce(),
             state.appliedIndex(),
             waitMillis,
-            staleTokenIssuers.get().stream().map(IssuerName::value).toList());
+            staleTokenIssuers.get().stream().map(IssuerName::value).toList(),
+            traffic.get());
     return voters.call(voter, PeerRpc.ISSUER_WATCH, request, waitMillis + RESPONSE_MILLIS_MAX);
   }
 

@@ -19,6 +19,7 @@ import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.exchange.ReadCheckpoint;
 import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.exchange.ReportKeys;
+import io.tidemark.node.exchange.ReportTraffic;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.identity.DataDirectory;
@@ -294,6 +295,15 @@ final class MemberExchange implements PeerExchange {
                 "node %s of cluster %s can't report the keys of cluster %s now"
                     .formatted(identity().node(), identity().clusterId(), request.clusterId())))
         : now.keys().report(request.reload()).thenApply(ReportKeys.Response::new);
+  }
+
+  @Override
+  public CompletableFuture<ReportTraffic.Response> reportTraffic(ReportTraffic.Request request) {
+    Running now = running;
+    return now == null || !request.clusterId().equals(identity().clusterId())
+        ? PeerExchange.super.reportTraffic(request)
+        : CompletableFuture.completedFuture(
+            new ReportTraffic.Response(self.traffic(), now.issuers().traffic()));
   }
 
   private <T> CompletableFuture<T> noTransfer(String clusterId) {

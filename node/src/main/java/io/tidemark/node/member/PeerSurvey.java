@@ -15,11 +15,13 @@ import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Pending;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.ReportKeys;
+import io.tidemark.node.exchange.ReportTraffic;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.SnapshotResult;
@@ -261,6 +263,21 @@ final class PeerSurvey implements Peers {
     return address == null
         ? CompletableFuture.failedFuture(new IllegalArgumentException(member + " is not a member"))
         : client.call(member, address, call, request, timeoutMillis);
+  }
+
+  @Override
+  public CompletableFuture<List<NodeTraffic>> traffic(long timeoutMillis) {
+    ReportTraffic.Request request = new ReportTraffic.Request(division.clusterId());
+    Set<NodeName> voters = division.voters().keySet();
+    TrafficSurvey survey = new TrafficSurvey();
+    List<CompletableFuture<Boolean>> received = new ArrayList<>();
+    for (NodeName member : members()) {
+      received.add(
+          send(member, PeerRpc.REPORT_TRAFFIC, request, local::reportTraffic, timeoutMillis)
+              .thenAccept(report -> survey.add(member, voters.contains(member), report))
+              .handle((_, thrown) -> thrown == null));
+    }
+    return all(received).thenApply(_ -> survey.nodes());
   }
 
   @Override

@@ -1,11 +1,14 @@
 package io.tidemark.node.meter;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.issue.support.IssuingMetrics;
+import io.tidemark.node.peer.TrafficCounts;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +16,11 @@ import java.util.concurrent.TimeUnit;
 /** Metrics for issued IDs, reservations and request waits. */
 public final class IssuingMeters implements IssuingMetrics {
 
-  private final Map<Kind, Counter> issued = new EnumMap<>(Kind.class);
+  /** How often {@link #collect} must be called. */
+  public static final long COLLECT_MILLIS = 1_000;
+
+  private final WaitHistogram waits = new WaitHistogram();
+  private final Map<Kind, IssuedTally> issued = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> granted = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> failed = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> waited = new EnumMap<>(Kind.class);
@@ -23,12 +30,12 @@ public final class IssuingMeters implements IssuingMetrics {
   public IssuingMeters(MeterRegistry registry) {
     for (Kind kind : Kind.values()) {
       String name = kind.name().toLowerCase(Locale.ROOT);
-      issued.put(
-          kind,
-          Counter.builder("tidemark.issued")
-              .description("IDs handed out")
-              .tag("kind", name)
-              .register(registry));
+      IssuedTally tally = new IssuedTally();
+      issued.put(kind, tally);
+      FunctionCounter.builder("tidemark.issued", tally, each -> (double) each.collect().ids())
+          .description("IDs handed out")
+          .tag("kind", name)
+          .register(registry);
       granted.put(kind, refill(registry, name, "granted"));
       failed.put(kind, refill(registry, name, "failed"));
       waited.put(
@@ -58,7 +65,7 @@ public final class IssuingMeters implements IssuingMetrics {
 
   @Override
   public void issued(Kind kind, int count) {
-    of(issued, kind).increment(count);
+    of(issued, kind).add(count);
   }
 
   @Override
@@ -74,6 +81,28 @@ public final class IssuingMeters implements IssuingMetrics {
   @Override
   public void waited(Kind kind, long nanos) {
     of(waited, kind).record(nanos, TimeUnit.NANOSECONDS);
+    waits.add(nanos);
+  }
+
+  @Override
+  public void committed(long nanos) {
+    waits.add(nanos);
+  }
+
+  /** Keeps the counts of IDs from overflowing. */
+  public void collect() {
+    issued.values().forEach(IssuedTally::collect);
+  }
+
+  /** Returns the counts of all kinds together. */
+  public TrafficCounts traffic(long clockMillis) {
+    List<IssuedTally.Totals> totals = issued.values().stream().map(IssuedTally::collect).toList();
+    long requests = totals.stream().mapToLong(IssuedTally.Totals::requests).sum();
+    return new TrafficCounts(
+        clockMillis,
+        totals.stream().mapToLong(IssuedTally.Totals::ids).sum(),
+        requests,
+        waits.buckets(requests));
   }
 
   private static <M> M of(Map<Kind, M> meters, Kind kind) {

@@ -38,6 +38,7 @@ import io.tidemark.node.service.request.Result;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -236,7 +237,11 @@ public final class NamespaceService implements Namespaces {
 
   @Override
   public Result<Page> list(
-      RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
+      RequestContext context,
+      int limit,
+      Optional<String> pageToken,
+      Consistency consistency,
+      String search) {
     Optional<NamespaceName> after = Optional.empty();
     if (pageToken.isPresent()) {
       if (!NamespaceName.isValid(pageToken.get())) {
@@ -253,11 +258,14 @@ public final class NamespaceService implements Namespaces {
       return Result.failure(stale);
     }
     NamespaceName last = after.orElse(null);
+    String part = search.toLowerCase(Locale.ROOT); // Names are in lower case.
     return state.read(
-        view -> Result.of(page(view, context.caller(), Math.clamp(limit, 1, PAGE_MAX), last)));
+        view ->
+            Result.of(page(view, context.caller(), Math.clamp(limit, 1, PAGE_MAX), last, part)));
   }
 
-  private Page page(View view, Caller caller, int limit, @Nullable NamespaceName after) {
+  private Page page(
+      View view, Caller caller, int limit, @Nullable NamespaceName after, String part) {
     TenantId tenant = caller.tenant();
     List<NamespaceRecord> found = new ArrayList<>();
     NamespaceName from = after == null ? new NamespaceName("0") : after;
@@ -269,6 +277,7 @@ public final class NamespaceService implements Namespaces {
                 return false;
               }
               if (!stored.deleted()
+                  && key.name().value().contains(part)
                   && !key.name().equals(after)
                   && caller.may(Permission.READ, key.name())) {
                 found.add(stored);

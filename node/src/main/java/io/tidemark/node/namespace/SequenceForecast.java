@@ -6,8 +6,6 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
-import io.tidemark.core.line.RangeKey;
-import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.RestoreHistory;
@@ -50,9 +48,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reports the status of sequences, forecasts when they run out, and previews their next IDs. */
 public final class SequenceForecast {
-
-  /** Forecasts beyond a thousand years are meaningless. */
-  private static final double FORECAST_MILLIS_MAX = 1_000 * 365.25 * 24 * 3_600_000;
 
   private static final String EXAMPLE_SERIES = "EXAMPLE";
 
@@ -101,13 +96,16 @@ public final class SequenceForecast {
             : line.highWaterMark();
     SequenceRule bounded = rule.bounded();
     long left = bounded.remainingFrom(mark);
+    LineDemand demand = new LineDemand(view, key, rule.step());
     LineStatus status =
         new LineStatus(
             Optional.ofNullable(span.get().period()).map(Period::label),
             left,
             bounded.remainingFrom(rule.start()),
-            exhausted(view, key, rule, left)
-                .filter(end -> end.toEpochMilli() < span.get().window().endMillis()));
+            demand
+                .exhausted(left)
+                .filter(end -> end.toEpochMilli() < span.get().window().endMillis()),
+            demand.perSecond());
     return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held);
   }
 
@@ -320,38 +318,6 @@ public final class SequenceForecast {
     long replicated = view.cluster().replicatedTimeMillis();
     long latest = replicated + LineCommand.PERIOD_AHEAD_MILLIS_MAX;
     return replicated == 0 ? wall.millis() : Math.clamp(wall.millis(), replicated, latest);
-  }
-
-  /**
-   * Forecasts when a line runs out, at the rate since its oldest recorded range. Returns empty if
-   * there are fewer than two ranges to compute a rate from.
-   */
-  private static Optional<Instant> exhausted(
-      View view, LineKey line, SequenceRule rule, long left) {
-    long now = view.cluster().replicatedTimeMillis();
-    long[] passedAndTaken = {-1, 0};
-    view.table(RangeRecord.TABLE)
-        .scan(
-            new RangeKey(line, 0),
-            (key, range) -> {
-              if (!key.line().equals(line)) {
-                return false;
-              }
-              if (passedAndTaken[0] < 0) {
-                passedAndTaken[0] = now - range.reservedMillis();
-              } else {
-                // Values that the node burned don't count as demand.
-                long end = range.sealedEnd() == RangeRecord.OPEN ? range.end() : range.sealedEnd();
-                passedAndTaken[1] += (end - key.first()) / rule.step();
-              }
-              return true;
-            });
-    long passed = passedAndTaken[0];
-    long taken = passedAndTaken[1];
-    double millis = taken <= 0 || passed <= 0 ? Double.MAX_VALUE : (double) left * passed / taken;
-    return millis > FORECAST_MILLIS_MAX
-        ? Optional.empty()
-        : Optional.of(Instant.ofEpochMilli(now + (long) millis));
   }
 
   private static Problem withoutSecret(NamespaceName name) {

@@ -9,6 +9,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.member.RaftMember;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.service.ClusterObservation.Check;
@@ -81,6 +82,13 @@ public final class ClusterStatusService {
         cluster.rowsMax(),
         Optional.of(new StoredAccess(member::read, member.rootKey() != null).access().mode()),
         member.read(ClusterStatusService::issuers));
+  }
+
+  /** Returns the counters of the nodes that respond. */
+  public static List<NodeTraffic> traffic(@Nullable RaftMember member) {
+    return member == null || !member.isRunning()
+        ? List.of()
+        : member.peers().traffic(STATUS_MILLIS_MAX).join();
   }
 
   private static List<IssuerStatus> issuers(View view) {

@@ -16,6 +16,7 @@ import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** Reads and changes the limits of the history, through the replicated log. */
 public final class LimitService implements ClusterLimits {
@@ -76,7 +77,7 @@ public final class LimitService implements ClusterLimits {
     return state.read(view -> view.cluster().featureLevel() >= HistoryLimits.TABLE.featureLevel());
   }
 
-  private static Status status(View view, HistoryLimits limits) {
+  static Status status(View view, HistoryLimits limits) {
     return new Status(
         limits,
         TableLimits.used(view, RefRecord.TABLE),

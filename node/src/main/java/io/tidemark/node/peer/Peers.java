@@ -87,4 +87,7 @@ public interface Peers {
   default List<NodeName> nodes() {
     return members();
   }
+
+  /** Returns the counters of the members that respond in time, and then of their issuers. */
+  CompletableFuture<List<NodeTraffic>> traffic(long timeoutMillis);
 }

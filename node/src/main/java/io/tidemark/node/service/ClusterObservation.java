@@ -4,6 +4,7 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
@@ -16,6 +17,16 @@ public interface ClusterObservation {
 
   /** Queries all members. Can block for up to a second, so call it from a virtual thread. */
   Overview overview(RequestContext context);
+
+  /** Returns the counters of the members that respond and of their issuers. Needs no quorum. */
+  default List<NodeTraffic> traffic(RequestContext context) {
+    return List.of();
+  }
+
+  /** Describes the state that this node has applied; empty unless it is a serving member. */
+  default Optional<StateReport> stateReport(RequestContext context) {
+    return Optional.empty();
+  }
 
   /** Returns this node's health. Never blocks. */
   Health health();

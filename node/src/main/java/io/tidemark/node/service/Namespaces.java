@@ -90,9 +90,20 @@ public interface Namespaces {
    *
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Page#nextPageToken}
+   * @param search text that the names must contain, ignoring case; empty for all
    */
   Result<Page> list(
-      RequestContext context, int limit, Optional<String> pageToken, Consistency consistency);
+      RequestContext context,
+      int limit,
+      Optional<String> pageToken,
+      Consistency consistency,
+      String search);
+
+  /** Lists all namespaces. */
+  default Result<Page> list(
+      RequestContext context, int limit, Optional<String> pageToken, Consistency consistency) {
+    return list(context, limit, pageToken, consistency, "");
+  }
 
   /** How fresh a read must be. */
   enum Consistency {
@@ -135,8 +146,10 @@ public interface Namespaces {
    * @param all the total number of values in the line
    * @param exhausted when the line runs out at the recent rate; empty if unknown, or if the period
    *     ends first
+   * @param perSecond how many values were reserved per second in the last minutes
    */
-  record LineStatus(Optional<String> period, long left, long all, Optional<Instant> exhausted) {
+  record LineStatus(
+      Optional<String> period, long left, long all, Optional<Instant> exhausted, double perSecond) {
 
     /** Returns the remaining fraction of the line, from 1 to 0. */
     public double leftShare() {

@@ -15,6 +15,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
@@ -267,6 +268,23 @@ class TemplateDecodingTest {
     long seconds =
         (status().exhausted().orElseThrow().toEpochMilli() - node.clock.millis()) / 1_000;
     assertTrue(seconds >= 900, "a thousand values at one a second, in " + seconds + " s");
+  }
+
+  @Test
+  void theRateCoversOnlyTheLastMinutes() {
+    node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000_000, 10, 10));
+    assertEquals(0, status().perSecond());
+    for (int i = 0; i < 10; i++) {
+      issued(10);
+      node.clock.stepMillis(10_000);
+    }
+    assertEquals(1, status().perSecond(), 0.5);
+
+    for (int i = 0; i < 40; i++) {
+      node.clock.stepMillis(10_000);
+      var _ = node.outcomeOf(new IncarnationCommand.ReportClock());
+    }
+    assertEquals(0, status().perSecond());
   }
 
   private LineStatus status() {

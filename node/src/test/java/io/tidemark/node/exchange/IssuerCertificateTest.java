@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class IssuerCertificateTest {
   private static final NodeName N1 = new NodeName("n1");
-  private static final IssuerWatch.Request WATCH = new IssuerWatch.Request(1, "x", 0, 0, List.of());
+  private static final IssuerWatch.Request WATCH =
+      new IssuerWatch.Request(1, "x", 0, 0, List.of(), null);
 
   @TempDir Path root;
   private final List<AutoCloseable> open = new ArrayList<>();

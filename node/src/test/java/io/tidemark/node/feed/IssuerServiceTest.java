@@ -62,7 +62,7 @@ final class IssuerServiceTest {
   }
 
   private void watch(String nonce, long index, String... stale) {
-    voter.service.watch(new IssuerWatch.Request(own, nonce, index, 0, List.of(stale))).join();
+    voter.service.watch(new IssuerWatch.Request(own, nonce, index, 0, List.of(stale), null)).join();
   }
 
   private void serve(int seconds) {

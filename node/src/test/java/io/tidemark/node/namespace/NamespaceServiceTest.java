@@ -667,4 +667,25 @@ final class NamespaceServiceTest {
     granted(run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
     assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
   }
+
+  @Test
+  void aSearchPagesThroughTheNamesThatContainTheTextInAnyCase() {
+    for (String name : List.of("eu-orders", "orders", "refunds", "us-orders-old")) {
+      node.put(name, SequenceRule.DEFAULT);
+    }
+
+    Page first = granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ORDer"));
+    Page last =
+        granted(service.list(CONTEXT, 2, first.nextPageToken(), Consistency.LOCAL, "ORDer"));
+
+    assertEquals(
+        List.of("eu-orders", "orders", "us-orders-old"),
+        Stream.concat(first.namespaces().stream(), last.namespaces().stream())
+            .map(each -> each.namespace().name().value())
+            .toList());
+    assertEquals(Optional.empty(), last.nextPageToken());
+    assertEquals(
+        List.of(),
+        granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "<b>")).namespaces());
+  }
 }

@@ -105,4 +105,9 @@ public final class FakePeers implements Peers {
   public List<NodeName> members() {
     return List.of(N1, N2, N3);
   }
+
+  @Override
+  public CompletableFuture<List<NodeTraffic>> traffic(long timeoutMillis) {
+    return CompletableFuture.completedFuture(List.of());
+  }
 }

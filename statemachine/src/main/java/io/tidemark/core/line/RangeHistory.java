@@ -17,7 +17,7 @@ import java.util.Map;
 public final class RangeHistory {
 
   /** How many of a line's latest ranges are kept. */
-  static final int RANGES_KEPT_MAX = 256;
+  public static final int RANGES_KEPT_MAX = 256;
 
   private RangeHistory() {}
 

@@ -149,15 +149,20 @@ public record Namespace(
    * @param period the current period
    * @param valuesLeft values left in the current period
    * @param exhaustedAt when the namespace runs out of IDs
+   * @param perSecond values reserved per second, averaged over up to five minutes
    */
   public record SequenceUsage(
       @Nullable String period,
       @LongAsString @Nullable Long valuesLeft,
-      @Nullable Instant exhaustedAt) {
+      @Nullable Instant exhaustedAt,
+      @Nullable Double perSecond) {
 
     private static SequenceUsage of(LineStatus line) {
       return new SequenceUsage(
-          line.period().orElse(null), line.left(), line.exhausted().orElse(null));
+          line.period().orElse(null),
+          line.left(),
+          line.exhausted().orElse(null),
+          Math.round(line.perSecond() * 1e3) / 1e3);
     }
   }
 

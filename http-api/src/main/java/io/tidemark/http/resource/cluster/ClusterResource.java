@@ -7,17 +7,30 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.EncryptionStatus;
+import io.tidemark.http.api.cluster.Findings;
+import io.tidemark.http.api.cluster.Traffic;
+import io.tidemark.http.check.Diagnosis;
 import io.tidemark.http.edge.Exchange;
+import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.NodeServices;
+import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.StateReport;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.time.InstantSource;
+import java.util.Optional;
 
-/** {@code GET /v1/cluster}: the status of the cluster and its members. */
+/** {@code GET /v1/cluster}: the status, the findings and the traffic of the cluster. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "Cluster")
 final class ClusterResource {
 
   private final NodeServices node;
+  private final InstantSource wall;
 
-  ClusterResource(NodeServices node) {
+  ClusterResource(NodeServices node, InstantSource wall) {
+    this.wall = wall;
     this.node = node;
   }
 
@@ -26,5 +39,30 @@ final class ClusterResource {
   @RequiresPermission(Permission.MONITOR)
   Cluster getCluster(Exchange exchange) {
     return Cluster.of(node.overview(exchange.context()));
+  }
+
+  /** Get what is wrong with the cluster and what to do about it. Needs no quorum. */
+  @Get("/v1/cluster/findings")
+  @RequiresPermission(Permission.MONITOR)
+  Findings getFindings(Exchange exchange) {
+    RequestContext context = exchange.context();
+    Diagnosis diagnosis = new Diagnosis(Cluster.of(node.overview(context)), wall.instant());
+    Optional<StateReport> state = node.stateReport(context);
+    state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
+    if (state.filter(StateReport::encrypted).isPresent()
+        && diagnosis.hasQuorum()
+        && node.serving() instanceof Result.Success<ServingNode>(ServingNode open)
+        && open.encryption().status(context)
+            instanceof Result.Success<Encryption.Status>(var status)) {
+      diagnosis.checkEncryption(EncryptionStatus.of(status));
+    }
+    return diagnosis.findings();
+  }
+
+  /** Get each node's counters of issued IDs and their latency. Needs no quorum. */
+  @Get("/v1/cluster/traffic")
+  @RequiresPermission(Permission.MONITOR)
+  Traffic getTraffic(Exchange exchange) {
+    return Traffic.of(wall.instant(), node.traffic(exchange.context()));
   }
 }

@@ -49,6 +49,7 @@ import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.Result;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,7 @@ final class NamespacesResource {
    * @param limit the maximum number of items to return
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    * @param consistency the read consistency; {@code local} reads this node's applied state
+   * @param search list only the namespaces whose name contains this text, ignoring case
    */
   @Get
   @RequiresPermission(Permission.READ)
@@ -84,12 +86,18 @@ final class NamespacesResource {
       Exchange exchange,
       @QueryValue(defaultValue = "100") @Min(1) @Max(Namespaces.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken,
-      @QueryValue(defaultValue = "linearizable") Consistency consistency)
+      @QueryValue(defaultValue = "linearizable") Consistency consistency,
+      @QueryValue @Nullable String search)
       throws ApiErrorException {
     Namespaces.Page page =
         valueOrThrow(
             namespaces()
-                .list(exchange.context(), limit, Optional.ofNullable(pageToken), consistency));
+                .list(
+                    exchange.context(),
+                    limit,
+                    Optional.ofNullable(pageToken),
+                    consistency,
+                    Objects.requireNonNullElse(search, "")));
     return new NamespacePage(
         page.namespaces().stream().map(Namespace::of).toList(), page.nextPageToken().orElse(null));
   }

@@ -23,4 +23,7 @@ public interface IssuingMetrics {
 
   /** Records that a request had to wait for a reservation. */
   void waited(Kind kind, long nanos);
+
+  /** Records the duration of a request that needed a log entry of its own. */
+  default void committed(long nanos) {}
 }

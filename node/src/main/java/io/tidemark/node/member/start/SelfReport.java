@@ -1,6 +1,8 @@
 package io.tidemark.node.member.start;
 
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.Vitals;
+import org.jspecify.annotations.Nullable;
 
 /** The status that a node reports to its peers. Implementations are thread-safe and don't block. */
 public interface SelfReport {
@@ -16,4 +18,9 @@ public interface SelfReport {
 
   /** Returns the node's drain state and resource usage. */
   Vitals vitals();
+
+  /** Returns what the node has issued, or null while it is starting. */
+  default @Nullable TrafficCounts traffic() {
+    return null;
+  }
 }

@@ -1,9 +1,11 @@
 package io.tidemark.node.member.start;
 
 import io.tidemark.node.peer.TlsState;
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.tls.PeerTransport;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** Adds the peer TLS state to a node's status report. */
 public record TransportReport(SelfReport node, PeerTransport transport) implements SelfReport {
@@ -26,6 +28,11 @@ public record TransportReport(SelfReport node, PeerTransport transport) implemen
   @Override
   public Vitals vitals() {
     return node.vitals().withTls(state());
+  }
+
+  @Override
+  public @Nullable TrafficCounts traffic() {
+    return node.traffic();
   }
 
   private TlsState state() {

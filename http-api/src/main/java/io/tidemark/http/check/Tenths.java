@@ -1,4 +1,4 @@
-package io.tidemark.tools.output;
+package io.tidemark.http.check;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;

@@ -1,0 +1,55 @@
+package io.tidemark.tools.cluster;
+
+import io.tidemark.http.api.cluster.Findings;
+import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.ExitCode;
+import io.tidemark.tools.output.Columns;
+import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.NewRoute;
+import io.tidemark.tools.output.Pages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Prints what is wrong with the cluster. */
+@Command(
+    name = "findings",
+    description = {
+      "Print what is wrong with the cluster and what to do about it. Needs no quorum.",
+      "Exits with code 5 if a finding is critical."
+    },
+    footer = {"", "Example:", "  tidemark cluster findings"})
+final class ClusterFindingsCommand implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+  @Mixin private ClientOptions client;
+
+  @Override
+  public Integer call() {
+    ApiResult result = NewRoute.send(client, ApiCall.get("/v1/cluster/findings"));
+    if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
+      return NewRoute.print(spec, result);
+    }
+    List<Findings.Finding> findings = response.as(Findings.class).findings();
+    List<List<String>> rows = new ArrayList<>();
+    for (Findings.Finding each : findings) {
+      String text = each.advice() == null ? each.message() : each.message() + ". " + each.advice();
+      rows.add(Pages.cells(each.severity(), each.check(), text));
+    }
+    CommandOutput.print(
+        spec,
+        switch (client.output()) {
+          case JSON -> response.text();
+          case PLAIN -> Columns.tabbed(rows);
+          case TABLE -> Columns.aligned(List.of("SEVERITY", "CHECK", "FINDING"), rows);
+        });
+    boolean critical = findings.stream().anyMatch(each -> each.severity().equals("critical"));
+    return (critical ? ExitCode.UNHEALTHY : ExitCode.OK).code();
+  }
+}

@@ -1,0 +1,260 @@
+package io.tidemark.http.check;
+
+import io.tidemark.access.AccessMode;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.EncryptionStatus;
+import io.tidemark.http.api.cluster.Findings;
+import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.http.api.cluster.LimitsReport;
+import io.tidemark.http.api.cluster.Member;
+import io.tidemark.http.check.CheckResult.Measure;
+import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.node.service.ClockOffset;
+import io.tidemark.node.service.StateReport;
+import io.tidemark.node.service.request.Caller;
+import java.time.Instant;
+import java.util.function.BiFunction;
+
+/** Runs all checks with their default thresholds, and adds advice to what they find. */
+public final class Diagnosis {
+
+  private static final Thresholds LAG =
+      new Thresholds(ClusterChecks.LAG_WARNING, ClusterChecks.LAG_CRITICAL);
+  private static final Thresholds CLOCK =
+      new Thresholds(ClusterChecks.CLOCK_WARNING, ClusterChecks.CLOCK_CRITICAL);
+  private static final Thresholds FULL =
+      new Thresholds(ClusterChecks.DISK_WARNING, ClusterChecks.DISK_CRITICAL);
+
+  private final Cluster cluster;
+  private final ClusterChecks checks;
+  private final FindingList found = new FindingList();
+
+  /** Checks the members. */
+  public Diagnosis(Cluster cluster, Instant now) {
+    this.cluster = cluster;
+    this.checks = new ClusterChecks(cluster);
+    checkQuorum();
+    checkMembers();
+    checkMetrics();
+    checkHistory();
+    checkCertificates(now);
+    checkZones();
+    checkAccess();
+  }
+
+  /** Checks the replicated state. Names only the namespaces that the caller may read. */
+  public void checkState(StateReport state, Caller caller) {
+    for (Measure use : checks.limitUse(FULL, LimitsReport.of(state.limits()))) {
+      found.addIfBad(
+          FULL.of(use.value()),
+          "limits",
+          null,
+          "%s%% of the limit of %s is used"
+              .formatted(Tenths.plain(use.value()), use.label().replace('_', ' ')),
+          use.label().equals("rows")
+              ? "The state stops growing at this limit. Stop creating namespaces and series;"
+                  + " deleting them frees no rows"
+              : "Make sure that the disks have room, and raise the limit: tidemark cluster limits"
+                  + " set");
+    }
+    found.otherwiseOk("limits", "The state and its history are within their limits");
+    NamespaceFindings.add(found, state.risks(), caller);
+    if (state.deadLetters() > 0) {
+      found.add(
+          Severity.WARNING,
+          "compensations",
+          null,
+          "Dead letters, whose steps are not undone: " + state.deadLetters(),
+          "Fix the destination, and retry or dismiss each one. To find them: tidemark saga list"
+              + " --state dead");
+    }
+    found.otherwiseOk("compensations", "There are no dead letters");
+  }
+
+  /** Checks the keys of a cluster that is encrypted. */
+  public void checkEncryption(EncryptionStatus status) {
+    CheckResult result = ClusterChecks.encryption(status);
+    found.addIfBad(
+        result.level(),
+        result.check(),
+        null,
+        "Encryption is " + result.summary(),
+        "Follow the progress: tidemark encryption status");
+    found.otherwiseOk(result.check(), capitalized(result.summary()));
+  }
+
+  /** Returns what the checks have found. */
+  public Findings findings() {
+    return found.toFindings();
+  }
+
+  /** Returns whether a majority of the voters responds, and one of them leads. */
+  public boolean hasQuorum() {
+    return hasMajority() && cluster.leader() != null;
+  }
+
+  private boolean hasMajority() {
+    return 2 * checks.silentVoters().size() < checks.voters().size();
+  }
+
+  private void checkQuorum() {
+    int voters = checks.voters().size();
+    String responding =
+        "%d of %d voters respond".formatted(voters - checks.silentVoters().size(), voters);
+    if (!hasMajority()) {
+      found.add(
+          Severity.CRITICAL,
+          "quorum",
+          null,
+          "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
+          "Start the missing voters, or repair the network. Nodes stop issuing IDs without a"
+              + " quorum");
+    } else if (!hasQuorum()) {
+      found.add(
+          Severity.CRITICAL,
+          "quorum",
+          null,
+          "%s, but %s knows no leader".formatted(responding, cluster.self()),
+          "An election takes a few seconds. If this lasts, read the voters' logs");
+    }
+    found.otherwiseOk("quorum", "%s, and %s leads".formatted(responding, cluster.leader()));
+  }
+
+  private void checkMembers() {
+    for (Member member : cluster.members()) {
+      String name = member.name();
+      if (Boolean.TRUE.equals(member.awaitsRejoin())) {
+        warnOf(
+            name,
+            "has lost its data and waits to be rejoined",
+            "Run: tidemark member rejoin " + name);
+      } else if (!"up".equals(member.state())) {
+        warnOf(
+            name,
+            "doesn't respond",
+            "Start it, or check the network to %s. If it is gone for good: tidemark member replace"
+                .formatted(member.raftAddress()));
+      } else if (member.draining()) {
+        warnOf(
+            name,
+            "is drained and issues no IDs",
+            "After the maintenance, run: tidemark node undrain " + name);
+      } else if (member.trouble() != null) {
+        warnOf(name, "is not ready: " + member.trouble(), "If this lasts, read its log");
+      }
+    }
+    found.otherwiseOk("members", "Every member is ready");
+  }
+
+  private void warnOf(String member, String condition, String advice) {
+    found.add(Severity.WARNING, "members", member, member + " " + condition, advice);
+  }
+
+  private void checkMetrics() {
+    checkMetric(
+        "lag",
+        MemberMetric.LAG,
+        LAG,
+        (name, value) -> "%s is %s entries behind".formatted(name, Tenths.plain(value)),
+        "It may be catching up after a restart. If the lag grows, check its disk, CPU and network");
+    found.otherwiseOk("lag", "The members that respond are up to date");
+    checkMetric(
+        "clock",
+        MemberMetric.CLOCK,
+        CLOCK,
+        (name, value) ->
+            "The clock of %s is off by %s"
+                .formatted(name, new ClockOffset(value.longValue()).amount()),
+        "Check its time synchronisation. With a large offset, it can't issue time-based IDs");
+    found.otherwiseOk("clock", "The clocks of the members that respond agree");
+    checkMetric(
+        "disk",
+        MemberMetric.DISK,
+        FULL,
+        (name, value) -> "The disk of %s is %s%% full".formatted(name, Tenths.plain(value)),
+        "Free some space or enlarge the disk. A node halts when it can't write");
+    checkMetric(
+        "disk",
+        MemberMetric.MAP,
+        FULL,
+        (name, value) -> "The live store of %s is %s%% full".formatted(name, Tenths.plain(value)),
+        "Restart the node, which rebuilds its live store");
+    found.otherwiseOk("disk", "The members that respond have enough disk space");
+  }
+
+  private void checkMetric(
+      String check,
+      MemberMetric metric,
+      Thresholds thresholds,
+      BiFunction<String, Double, String> message,
+      String advice) {
+    for (Member member : cluster.members()) {
+      double value = metric.number().applyAsDouble(member);
+      found.addIfBad(
+          thresholds.of(value), check, member.name(), message.apply(member.name(), value), advice);
+    }
+  }
+
+  private void checkHistory() {
+    checks
+        .historyMismatches()
+        .forEach(
+            (name, mismatch) ->
+                found.add(
+                    Severity.CRITICAL,
+                    "history",
+                    name,
+                    capitalized(mismatch),
+                    "Save a backup from each member. Then start any missing voters, so that a"
+                        + " majority decides"));
+    found.otherwiseOk("history", "No member reports a history that differs");
+  }
+
+  private void checkCertificates(Instant now) {
+    checks
+        .expiringCertificates(now)
+        .forEach(
+            (name, validity) ->
+                found.add(
+                    validity.end().isBefore(now) ? Severity.CRITICAL : Severity.WARNING,
+                    "certificates",
+                    name,
+                    "The peer certificate of %s %s".formatted(name, validity),
+                    "Run: tidemark certs renew " + name));
+    found.otherwiseOk("certificates", "No peer certificate is due for renewal");
+  }
+
+  /** A silent voter reports no zone, and has a finding of its own. */
+  private void checkZones() {
+    if (checks.silentVoters().isEmpty()) {
+      CheckResult result = checks.zones();
+      found.addIfBad(
+          result.level(),
+          result.check(),
+          null,
+          capitalized(result.summary()),
+          "Spread the voters over at least three zones, and give them all the same preferred leader"
+              + " zone or none");
+      found.otherwiseOk(result.check(), capitalized(result.summary()));
+    }
+  }
+
+  private void checkAccess() {
+    String mode = cluster.access();
+    if (AccessMode.ENFORCE.word().equals(mode)) {
+      found.otherwiseOk("access", "Access control is enforced");
+    } else if (mode != null) {
+      found.add(
+          Severity.WARNING,
+          "access",
+          null,
+          "Access control is not enforced (mode %s): anyone who reaches a node can issue IDs and change the cluster"
+              .formatted(mode),
+          "Unless the network is trusted, run: tidemark access enable");
+    }
+  }
+
+  private static String capitalized(String text) {
+    return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+  }
+}

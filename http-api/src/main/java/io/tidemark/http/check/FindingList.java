@@ -1,0 +1,58 @@
+package io.tidemark.http.check;
+
+import io.tidemark.http.api.cluster.Findings;
+import io.tidemark.http.api.cluster.Findings.Finding;
+import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.http.json.ApiNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the findings of the checks. */
+final class FindingList {
+
+  private final SortedMap<Severity, List<Finding>> bySeverity =
+      new TreeMap<>(Comparator.reverseOrder());
+  private final Set<String> reported = new HashSet<>();
+
+  void add(
+      Severity severity,
+      String check,
+      @Nullable String node,
+      String message,
+      @Nullable String advice) {
+    reported.add(check);
+    bySeverity
+        .computeIfAbsent(severity, _ -> new ArrayList<>())
+        .add(new Finding(ApiNames.of(severity), check, node, message, advice));
+  }
+
+  /** Adds a finding of the level, unless that is OK. */
+  void addIfBad(
+      CheckResult.Level level, String check, @Nullable String node, String message, String advice) {
+    if (level != CheckResult.Level.OK) {
+      add(
+          level == CheckResult.Level.CRITICAL ? Severity.CRITICAL : Severity.WARNING,
+          check,
+          node,
+          message,
+          advice);
+    }
+  }
+
+  /** Ends a check: if it has found nothing, it has passed. */
+  void otherwiseOk(String check, String message) {
+    if (!reported.contains(check)) {
+      add(Severity.OK, check, null, message, null);
+    }
+  }
+
+  Findings toFindings() {
+    return new Findings(bySeverity.values().stream().flatMap(List::stream).toList());
+  }
+}

@@ -1,0 +1,155 @@
+package io.tidemark.http.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.core.state.HistoryLimits;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.api.cluster.Findings.Finding;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.service.ClusterLimits;
+import io.tidemark.node.service.StateReport;
+import io.tidemark.node.service.StateReport.Cause;
+import io.tidemark.node.service.StateReport.Risk;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.IdQuota;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+final class DiagnosisTest {
+
+  private static final Instant NOW = Instant.parse("2026-06-01T00:00:00Z");
+  private static final String UP = "'state':'up'";
+  private static final String DOWN = "'state':'down'";
+
+  private static Diagnosis of(String access, String second, String third) throws IOException {
+    String json =
+        """
+        {'self':'n1','leader':'n1','access':'%s','rows':1,'rows_max':100,'members':[
+         {'name':'n1','role':'voter','state':'up'},{'name':'n2','role':'voter',%s},{'name':'n3','role':'voter',%s}]}
+        """
+            .formatted(access, second, third);
+    return new Diagnosis(
+        ApiJson.MAPPER
+            .readerFor(Cluster.class)
+            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .readValue(json.replace("'", "\"")),
+        NOW);
+  }
+
+  private static List<Finding> bad(Diagnosis diagnosis) {
+    List<Finding> bad =
+        diagnosis.findings().findings().stream()
+            .filter(each -> !each.severity().equals("ok"))
+            .toList();
+    bad.forEach(each -> assertNotNull(each.advice(), each::toString));
+    return bad;
+  }
+
+  private static List<String> summary(Diagnosis diagnosis) {
+    return bad(diagnosis).stream()
+        .map(each -> "%s %s %s".formatted(each.severity(), each.check(), each.node()))
+        .toList();
+  }
+
+  private static StateReport state(long documents, long deadLetters, Risk... risks) {
+    return new StateReport(
+        new ClusterLimits.Status(
+            new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0),
+        false,
+        deadLetters,
+        List.of(risks));
+  }
+
+  private static Risk risk(String tenant, String name, Cause cause) {
+    return new Risk(
+        new NamespaceKey(new TenantId(tenant), new NamespaceName(name)), cause, Optional.empty());
+  }
+
+  @Test
+  void aHealthyClusterPassesEveryCheck() throws IOException {
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkState(state(0, 0), Caller.ANYONE);
+
+    assertEquals(List.of(), summary(diagnosis));
+    assertEquals(
+        "quorum members lag clock disk history certificates zones access limits namespaces"
+            + " compensations",
+        diagnosis.findings().findings().stream()
+            .map(Finding::check)
+            .collect(Collectors.joining(" ")));
+  }
+
+  @Test
+  void aMemberThatIsDownIsAWarningUntilTheQuorumIsLost() throws IOException {
+    assertEquals(List.of("warning members n3"), summary(of("enforce", UP, DOWN)));
+    assertEquals(
+        List.of("critical quorum null", "warning members n2", "warning members n3"),
+        summary(of("enforce", DOWN, DOWN)));
+  }
+
+  @Test
+  void eachTroubleOfAMemberIsAFindingAndTheWorstComeFirst() throws IOException {
+    Diagnosis diagnosis =
+        of(
+            "off",
+            UP
+                + ",'lag':1001,'clock_offset_millis':-10001,'peer_certificate_ends':'2026-06-20T00:00:00Z'",
+            UP
+                + ",'draining':true,'disk_usable_bytes':5,'disk_total_bytes':100,'history_differs_from':['n1']");
+
+    assertEquals(
+        List.of(
+            "critical clock n2",
+            "critical disk n3",
+            "critical history n3",
+            "warning members n3",
+            "warning lag n2",
+            "warning certificates n2",
+            "warning access null"),
+        summary(diagnosis));
+  }
+
+  @Test
+  void limitsAndDeadLettersAreFindings() throws IOException {
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkState(state(95_000_000, 2), Caller.ANYONE);
+
+    assertEquals(List.of("critical limits null", "warning compensations null"), summary(diagnosis));
+  }
+
+  @Test
+  void onlyNamespacesThatTheCallerMayReadAreNamed() throws IOException {
+    Grants grants = new Grants(List.of(new Grant(Role.READER, List.of(new NamePattern("orders")))));
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkState(
+        state(
+            0,
+            0,
+            risk("default", "orders", Cause.HELD),
+            risk("acme", "orders", Cause.HELD),
+            risk("default", "secret", Cause.FEW_VALUES)),
+        new Caller(
+            new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED));
+
+    assertEquals(
+        List.of(
+            "Namespace orders is on hold after a restore",
+            "1 more namespace is on hold after a restore",
+            "1 namespace is running out of values"),
+        bad(diagnosis).stream().map(Finding::message).toList());
+  }
+}

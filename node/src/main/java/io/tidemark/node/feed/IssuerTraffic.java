@@ -1,0 +1,43 @@
+package io.tidemark.node.feed;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.peer.NodeTraffic;
+import io.tidemark.node.peer.TrafficCounts;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/** The latest counters of the issuers that watch this voter. Thread-safe. */
+final class IssuerTraffic {
+
+  /** An issuer reports every second; one that misses several reports has stopped or moved. */
+  private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
+
+  private final LongSupplier nanos;
+  private final Map<Long, Report> byIncarnation = new ConcurrentHashMap<>();
+
+  private record Report(NodeTraffic traffic, long atNanos) {}
+
+  IssuerTraffic(LongSupplier nanos) {
+    this.nanos = nanos;
+  }
+
+  void add(NodeName name, long incarnation, TrafficCounts counts) {
+    NodeTraffic traffic = new NodeTraffic(name.value(), NodeTraffic.ISSUER, incarnation, counts);
+    if (byIncarnation.put(incarnation, new Report(traffic, nanos.getAsLong())) == null) {
+      removeSilent();
+    }
+  }
+
+  List<NodeTraffic> latest() {
+    removeSilent();
+    return byIncarnation.values().stream().map(Report::traffic).toList();
+  }
+
+  private void removeSilent() {
+    long now = nanos.getAsLong();
+    byIncarnation.values().removeIf(report -> now - report.atNanos() >= SILENCE_NANOS_MAX);
+  }
+}

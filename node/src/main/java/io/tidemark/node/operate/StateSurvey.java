@@ -1,0 +1,147 @@
+package io.tidemark.node.operate;
+
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.encryption.EncryptionRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.HistoryLimits;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.StateReport;
+import io.tidemark.node.service.StateReport.Cause;
+import io.tidemark.node.service.StateReport.Risk;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks for trouble in this member's applied state, without a quorum. The scan of the namespaces
+ * runs only on demand, and is reused for long enough to take at most 1% of a core. Thread-safe.
+ */
+public final class StateSurvey {
+
+  private static final long REUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+  private static final long REUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+  private static final int REUSE_PER_SCAN_TIME = 100;
+
+  /** Keeps each read transaction short. */
+  private static final int ROWS_PER_READ = 1_000;
+
+  private static final double FEW_SHARE = 0.1;
+
+  /** While more than this share is left, a forecast may only reflect a first burst. */
+  private static final double FORECAST_SHARE = 0.5;
+
+  private static final Duration SEQUENCE_NOTICE = Duration.ofDays(7);
+  private static final Duration LAYOUT_NOTICE = Duration.ofDays(365);
+
+  private final StateReader state;
+  private final SequenceForecast forecast;
+  private final InstantSource wall;
+  private final LongSupplier nanos;
+  private final ReentrantLock scanning = new ReentrantLock();
+  private @Nullable Scan last;
+
+  private record Scan(List<Risk> risks, long untilNanos) {}
+
+  public StateSurvey(
+      StateReader state, SequenceForecast forecast, InstantSource wall, LongSupplier nanos) {
+    this.state = state;
+    this.forecast = forecast;
+    this.wall = wall;
+    this.nanos = nanos;
+  }
+
+  /** Returns the report. Blocks if it has to scan the namespaces. */
+  public StateReport report() {
+    List<Risk> risks = risks();
+    return state.read(
+        view ->
+            new StateReport(
+                LimitService.status(view, HistoryLimits.of(view)),
+                EncryptionRecord.of(view) != null,
+                view.table(CompensationRecord.DEAD).rows(),
+                risks));
+  }
+
+  private List<Risk> risks() {
+    scanning.lock();
+    try {
+      Scan known = last;
+      long begun = nanos.getAsLong();
+      if (known == null || begun - known.untilNanos() >= 0) {
+        List<Risk> risks = scan();
+        long ended = nanos.getAsLong();
+        long reuse =
+            Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
+        known = new Scan(risks, ended + reuse);
+        last = known;
+      }
+      return known.risks();
+    } finally {
+      scanning.unlock();
+    }
+  }
+
+  private List<Risk> scan() {
+    List<Risk> risks = new ArrayList<>();
+    Optional<NamespaceKey> next = Optional.empty();
+    do {
+      Optional<NamespaceKey> from = next;
+      next = state.read(view -> scanPart(view, from, risks));
+    } while (next.isPresent());
+    risks.sort(
+        Comparator.comparing(Risk::cause).thenComparing(risk -> risk.end().orElse(Instant.MAX)));
+    return List.copyOf(risks);
+  }
+
+  /** Adds the risks of some namespaces, and returns where to continue. */
+  private Optional<NamespaceKey> scanPart(
+      View view, Optional<NamespaceKey> from, List<Risk> risks) {
+    List<NamespaceRecord> rows = new ArrayList<>();
+    BiPredicate<NamespaceKey, NamespaceRecord> collect =
+        (_, row) -> rows.add(row) && rows.size() <= ROWS_PER_READ;
+    from.ifPresentOrElse(
+        key -> view.table(NamespaceRecord.TABLE).scan(key, collect),
+        () -> view.table(NamespaceRecord.TABLE).scanAll(collect));
+    Instant now = wall.instant();
+    rows.stream()
+        .limit(ROWS_PER_READ)
+        .filter(row -> !row.deleted())
+        .forEach(row -> riskOf(forecast.listed(view, row), now).ifPresent(risks::add));
+    return rows.size() > ROWS_PER_READ ? Optional.of(rows.getLast().key()) : Optional.empty();
+  }
+
+  private static Optional<Risk> riskOf(Namespaces.Listed listed, Instant now) {
+    NamespaceKey key = listed.namespace().key();
+    if (listed.held()) {
+      return Optional.of(new Risk(key, Cause.HELD, Optional.empty()));
+    }
+    if (listed.line().isPresent()) {
+      Namespaces.LineStatus line = listed.line().get();
+      if (line.left() == 0) {
+        return Optional.of(new Risk(key, Cause.EXHAUSTED, Optional.empty()));
+      }
+      boolean soon = line.exhausted().filter(now.plus(SEQUENCE_NOTICE)::isAfter).isPresent();
+      return line.leftShare() < (soon ? FORECAST_SHARE : FEW_SHARE)
+          ? Optional.of(new Risk(key, Cause.FEW_VALUES, line.exhausted()))
+          : Optional.empty();
+    }
+    return listed.namespace().rule().exhaustionMillis().stream()
+        .mapToObj(Instant::ofEpochMilli)
+        .filter(now.plus(LAYOUT_NOTICE)::isAfter)
+        .map(end -> new Risk(key, Cause.LAYOUT_ENDS, Optional.of(end)))
+        .findAny();
+  }
+}

@@ -1,0 +1,21 @@
+package io.tidemark.node.peer;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a process has issued since it started.
+ *
+ * @param clockMillis its wall-clock time when it read the counters
+ * @param requests the requests that got IDs
+ * @param waits the requests by how long they waited for the cluster, in ascending order
+ */
+public record TrafficCounts(long clockMillis, long ids, long requests, List<Bucket> waits) {
+
+  /**
+   * The number of requests that waited no longer than a bound.
+   *
+   * @param microsMax the bound; null for none
+   */
+  public record Bucket(@Nullable Long microsMax, long count) {}
+}

@@ -1,0 +1,37 @@
+package io.tidemark.node.service;
+
+import io.tidemark.core.value.NamespaceKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an operator should know about the state that one member has applied.
+ *
+ * @param encrypted whether encryption at rest is enabled
+ * @param deadLetters how many compensations need an operator
+ * @param risks the namespaces that need attention, the most urgent first; possibly a few minutes
+ *     old
+ */
+public record StateReport(
+    ClusterLimits.Status limits, boolean encrypted, long deadLetters, List<Risk> risks) {
+
+  /**
+   * A namespace that can't issue IDs, now or soon.
+   *
+   * @param end when it is expected to run out, if that is known
+   */
+  public record Risk(NamespaceKey namespace, Cause cause, Optional<Instant> end) {}
+
+  /** Why a namespace needs attention, in order of urgency. */
+  public enum Cause {
+    /** A restore has put it on hold. */
+    HELD,
+    /** A sequence has no values left to reserve. */
+    EXHAUSTED,
+    /** A sequence has few values left. */
+    FEW_VALUES,
+    /** The time bits of its layout run out. */
+    LAYOUT_ENDS
+  }
+}

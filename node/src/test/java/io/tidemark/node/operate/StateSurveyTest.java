@@ -1,0 +1,63 @@
+package io.tidemark.node.operate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.service.StateReport.Cause;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class StateSurveyTest {
+
+  private final TestingNode node = new TestingNode();
+  private final StateSurvey survey =
+      new StateSurvey(
+          node.log.store()::read,
+          new SequenceForecast(node.context.printing(), node.clock),
+          node.clock,
+          node.ticker);
+
+  private void sequence(String name, long mark) {
+    node.put(name, new SequenceRule(SequenceMode.RANGE, 1, 1, 100, 1, 1));
+    assertInstanceOf(
+        LineOutcome.class,
+        node.outcomeOf(
+            new LineCommand.RaiseHighWaterMark(new NamespaceName(name), PeriodLabel.NONE, mark)));
+  }
+
+  private List<String> risks() {
+    return survey.report().risks().stream()
+        .map(risk -> risk.namespace().name() + " " + risk.cause())
+        .toList();
+  }
+
+  @Test
+  void findsSequencesNearTheirEndAmongManyAndReusesTheScan() {
+    sequence("a-few", 95);
+    sequence("b-plenty", 60);
+    for (int i = 0; i < 1_100; i++) {
+      node.put("n" + i, NamespaceRule.of(Kind.ULID));
+    }
+    assertEquals(List.of("a-few " + Cause.FEW_VALUES), risks());
+
+    sequence("z-none", 100);
+    assertInstanceOf(
+        LineOutcome.RangeReserved.class,
+        node.outcomeOf(
+            new LineCommand.ReserveRange(new NamespaceName("z-none"), 1, PeriodLabel.NONE, 1, 1)));
+    assertEquals(1, risks().size());
+
+    node.ticker.advanceMillis(10_000);
+    assertEquals(List.of("z-none " + Cause.EXHAUSTED, "a-few " + Cause.FEW_VALUES), risks());
+  }
+}
