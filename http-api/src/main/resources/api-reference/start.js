@@ -1,16 +1,33 @@
 // Starts Swagger UI on /docs.
 
-const spec = await (await fetch('/openapi.json')).json();
+/** @type {(options: object) => void} Defined by swagger-ui-bundle.js. */
+const swaggerUi = Reflect.get(window, 'SwaggerUIBundle');
 
-// Swagger UI doesn't show the roles of a security requirement, which are the route's permissions.
-for (const operation of Object.values(spec.paths).flatMap(Object.values)) {
-  const permission = operation.security?.[0]?.bearer?.[0];
-  if (permission) {
-    operation.description = `${operation.description ?? ''}\n\nRequires the permission \`${permission}\`.`;
+/** Bodies for a first try. Swagger UI would fill in every field, and some exclude each other. */
+const EXAMPLES = new Map([
+  ['post /generate', { format: 'uuid7', count: 3 }],
+  ['post /v1/generate', { format: 'uuid7', count: 3 }],
+  ['put /v1/namespaces/{name}', { kind: 'sequence', template: 'ORD-{seq:6}' }],
+]);
+
+const spec = await (await fetch('/openapi.json')).json();
+spec.externalDocs = { description: 'OpenAPI document', url: `${location.origin}/openapi.json` };
+
+for (const [path, operations] of Object.entries(spec.paths)) {
+  for (const [method, operation] of Object.entries(operations)) {
+    // Swagger UI doesn't show the roles of a security requirement, which are the route's permissions.
+    const permission = operation.security?.[0]?.bearer?.[0];
+    if (permission) {
+      operation.description = `${operation.description ?? ''}\n\nRequires the permission \`${permission}\`.`;
+    }
+    const example = EXAMPLES.get(`${method} ${path}`);
+    if (example) {
+      operation.requestBody.content['application/json'].example = example;
+    }
   }
 }
 
-SwaggerUIBundle({
+swaggerUi({
   spec,
   dom_id: '#reference',
   deepLinking: true,
