@@ -1,0 +1,89 @@
+package io.tidemark.tools.demo;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.tools.FreePorts;
+import io.tidemark.tools.server.Member;
+import io.tidemark.tools.server.ServingMember;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+final class SampleShopTest {
+
+  @TempDir private Path directory;
+
+  @Test
+  void theShopIsAddedOnceAndKeepsSellingWithAccessEnforced() throws Exception {
+    int port = FreePorts.row(3);
+    DemoNode node = DemoNode.of(1, port, port + 1, directory);
+    Member member =
+        ServingMember.start(
+            new NodeConfig(
+                new NodeName("n1"),
+                node.dataDir(),
+                HostPort.parse(node.http()),
+                HostPort.parse(node.raft()),
+                new TreeMap<>(Map.of(new NodeName("n1"), HostPort.parse(node.raft()))),
+                null,
+                NodeLimits.DEFAULT));
+    ShopWebhooks webhooks = new ShopWebhooks(port + 2);
+    try (DemoSetup setup = new DemoSetup(List.of(node), true, webhooks)) {
+      DemoApi anonymous = new DemoApi(List.of(node.endpoint()));
+      patiently().until(() -> anonymous.canGet("/health/readiness"));
+      setup.prepareAccess(directory);
+      String key = setup.rootKey();
+      assertFalse(anonymous.canGet("/v1/namespaces"));
+      setup.prepareAccess(directory);
+      assertEquals(key, setup.rootKey());
+
+      DemoApi root = anonymous.withKey(key);
+      LocalDate today = LocalDate.now(ZoneOffset.UTC);
+      new SampleShop(root, webhooks.url()).open(today);
+      JsonNode gaps = root.get("/v1/namespaces/invoices/gaps");
+      assertEquals(
+          Set.of("cancelled", "not_imported", "voided", "open"),
+          Set.copyOf(gaps.findValuesAsText("cause")));
+      patiently()
+          .until(
+              () -> root.get("/v1/compensations?transaction=order-9020").findValuesAsText("state"),
+              List.of("done", "done")::equals);
+      patiently()
+          .until(
+              () ->
+                  root.get("/v1/compensations?transaction=order-9029")
+                      .findValuesAsText("last_status")
+                      .contains("503"));
+
+      Checkout again = new SampleShop(root, webhooks.url()).open(today);
+      assertEquals(gaps, root.get("/v1/namespaces/invoices/gaps"));
+      assertEquals(5, root.get("/v1/keys").path("keys").size());
+      again.invoice(10_000);
+      assertTrue(root.canGet("/v1/namespaces/invoices/refs/order-10000"));
+    } finally {
+      member.drain();
+    }
+  }
+
+  private static ConditionFactory patiently() {
+    return Awaitility.await().atMost(Duration.ofSeconds(60));
+  }
+}
