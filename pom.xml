@@ -419,6 +419,10 @@
           <version>1.7.3</version>
           <configuration>
             <outputDirectory>${project.build.directory}</outputDirectory>
+            <pomElements>
+              <name/>
+              <description/>
+            </pomElements>
           </configuration>
           <executions>
             <execution>
@@ -428,6 +432,33 @@
               </goals>
             </execution>
           </executions>
+        </plugin>
+        <!-- build/release and build/package call the next three. -->
+        <plugin>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <show>public</show>
+            <locale>en</locale>
+            <notimestamp>true</notimestamp>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalOptions>--no-fonts</additionalOptions>
+            <bottom>Tidemark, under the Apache License 2.0</bottom>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <!-- Only the distribution has an SBOM. -->
+            <skip>true</skip>
+          </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
@@ -712,6 +743,91 @@
       <properties>
         <java.command>${java.home}/bin/java</java.command>
       </properties>
+    </profile>
+    <profile>
+      <!--
+        Fails "verify" if a module's public API breaks the released one. src/released-api declares
+        that API without bodies, so the check needs neither a published jar nor the Git history.
+      -->
+      <id>released-api</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/released-api</exists>
+        </file>
+      </activation>
+      <properties>
+        <released.api>${project.build.directory}/released-api</released.api>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>released-api</id>
+                <phase>verify</phase>
+                <goals>
+                  <!-- "compile" would make its output the module's artifact. -->
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                  <compileSourceRoots>${project.basedir}/src/released-api</compileSourceRoots>
+                  <outputDirectory>${released.api}</outputDirectory>
+                  <proc>none</proc>
+                  <compilerArgs combine.self="override"/>
+                  <failOnWarning>false</failOnWarning>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>released-api</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete file="${released.api}.jar"/>
+                    <zip destfile="${released.api}.jar" basedir="${released.api}" whenempty="fail"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>0.27.0</version>
+            <executions>
+              <execution>
+                <id>released-api</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${released.api}.jar</path>
+                    </file>
+                  </oldVersion>
+                  <parameter>
+                    <onlyModified>true</onlyModified>
+                    <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+                    <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                    <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                  </parameter>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

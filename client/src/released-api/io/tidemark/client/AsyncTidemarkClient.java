@@ -1,0 +1,31 @@
+package io.tidemark.client;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+public final class AsyncTidemarkClient {
+  private AsyncTidemarkClient() {}
+
+  public native CompletableFuture<String> generate(String a);
+
+  public native CompletableFuture<List<String>> generate(String a, int b);
+
+  public native CompletableFuture<List<String>> generate(IdRequest a);
+
+  public native CompletableFuture<Optional<String>> find(String a, String b);
+
+  public native CompletableFuture<DecodedId> decode(String a);
+
+  public native CompletableFuture<DecodedId> decode(String a, String b);
+
+  public native CompletableFuture<Transaction> reserve(TransactionRequest a);
+
+  public native CompletableFuture<Transaction> commit(String a);
+
+  public native CompletableFuture<Transaction> voidTransaction(String a, String b);
+
+  public native CompletableFuture<Transaction> cancel(String a, String b);
+
+  public native CompletableFuture<Optional<Transaction>> transaction(String a);
+}

@@ -1,0 +1,26 @@
+package io.tidemark.client;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+public record DecodedId(String id, List<Reading> readings) {
+  public record Reading(Map<String, Object> fields) {
+    public Optional<String> text(String a) {
+      throw new UnsupportedOperationException();
+    }
+
+    public String kind() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<Instant> time() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<String> ref() {
+      throw new UnsupportedOperationException();
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.tidemark.client;
+
+import java.time.LocalDate;
+
+public final class IdRequest {
+  private IdRequest() {}
+
+  public static native IdRequest of(String a);
+
+  public static native IdRequest ofFormat(String a);
+
+  public native IdRequest count(int a);
+
+  public native IdRequest date(LocalDate a);
+
+  public native IdRequest ref(String a);
+
+  public native IdRequest once();
+
+  public native IdRequest once(String a);
+
+  public native String toString();
+}

@@ -1,0 +1,7 @@
+package io.tidemark.client;
+
+public final class OrderedIds {
+  private OrderedIds() {}
+
+  public native String next();
+}

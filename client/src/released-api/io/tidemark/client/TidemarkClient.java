@@ -1,0 +1,67 @@
+package io.tidemark.client;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+
+public final class TidemarkClient implements AutoCloseable {
+  private TidemarkClient() {}
+
+  public static native TidemarkClient of(String... a);
+
+  public static native TidemarkClient.Builder builder();
+
+  public native TidemarkClient within(Duration a);
+
+  public native AsyncTidemarkClient async();
+
+  public native String generate(String a);
+
+  public native List<String> generate(String a, int b);
+
+  public native List<String> generate(IdRequest a);
+
+  public native String generateFor(String a, String b);
+
+  public native Optional<String> find(String a, String b);
+
+  public native DecodedId decode(String a);
+
+  public native DecodedId decode(String a, String b);
+
+  public native Transaction reserve(TransactionRequest a);
+
+  public native Transaction commit(String a);
+
+  public native Transaction voidTransaction(String a, String b);
+
+  public native Transaction cancel(String a, String b);
+
+  public native Optional<Transaction> transaction(String a);
+
+  public native PrefetchedIds ids(String a);
+
+  public native PrefetchedIds ids(String a, PrefetchSettings b);
+
+  public native OrderedIds orderedIds(String a);
+
+  public native void close();
+
+  public static final class Builder {
+    private Builder() {}
+
+    public native TidemarkClient.Builder urls(String... a);
+
+    public native TidemarkClient.Builder urls(Collection<String> a);
+
+    public native TidemarkClient.Builder apiKey(String a);
+
+    public native TidemarkClient.Builder sslContext(SSLContext a);
+
+    public native TidemarkClient.Builder deadline(Duration a);
+
+    public native TidemarkClient build();
+  }
+}
