@@ -161,7 +161,7 @@
                 <delete>
                   <fileset dir="${home}/lib" includes="rocksdbjni-*.jar"/>
                 </delete>
-                <zip destfile="${home}/lib/rocksdbjni-${rocksdb.version}.jar" filesonly="true">
+                <zip destfile="${home}/lib/rocksdbjni-${rocksdb.version}.jar" filesonly="true" modificationtime="2000-01-01T12:00:00">
                   <zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="librocksdbjni-*"/>
                 </zip>
                 <unzip src="${org.rocksdb:rocksdbjni:jar}" dest="${home}/native">
@@ -215,6 +215,16 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <configuration>
+          <skip>false</skip>
+          <skipAttach>true</skipAttach>
+          <outputFormat>json</outputFormat>
+          <projectType>application</projectType>
+        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
