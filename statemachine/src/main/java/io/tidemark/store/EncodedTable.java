@@ -35,6 +35,11 @@ final class EncodedTable<K extends Comparable<? super K>, V> implements Table<K,
   }
 
   @Override
+  public void scanKeys(K from, Predicate<? super K> visitor) {
+    rows.scan(encoding.encodeKey(from), (key, _) -> visitor.test(encoding.decodeKey(key)));
+  }
+
+  @Override
   public void scanAll(BiPredicate<? super K, ? super V> visitor) {
     rows.scanAll((key, record) -> visitor.test(encoding.decodeKey(key), encoding.decode(record)));
   }

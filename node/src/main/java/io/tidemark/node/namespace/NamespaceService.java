@@ -270,17 +270,17 @@ public final class NamespaceService implements Namespaces {
     List<NamespaceRecord> found = new ArrayList<>();
     NamespaceName from = after == null ? new NamespaceName("0") : after;
     view.table(NamespaceRecord.TABLE)
-        .scan(
+        .scanKeys(
             new NamespaceKey(tenant, from),
-            (key, stored) -> {
+            key -> {
               if (!key.tenant().equals(tenant)) {
                 return false;
               }
-              if (!stored.deleted()
-                  && key.name().value().contains(part)
-                  && !key.name().equals(after)
-                  && caller.may(Permission.READ, key.name())) {
-                found.add(stored);
+              NamespaceName name = key.name();
+              if (name.value().contains(part)
+                  && !name.equals(after)
+                  && caller.may(Permission.READ, name)) {
+                Optional.ofNullable(live(view, tenant, name)).ifPresent(found::add);
               }
               return found.size() <= limit;
             });

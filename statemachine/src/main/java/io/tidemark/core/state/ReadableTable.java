@@ -24,6 +24,11 @@ public interface ReadableTable<K extends Comparable<? super K>, V> {
   /** Visits rows like {@link #scan}, from the start of the table. */
   void scanAll(BiPredicate<? super K, ? super V> visitor);
 
+  /** Like {@link #scan}, but visits only the keys, which spares decoding the records. */
+  default void scanKeys(K from, Predicate<? super K> visitor) {
+    scan(from, (key, _) -> visitor.test(key));
+  }
+
   /**
    * Visits rows like {@link #scan}, but only within a contiguous group of keys, such as one
    * tenant's.
