@@ -117,7 +117,7 @@ final class DocumentsTest {
     assertTrue(export.startsWith("\uFEFFid;ref;"), export);
     assertTrue(export.contains("\r\n\"=\"\"000001\"\"\";Größe;"), export);
     server.node.transactions.gaps =
-        List.of(new Gap("07", "08", 2, "external", "", FakeTransactions.TIME, "", ""));
+        List.of(new Gap("07", "08", 2, 6, "external", "", FakeTransactions.TIME, "", ""));
     String gaps = csv("/v1/namespaces/invoices/gaps?excel=true&separator=tab").body();
     assertTrue(gaps.startsWith("\uFEFFfirst\tlast\t"), gaps);
     assertTrue(gaps.contains("\"=\"\"08\"\"\"\t2\texternal\t"), gaps);

@@ -160,7 +160,8 @@ final class TransactionsTest {
   void gapsAreReturnedAsJsonAndAsCsvWithFormulasEscaped() throws Exception {
     server.node.transactions.gaps =
         List.of(
-            new Gap("INV-7", "INV-8", 2, "voided", "=1+1, \"x\"", FakeTransactions.TIME, "", "t1"));
+            new Gap(
+                "INV-7", "INV-8", 2, 6, "voided", "=1+1, \"x\"", FakeTransactions.TIME, "", "t1"));
     Reply json = server.get("/v1/namespaces/invoices/gaps?period=2026-12");
     assertEquals("17", json.json().path("issued").asText());
     assertTrue(json.json().path("complete").asBoolean());

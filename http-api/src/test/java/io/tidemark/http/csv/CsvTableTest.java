@@ -17,7 +17,7 @@ final class CsvTableTest {
 
   @Test
   void plainGapsAreQuotedOnlyWhereNeededAndEscapeFormulas() {
-    Gap gap = new Gap("#1", "-2", 2, "voided", "a\nb", TIME, " x; ", "\t\"");
+    Gap gap = new Gap("#1", "-2", 2, 0L, "voided", "a\nb", TIME, " x; ", "\t\"");
     assertEquals(
         "#1,'-2,2,voided,\"a\nb\",2026-12-18T12:00:00Z, x; ,\"'\t\"\"\"\r\n",
         CsvTable.gaps(CsvFormat.PLAIN).rows(List.of(gap)));

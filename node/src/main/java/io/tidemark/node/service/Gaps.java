@@ -65,6 +65,7 @@ public interface Gaps {
    *
    * @param first the first number, formatted as an ID
    * @param last the last number, formatted as an ID
+   * @param offset how many of the line's numbers come before the first
    * @param cause a keyword such as {@code voided}
    * @param reason the reason that the caller gave; may be empty
    * @param by the principal that caused the gap; empty for the cluster itself
@@ -74,6 +75,7 @@ public interface Gaps {
       String first,
       String last,
       long count,
+      long offset,
       String cause,
       String reason,
       Instant time,

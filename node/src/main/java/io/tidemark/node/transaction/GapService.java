@@ -239,6 +239,7 @@ public final class GapService implements Gaps {
             printing.masked(subject.namespace(), subject.label(), first, details),
             printing.masked(subject.namespace(), subject.label(), last, details),
             count,
+            (first - subject.rule().start()) / subject.rule().step(),
             cause,
             gap.reason(),
             Instant.ofEpochMilli(gap.timeMillis()),

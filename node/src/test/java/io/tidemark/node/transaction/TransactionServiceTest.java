@@ -212,6 +212,7 @@ final class TransactionServiceTest {
     assertEquals(1, report.issued());
     Gap gap = report.gaps().getFirst();
     assertEquals("2026-0001", gap.first());
+    assertEquals(0, gap.offset());
     assertEquals("voided", gap.cause());
     assertEquals("the card was declined", gap.reason());
     assertEquals("shop", gap.by());

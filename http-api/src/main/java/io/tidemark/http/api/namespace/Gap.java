@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param first the first number, formatted
  * @param last the last number, formatted
  * @param count how many numbers the gap contains
+ * @param offset how many numbers of the period and series come before the gap
  * @param cause the cause of the gap: open, voided, expired, cancelled, raised, restored, unknown,
  *     external, not_imported
  * @param reason the reason given by the caller
@@ -24,6 +25,7 @@ public record Gap(
     String first,
     String last,
     @LongAsString long count,
+    @LongAsString @Nullable Long offset,
     String cause,
     @Nullable String reason,
     Instant time,
@@ -36,6 +38,7 @@ public record Gap(
         gap.first(),
         gap.last(),
         gap.count(),
+        gap.offset(),
         gap.cause(),
         emptyToNull(gap.reason()),
         gap.time(),
