@@ -41,6 +41,7 @@ import io.tidemark.node.service.Documents.Document;
 import io.tidemark.node.service.Documents.Filter;
 import io.tidemark.node.service.Documents.Page;
 import io.tidemark.node.service.Documents.State;
+import io.tidemark.node.service.Gaps.Gap;
 import io.tidemark.node.service.Gaps.Report;
 import io.tidemark.node.service.Transactions.Item;
 import io.tidemark.node.service.Transactions.Name;
@@ -301,6 +302,7 @@ final class DocumentServiceTest {
     assertEquals(
         List.of("001 010 external", "011 011 cancelled", "012 013 not_imported"), spans(report));
     assertEquals("typo", report.gaps().get(1).reason());
+    assertEquals(List.of(0L, 10L, 11L), report.gaps().stream().map(Gap::offset).toList());
     assertEquals(
         List.of(1L, 3L, 10L), List.of(report.issued(), report.explained(), report.external()));
   }

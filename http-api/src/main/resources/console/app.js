@@ -1,0 +1,87 @@
+// Starts the console: finds out who the caller is, and shows the page that the URL names.
+
+import { render } from 'lit-html';
+import { ApiError, credential } from './core/api.js';
+import { currentPage, href, navigate, onNavigation } from './core/router.js';
+import { identify, session } from './core/session.js';
+import { View } from './core/view.js';
+import { signInScreen, waitingScreen } from './pages/sign-in.js';
+import { homePage, openPage } from './routes.js';
+import { applyTheme, focusHeading, focusSearchOnSlash, shell } from './shell.js';
+
+const RETRY_MILLIS = 2000;
+
+/** @type {View | undefined} */
+let view;
+let shownPath = '';
+
+/** @param {unknown} screen */
+function draw(screen) {
+  render(screen, document.body);
+}
+
+async function start() {
+  try {
+    await identify();
+    showPage();
+  } catch (thrown) {
+    const error = ApiError.of(thrown);
+    if (error.status === 401 || error.status === 403) {
+      showSignIn(credential.get() ? error : undefined);
+    } else {
+      draw(waitingScreen(error));
+      setTimeout(start, RETRY_MILLIS);
+    }
+  }
+}
+
+function showPage() {
+  if (!session.caller) return;
+  if (currentPage() === '') {
+    navigate(href(homePage()), { replace: true });
+    return;
+  }
+  closePage();
+  const opened = new View(() => {
+    if (view === opened) draw(shell(page, opened, { signIn: () => showSignIn(), signOut }));
+  });
+  const page = openPage(currentPage(), opened);
+  view = opened;
+  document.title = `${page.title} · Tidemark`;
+  view.redraw();
+  if (shownPath !== '' && shownPath !== location.pathname) focusHeading();
+  shownPath = location.pathname;
+}
+
+function closePage() {
+  view?.close();
+  view = undefined;
+  for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+}
+
+/** @param {ApiError} [reason] why the last credential was refused */
+function showSignIn(reason) {
+  const optional = session.caller !== null && !credential.get() && !reason;
+  closePage();
+  credential.clear();
+  session.caller = null;
+  document.title = 'Sign in · Tidemark';
+  signInScreen({ draw, reason, done: showPage, skip: optional ? start : undefined });
+}
+
+/** Loads the console anew, so that nothing of the caller's data stays in memory. */
+function signOut() {
+  credential.clear();
+  location.assign('/console');
+}
+
+applyTheme();
+onNavigation(showPage);
+addEventListener('keydown', focusSearchOnSlash);
+addEventListener('unauthenticated', (event) => {
+  // The key was revoked or has expired, or access control was turned on.
+  if (session.caller) showSignIn(/** @type {CustomEvent<ApiError>} */ (event).detail);
+});
+// The back button can restore a page from before the sign-out.
+addEventListener('pageshow', (event) => event.persisted && location.reload());
+start();

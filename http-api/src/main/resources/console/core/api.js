@@ -1,0 +1,169 @@
+// Requests to the public HTTP API of the node that served the console.
+
+/** @import { FieldError, Problem } from '#api' */
+
+/**
+ * @typedef {Record<string, string | number | null | undefined>} Query Empty values are left out.
+ * @typedef {object} ApiRequest
+ * @property {string} path
+ * @property {string} [method] GET by default
+ * @property {Query} [query]
+ * @property {Record<string, string>} [headers]
+ * @property {unknown} [body]
+ */
+
+const CREDENTIAL = 'tidemark.credential';
+const TIMEOUT_MILLIS = 15_000;
+const CLUSTER_WIDE = /^\/(logs|v1\/(caller|cluster|tenants))/;
+
+/** A failed request. The status is 0 if there was no response. */
+export class ApiError extends Error {
+  /**
+   * @param {number} status
+   * @param {Partial<Problem>} problem
+   */
+  constructor(status, problem) {
+    super(problem.detail ?? `The response had status ${status}.`);
+    this.status = status;
+    this.title = problem.title ?? 'The request failed';
+    this.code = problem.code;
+    this.requestId = problem.request_id;
+    /** @type {FieldError[]} */
+    this.fields = problem.errors ?? [];
+  }
+
+  /** Whether the cause may pass by itself, as during an election. */
+  get temporary() {
+    return this.status === 0 || this.status === 429 || (this.status >= 502 && this.status <= 504);
+  }
+
+  /** @param {unknown} thrown */
+  static of(thrown) {
+    return thrown instanceof ApiError ? thrown : new ApiError(500, { detail: String(thrown) });
+  }
+}
+
+/** The API key or token. It is kept for this tab only, and never sent as a cookie. */
+export const credential = {
+  get: () => sessionStorage.getItem(CREDENTIAL),
+  /** @param {string} value */
+  set: (value) => sessionStorage.setItem(CREDENTIAL, value),
+  clear: () => sessionStorage.removeItem(CREDENTIAL),
+};
+
+/**
+ * A template tag that encodes each value as one path segment.
+ * @param {TemplateStringsArray} parts
+ * @param {string[]} values
+ */
+export function path(parts, ...values) {
+  return String.raw(parts, ...values.map(encodeURIComponent));
+}
+
+/**
+ * @param {string} base
+ * @param {Query} query
+ */
+export function withQuery(base, query) {
+  const pairs = Object.entries(query)
+    .filter(([, value]) => (value ?? '') !== '')
+    .map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
+  return pairs.length === 0 ? base : `${base}?${pairs.join('&')}`;
+}
+
+/** The tenant that a root key has switched to. It is in the URL, so that links keep it. */
+export function selectedTenant() {
+  return new URLSearchParams(location.search).get('tenant');
+}
+
+/** @param {ApiRequest} request */
+function urlOf(request) {
+  const tenant = CLUSTER_WIDE.test(request.path) ? null : selectedTenant();
+  return withQuery(request.path, { ...request.query, tenant });
+}
+
+/**
+ * Returns the successful response. The time limit covers only the wait for its headers.
+ * @param {ApiRequest} request
+ * @param {AbortSignal} [signal]
+ * @throws {ApiError}
+ */
+export async function send(request, signal) {
+  const headers = new Headers(request.headers);
+  const secret = credential.get();
+  if (secret) headers.set('Authorization', `Bearer ${secret}`);
+  if (request.body !== undefined) headers.set('Content-Type', 'application/json');
+
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), TIMEOUT_MILLIS);
+  const response = await fetch(urlOf(request), {
+    method: request.method,
+    headers,
+    body: JSON.stringify(request.body),
+    signal: AbortSignal.any(signal ? [signal, timeout.signal] : [timeout.signal]),
+  })
+    .catch(() => Promise.reject(noResponse(request)))
+    .finally(() => clearTimeout(timer));
+  if (response.ok) return response;
+
+  const error = new ApiError(response.status, await response.json().catch(() => ({})));
+  if (error.status === 401) dispatchEvent(new CustomEvent('unauthenticated', { detail: error }));
+  throw error;
+}
+
+/** @param {ApiRequest} request */
+function noResponse(request) {
+  const advice = request.method
+    ? 'The change may or may not have been made. Check before you repeat it.'
+    : 'Check your connection, or open the console on another node.';
+  return new ApiError(0, { title: 'No response', detail: `${location.host} did not respond. ${advice}` });
+}
+
+/**
+ * @template T
+ * @param {ApiRequest} request
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<T>}
+ */
+export async function call(request, signal) {
+  return (await send(request, signal)).json();
+}
+
+/**
+ * @template T
+ * @param {Response} response
+ * @returns {Promise<T[]>}
+ */
+export async function jsonLines(response) {
+  const lines = (await response.text()).split('\n');
+  return lines.filter((line) => line !== '').map((line) => JSON.parse(line));
+}
+
+/**
+ * Saves a response as a file. A plain link can't, because it would carry no credential.
+ * @param {ApiRequest} request
+ * @param {string} fileName
+ */
+export async function download(request, fileName) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(await (await send(request)).blob());
+  link.download = fileName;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+/**
+ * Returns the same request as a shell command, with a variable in place of the credential.
+ * @param {ApiRequest} request
+ */
+export function curl(request) {
+  /** @param {string} text */
+  const quote = (text) => `'${text.replaceAll("'", String.raw`'\''`)}'`;
+  const method = request.method ? `-X ${request.method} ` : '';
+  return [
+    `curl ${method}${quote(location.origin + urlOf(request))}`,
+    ...(credential.get() ? ['-H "Authorization: Bearer $TIDEMARK_API_KEY"'] : []),
+    ...Object.entries(request.headers ?? {}).map((header) => `-H ${quote(header.join(': '))}`),
+    ...(request.body === undefined ? [] : [`-d ${quote(JSON.stringify(request.body))}`]),
+  ].join(' \\\n  ');
+}

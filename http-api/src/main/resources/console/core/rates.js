@@ -1,0 +1,58 @@
+// Turns two readings of the nodes' cumulative counters into rates and percentiles.
+
+/** @import { Traffic } from '#api' */
+
+/**
+ * @typedef {object} Sample
+ * @property {number} seconds the time of the later reading
+ * @property {number | null} idsPerSecond null if no node has both readings
+ * @property {number | null} medianMillis null if there were no requests
+ * @property {number | null} p99Millis
+ */
+
+/**
+ * Skips nodes that are new or were restarted, because their counters have no comparable start.
+ * @param {Traffic} before
+ * @param {Traffic} after
+ * @returns {Sample}
+ */
+export function sampleBetween(before, after) {
+  const elapsedSeconds = (Date.parse(after.time) - Date.parse(before.time)) / 1000;
+  /** @type {number | null} */
+  let ids = null;
+  /** @type {Map<number, number>} */
+  const requestsUpTo = new Map();
+  for (const node of after.nodes) {
+    const earlier = before.nodes.find((each) => each.name === node.name);
+    if (!earlier || Number(node.requests) < Number(earlier.requests) || Number(node.ids) < Number(earlier.ids))
+      continue;
+    ids = (ids ?? 0) + Number(node.ids) - Number(earlier.ids);
+    node.latency_buckets.forEach((bucket, index) => {
+      const bound = bucket.le_micros ?? Infinity;
+      const added = Number(bucket.count) - Number(earlier.latency_buckets[index]?.count ?? 0);
+      requestsUpTo.set(bound, (requestsUpTo.get(bound) ?? 0) + added);
+    });
+  }
+  const buckets = [...requestsUpTo].sort(([a], [b]) => a - b);
+  return {
+    seconds: Date.parse(after.time) / 1000,
+    idsPerSecond: ids === null || elapsedSeconds <= 0 ? null : ids / elapsedSeconds,
+    medianMillis: quantileMillis(buckets, 0.5),
+    p99Millis: quantileMillis(buckets, 0.99),
+  };
+}
+
+/**
+ * Interpolates within a bucket, as Prometheus' histogram_quantile does.
+ * @param {[boundMicros: number, requests: number][]} buckets cumulative and ascending
+ * @param {number} quantile
+ */
+function quantileMillis(buckets, quantile) {
+  const rank = quantile * (buckets.at(-1)?.[1] ?? 0);
+  if (rank <= 0) return null;
+  const index = buckets.findIndex(([, requests]) => requests >= rank);
+  const [lower, below] = buckets[index - 1] ?? [0, 0];
+  const [upper, upTo] = buckets[index] ?? [Infinity, 0];
+  const micros = upper === Infinity ? lower : lower + ((upper - lower) * (rank - below)) / (upTo - below);
+  return micros / 1000;
+}

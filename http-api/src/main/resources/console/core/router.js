@@ -1,0 +1,56 @@
+// The URL holds the whole state of a view, so that it can be shared.
+
+/** @import { Query } from './api.js' */
+import { selectedTenant, withQuery } from './api.js';
+
+const BASE = '/console';
+
+/**
+ * Returns the URL of a page, within the selected tenant.
+ * @param {string} page such as /namespaces
+ * @param {Query} [query]
+ */
+export function href(page, query = {}) {
+  return withQuery(BASE + page, { tenant: selectedTenant(), ...query });
+}
+
+/**
+ * Returns the current URL with some parameters changed.
+ * @param {Query} changes
+ */
+export function here(changes) {
+  const current = Object.fromEntries(new URLSearchParams(location.search));
+  return withQuery(location.pathname, { ...current, ...changes });
+}
+
+/** Returns the current path below the console's, still encoded. */
+export function currentPage() {
+  return location.pathname.slice(BASE.length).replace(/\/$/, '');
+}
+
+/**
+ * @param {string} url
+ * @param {{ replace?: boolean }} [options] whether to replace the current entry of the history
+ */
+export function navigate(url, { replace = false } = {}) {
+  const from = location.pathname + location.search;
+  if (replace || url === from) history.replaceState(history.state, '', url);
+  else history.pushState({ from }, '', url);
+  dispatchEvent(new PopStateEvent('popstate'));
+}
+
+/**
+ * Calls the listener after every navigation, and handles the console's links without a page load.
+ * @param {() => void} listener
+ */
+export function onNavigation(listener) {
+  addEventListener('popstate', listener);
+  addEventListener('click', (event) => {
+    const url = event.target instanceof Element && event.target.closest('a')?.getAttribute('href');
+    const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
+    if (url && url.startsWith(BASE) && !opensElsewhere) {
+      event.preventDefault();
+      navigate(url);
+    }
+  });
+}

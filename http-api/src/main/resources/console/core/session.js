@@ -1,0 +1,54 @@
+// Who is signed in, and what they may do. This only decides what to offer; the API enforces it.
+
+/** @import { Caller } from '#api' */
+import { ApiError, call, credential, selectedTenant } from './api.js';
+
+/** @typedef {'issue' | 'read' | 'manage' | 'audit' | 'keys' | 'monitor' | 'operate' | 'root'} Permission */
+
+/** @type {{ caller: Caller | null }} */
+export const session = { caller: null };
+
+/** Asks the node who the stored credential belongs to. */
+export async function identify() {
+  session.caller = await call({ path: '/v1/caller' });
+}
+
+/** @param {string} pasted a key or token, perhaps with spaces, quotes or "Bearer" around it */
+export async function signIn(pasted) {
+  const secret = pasted.replace(/^[\s"']*(Authorization:\s*)?(Bearer\s)?/i, '').replace(/[\s"']/g, '');
+  if (!/^[!-~]+$/.test(secret)) {
+    throw new ApiError(401, {
+      title: 'Not a key or token',
+      detail: 'Paste the whole API key, which starts with tmk_, or a token.',
+    });
+  }
+  credential.set(secret);
+  try {
+    await identify();
+  } catch (error) {
+    credential.clear();
+    throw error;
+  }
+}
+
+export function currentTenant() {
+  return selectedTenant() ?? session.caller?.tenant;
+}
+
+/**
+ * @param {Permission} permission
+ * @param {string} [namespace] if omitted, any namespace will do
+ */
+export function can(permission, namespace) {
+  const granted = session.caller?.permissions.find((each) => each.permission === permission);
+  if (!granted) return false;
+  return namespace === undefined || granted.namespaces.some((each) => matches(each, namespace));
+}
+
+/**
+ * @param {string} pattern
+ * @param {string} name
+ */
+function matches(pattern, name) {
+  return pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern;
+}

@@ -1,0 +1,146 @@
+// The audit log, newest first, with filters and a live tail.
+
+/** @import { Event as AuditEvent } from '#api' */
+/** @import { Page, Resource, View } from '../core/view.js' */
+/** @import { Column } from '../ui/table.js' */
+import { html, nothing } from 'lit-html';
+import { jsonLines } from '../core/api.js';
+import { here, navigate } from '../core/router.js';
+import { currentTenant } from '../core/session.js';
+import { inform } from '../ui/dialog.js';
+import { filters } from '../ui/form.js';
+import { code, time } from '../ui/format.js';
+import { namespaceLink, searchLink, transactionLink } from '../ui/links.js';
+import { badge, copyable, empty, failure, loaded } from '../ui/parts.js';
+import { pagedTable, table } from '../ui/table.js';
+
+/** @typedef {{ events: AuditEvent[], next: string | null }} EventPage */
+
+const PAGE_SIZE = 50;
+const TAIL_MAX = 200;
+const TAIL_MILLIS = 1500;
+const ACTION_GROUPS = [
+  'access',
+  'compensation',
+  'document',
+  'ids',
+  'key',
+  'lease',
+  'namespace',
+  'node',
+  'tenant',
+  'transaction',
+];
+const ABOUT_A_NAMESPACE = /^(namespace|sequence|documents?|ref|ids)\./;
+
+/**
+ * @param {View} view
+ * @returns {Page}
+ */
+export function auditPage(view) {
+  const { action, object, principal, from, to, page, live } = view.query;
+  const filter = { action, object, principal, from, to };
+  /** @type {Resource<unknown> | undefined} */
+  let tail;
+  /** @type {Resource<EventPage>} */
+  const list = view.load(
+    { path: '/v1/events', query: { ...filter, order: 'newest', before: page, limit: PAGE_SIZE } },
+    {
+      read: async (response) => {
+        const shown = await readPage(response);
+        if (live && !page) tail = follow(view, filter, shown);
+        return shown;
+      },
+    },
+  );
+  const toggle = () => navigate(here({ live: live ? null : 'true', page: null }));
+  return {
+    title: 'Audit log',
+    actions: () =>
+      html`<button type="button" class="toggle" aria-pressed=${Boolean(live && !page)} @click=${toggle}>Live tail</button>`,
+    content: () => html`
+      <section class="card">
+        ${filters(view, [
+          { name: 'action', label: 'Action', placeholder: 'such as key.revoked', suggestions: ACTION_GROUPS },
+          { name: 'object', label: 'Object' },
+          { name: 'principal', label: 'Principal', placeholder: 'key:…' },
+          { name: 'from', label: 'From (UTC)', type: 'date' },
+          { name: 'to', label: 'To (UTC)', type: 'date' },
+        ])}
+        ${failure(tail?.error)}
+        ${loaded(list, ({ events, next }) =>
+          pagedTable({
+            name: 'Events',
+            rows: events,
+            next,
+            columns: COLUMNS,
+            whenEmpty: empty('No events', 'None match the filters. The cluster keeps events for up to 90 days.'),
+          }),
+        )}
+      </section>`,
+  };
+}
+
+/**
+ * @param {Response} response
+ * @returns {Promise<EventPage>}
+ */
+async function readPage(response) {
+  /** @type {AuditEvent[]} */
+  const lines = await jsonLines(response);
+  const more = response.headers.get('Tidemark-More') === 'true';
+  // Lines without an id are markers for readers that resume, not events.
+  return { events: lines.filter((line) => line.id), next: more ? response.headers.get('Last-Event-ID') : null };
+}
+
+/**
+ * Adds new events to the top of a page. Each request continues where the last one ended.
+ * @param {View} view
+ * @param {Record<string, string | undefined>} filter
+ * @param {EventPage} shown
+ */
+function follow(view, filter, shown) {
+  const query = { ...filter, after: shown.events[0]?.id ?? 'latest', limit: 1000 };
+
+  /** @param {Response} response */
+  async function read(response) {
+    const { events } = await readPage(response);
+    query.after = response.headers.get('Last-Event-ID') ?? query.after;
+    shown.events = [...events.reverse(), ...shown.events];
+    if (shown.events.length > TAIL_MAX) {
+      shown.events.length = TAIL_MAX;
+      shown.next = shown.events.at(-1)?.id ?? null;
+    }
+  }
+  return view.load({ path: '/v1/events', query }, { every: TAIL_MILLIS, read });
+}
+
+/** @type {Column<AuditEvent>[]} */
+const COLUMNS = [
+  ['Time', (event) => time(event.time)],
+  ['Action', (event) => html`${event.action} ${event.outcome === 'refused' ? badge('refused') : nothing}`],
+  ['Object', objectOf, 'text'],
+  ['Principal', (event) => code(event.principal)],
+  ['Request', (event) => searchLink(event.request_id)],
+  ['Details', (event) => html`<button type="button" @click=${() => showEvent(event)}>Details</button>`, 'buttons'],
+];
+
+/** @param {AuditEvent[]} events */
+export function eventsTable(events) {
+  return table('Events', events, COLUMNS);
+}
+
+/**
+ * Links the object, unless it belongs to another tenant, where the same name means something else.
+ * @param {AuditEvent} event
+ */
+function objectOf({ action, object, tenant }) {
+  if (tenant !== currentTenant()) return html`${code(object)}<small>Tenant ${tenant}</small>`;
+  if (action?.startsWith('transaction.')) return transactionLink(object);
+  return ABOUT_A_NAMESPACE.test(action ?? '') ? namespaceLink(object) : code(object);
+}
+
+/** @param {AuditEvent} event */
+function showEvent(event) {
+  inform(event.action ?? 'Event', copyable(JSON.stringify(event, null, 2)));
+}

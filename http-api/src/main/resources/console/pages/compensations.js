@@ -1,0 +1,111 @@
+// Compensations, by default the dead letters, which wait for a person.
+
+/** @import { Compensation, CompensationPage } from '#api' */
+/** @import { Page, Resource, View } from '../core/view.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../core/api.js';
+import { can } from '../core/session.js';
+import { ask, toast } from '../ui/dialog.js';
+import { filters } from '../ui/form.js';
+import { code, relativeTime, time } from '../ui/format.js';
+import { transactionLink } from '../ui/links.js';
+import { badge, empty, loaded } from '../ui/parts.js';
+import { pagedTable } from '../ui/table.js';
+import { transactionTabs } from './transactions.js';
+
+const REFRESH_MILLIS = 10_000;
+
+/**
+ * @param {View} view
+ * @returns {Page}
+ */
+export function compensationsPage(view) {
+  const { state = 'dead', page } = view.query;
+  /** @type {Resource<CompensationPage>} */
+  const list = view.load(
+    { path: '/v1/compensations', query: { state, page_token: page, limit: 50 } },
+    { every: state === 'pending' ? REFRESH_MILLIS : undefined },
+  );
+  const whenEmpty =
+    state === 'dead'
+      ? empty(
+          'No dead letters',
+          'A compensation appears here when its destination has refused it, or its retries have run out.',
+        )
+      : empty(`No ${state} compensations`, 'Choose another state.');
+  return {
+    title: 'Compensations',
+    content: () => html`
+      ${transactionTabs('/compensations')}
+      <section class="card">
+        ${filters(view, [
+          {
+            name: 'state',
+            label: 'State',
+            value: state,
+            options: [['dead', 'dead letters'], 'pending', 'registered', 'done', 'dismissed'],
+          },
+        ])}
+        ${loaded(list, (value) =>
+          pagedTable({
+            name: 'Compensations',
+            rows: value.compensations,
+            next: value.next_page_token,
+            whenEmpty,
+            columns: [
+              ['Transaction', (row) => transactionLink(row.transaction)],
+              ['Step', (row) => row.step, 'number'],
+              ['State', (row) => badge(row.state)],
+              ['Destination', (row) => html`${code(row.url)}<small>${lastAttempt(row)}</small>`, 'text'],
+              ['Changed', (row) => time(row.changed_at)],
+              ['Actions', (row) => compensationButtons(row, list.reload), 'buttons'],
+            ],
+          }),
+        )}
+      </section>`,
+  };
+}
+
+/** @param {Compensation} compensation */
+export function lastAttempt({ attempts, last_status: status, reason, next_attempt_at: next }) {
+  const summary = [
+    attempts > 0 && `${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}`,
+    status && `status ${status}`,
+    reason,
+  ];
+  return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`Next attempt ${relativeTime(next)}` : nothing}`;
+}
+
+/**
+ * @param {Compensation} compensation
+ * @param {() => void} reload
+ */
+export function compensationButtons({ id, state, url }, reload) {
+  if (!can('manage') || (state !== 'dead' && state !== 'pending')) return nothing;
+
+  async function retry() {
+    const retried = await ask({
+      title: 'Retry this compensation?',
+      text: html`Tidemark calls ${code(url)} again now.`,
+      confirm: 'Retry now',
+      request: () => ({ method: 'POST', path: path`/v1/compensations/${id}/retry` }),
+    });
+    if (retried) toast('The compensation is being retried.');
+    reload();
+  }
+
+  async function dismiss() {
+    const dismissed = await ask({
+      title: 'Dismiss this compensation?',
+      text: html`Tidemark stops calling ${code(url)}. Do this once the step has been undone in another way.`,
+      fields: [{ name: 'reason', label: 'Reason', required: true }],
+      confirm: 'Dismiss compensation',
+      destructive: true,
+      request: ({ reason }) => ({ method: 'POST', path: path`/v1/compensations/${id}/dismiss`, body: { reason } }),
+    });
+    if (dismissed) toast('Dismissed the compensation.');
+    reload();
+  }
+
+  return html`<button type="button" @click=${retry}>Retry</button> <button type="button" @click=${dismiss}>Dismiss</button>`;
+}

@@ -1,0 +1,178 @@
+// API keys: create, rotate and revoke.
+
+/** @import { Key, KeyPage, RevokedKey } from '#api' */
+/** @import { Page, Resource, View } from '../core/view.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../core/api.js';
+import { can, session } from '../core/session.js';
+import { ask, inform, toast } from '../ui/dialog.js';
+import { code, relativeTime, time } from '../ui/format.js';
+import { badge, copyable, empty, loaded, notice, tabs } from '../ui/parts.js';
+import { pagedTable } from '../ui/table.js';
+
+/** @type {[string, string][]} */
+const TENANT_ROLES = [
+  ['issuer', 'Issuer: gets IDs and runs transactions'],
+  ['reader', 'Reader: looks up IDs and documents'],
+  ['auditor', 'Auditor: also reads events and keys'],
+  ['admin', 'Admin: everything in the tenant'],
+];
+
+/** Only root can grant these. @type {[string, string][]} */
+const CLUSTER_ROLES = [
+  ['monitor', 'Monitor: reads the status and metrics'],
+  ['operator', 'Operator: manages nodes'],
+  ['cluster-auditor', 'Cluster auditor: reads the events of all tenants'],
+  ['backup', 'Backup: downloads the whole state'],
+  ['root', 'Root: everything in all tenants'],
+];
+
+/** @param {string} current */
+export function accessTabs(current) {
+  const links = [
+    { name: 'API keys', page: '/keys' },
+    { name: 'Tenants', page: '/tenants' },
+  ];
+  return can('root') ? tabs(links.map((link) => ({ ...link, current: link.page === current }))) : nothing;
+}
+
+/**
+ * @param {View} view
+ * @returns {Page}
+ */
+export function keysPage(view) {
+  /** @type {Resource<KeyPage>} */
+  const list = view.load({ path: '/v1/keys', query: { page_token: view.query.page, limit: 50 } });
+  /** @param {() => Promise<void>} change */
+  const thenReload = (change) => () => change().then(list.reload);
+
+  /** @param {Key} key */
+  const buttons = (key) => html`
+    <button type="button" aria-label="Rotate ${key.id}" @click=${thenReload(() => rotate(key))}>Rotate</button>
+    <button type="button" aria-label="Revoke ${key.id}" @click=${thenReload(() => revoke(key))}>Revoke</button>`;
+
+  return {
+    title: 'API keys',
+    actions: () =>
+      can('keys') ? html`<button type="button" class="primary" @click=${thenReload(create)}>New key</button>` : nothing,
+    content: () => html`
+      ${accessTabs('/keys')}
+      ${session.caller?.access === 'enforce' ? nothing : notice('warning', 'Access control is not enforced', 'Anyone who can reach a node can use it without a key.')}
+      <section class="card">
+        ${loaded(list, (value) =>
+          pagedTable({
+            name: 'API keys',
+            rows: value.keys,
+            next: value.next_page_token,
+            whenEmpty: empty('No keys yet', 'Give each application and each person a key of their own.'),
+            columns: [
+              ['Key', nameCell, 'text'],
+              ['Roles', roles, 'text'],
+              ['Created', (key) => time(key.created_at)],
+              ['Hour of last use', (key) => time(key.last_used)],
+              ['Expires', (key) => (key.expires_at ? relativeTime(key.expires_at) : 'never')],
+              ['Actions', (key) => (mayChange(key) ? buttons(key) : nothing), 'buttons'],
+            ],
+          }),
+        )}
+      </section>`,
+  };
+}
+
+/** @param {Key} key */
+function mayChange({ grants }) {
+  return can('keys') && (can('root') || grants.every(({ role }) => TENANT_ROLES.some(([each]) => each === role)));
+}
+
+/** @param {Key} key */
+function isOwn(key) {
+  return session.caller?.principal === `key:${key.id}`;
+}
+
+/** @param {Key} key */
+function nameCell(key) {
+  return html`
+    ${code(key.id)} ${isOwn(key) ? badge('you', 'info') : nothing}
+    <small><bdi>${key.description}</bdi></small>
+    ${key.warnings?.map((warning) => html`<small class="warning">${warning}</small>`)}`;
+}
+
+/** @param {Key} key */
+function roles({ grants }) {
+  return grants.map(({ role, namespaces }) => {
+    const limits = namespaces?.filter((pattern) => pattern !== '*').join(', ');
+    return html`<div>${role}${limits ? html` on ${code(limits)}` : nothing}</div>`;
+  });
+}
+
+async function create() {
+  /** @type {Key | undefined} */
+  const key = await ask({
+    title: 'New API key',
+    fields: [
+      { name: 'description', label: 'Description', required: true, hint: 'Who or what will use it.' },
+      { name: 'role', label: 'Role', options: can('root') ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES },
+      { name: 'namespaces', label: 'Namespaces', placeholder: 'all', hint: 'Such as: invoices, shop.*' },
+      { name: 'expires_in', label: 'Expires in', placeholder: 'never, or such as 90d' },
+    ],
+    confirm: 'Create key',
+    request: ({ description, role, namespaces, expires_in }) => ({
+      method: 'POST',
+      path: '/v1/keys',
+      body: {
+        description,
+        grants: [{ role, namespaces: namespaces ? namespaces.split(/[\s,;]+/).filter(Boolean) : null }],
+        expires_in: expires_in || null,
+      },
+    }),
+  });
+  await showSecret(key);
+}
+
+/** @param {Key} key */
+async function rotate(key) {
+  /** @type {Key | undefined} */
+  const rotated = await ask({
+    title: `Rotate key ${key.id}?`,
+    text: 'The key gets a new secret. Applications must switch to it before the old one expires.',
+    fields: [
+      { name: 'overlap', label: 'The old secret works for', value: '24h', required: true, hint: '0s ends it at once.' },
+    ],
+    confirm: 'Rotate key',
+    destructive: true,
+    request: ({ overlap }) => ({ method: 'POST', path: path`/v1/keys/${key.id}/rotate`, body: { overlap } }),
+  });
+  await showSecret(rotated);
+}
+
+/** @param {Key} key */
+async function revoke(key) {
+  /** @type {RevokedKey | undefined} */
+  const revoked = await ask({
+    title: `Revoke key ${key.id}?`,
+    text: `${isOwn(key) ? 'You are signed in with this key. ' : ''}Everything that uses it stops working. You can't undo this.`,
+    confirm: 'Revoke key',
+    destructive: true,
+    request: () => ({ method: 'DELETE', path: path`/v1/keys/${key.id}` }),
+  });
+  if (!revoked) return;
+  if (revoked.still_holding.length === 0) {
+    toast(`Revoked key ${key.id}.`);
+    return;
+  }
+  await inform(
+    'Revoked, but not yet everywhere',
+    revoked.still_holding.map(
+      ({ node, until }) => html`<p>${node} did not respond, and may accept the key until ${time(until)}.</p>`,
+    ),
+  );
+}
+
+/** @param {Key | undefined} key */
+async function showSecret(key) {
+  if (!key?.key) return;
+  await inform(
+    'Copy the key now',
+    html`<p>It is shown only this once. Tidemark keeps just a hash of it.</p>${copyable(key.key)}`,
+  );
+}

@@ -1,0 +1,120 @@
+// One namespace: its use, its rule and its next IDs.
+
+/** @import { Namespace, Preview } from '#api' */
+/** @import { Page, Resource, View } from '../core/view.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../core/api.js';
+import { href, navigate } from '../core/router.js';
+import { can } from '../core/session.js';
+import { ask, toast } from '../ui/dialog.js';
+import { code, compact, count, time } from '../ui/format.js';
+import { card, facts, loaded, notice } from '../ui/parts.js';
+import { exhaustion, kindOf } from './namespaces.js';
+
+const REFRESH_MILLIS = 5000;
+
+/**
+ * @param {View} view
+ * @param {string} name
+ * @returns {Page}
+ */
+export function namespacePage(view, name) {
+  /** @type {Resource<Namespace>} */
+  const namespace = view.load({ path: path`/v1/namespaces/${name}` }, { every: REFRESH_MILLIS });
+  /** @type {Resource<Preview>} */
+  const preview = view.load({ method: 'POST', path: path`/v1/namespaces/${name}/preview` });
+  return {
+    title: name,
+    actions: () => (namespace.value ? actions(namespace.value) : nothing),
+    content: () =>
+      loaded(
+        namespace,
+        (value) => html`
+          ${value.description ? html`<p class="muted">${value.description}</p>` : nothing}
+          ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you run ${code('tidemark namespace resume')}.`) : nothing}
+          <div class="columns wide-first">
+            <div class="stack">${usage(value)}${card('Rule', rule(value))}</div>
+            ${card('Preview', loaded(preview, previewedIds))}
+          </div>`,
+      ),
+  };
+}
+
+/** @param {Namespace} namespace */
+function actions(namespace) {
+  const { name } = namespace;
+  const documents = html`<a class="button" href=${href(path`/documents/${name}`)}>Documents</a>`;
+  if (!can('manage', name)) return documents;
+  return html`
+    ${documents}
+    <button type="button" @click=${() => remove(namespace)}>Delete</button>
+    <a class="button primary" href=${href(path`/namespaces/${name}/edit`)}>Edit</a>`;
+}
+
+/** @param {Namespace} namespace */
+async function remove({ name, generation }) {
+  const deleted = await ask({
+    title: `Delete namespace ${name}?`,
+    text: 'Applications can no longer get IDs from it. The name can be used again only with the same format.',
+    confirm: 'Delete namespace',
+    destructive: true,
+    request: () => ({
+      method: 'DELETE',
+      path: path`/v1/namespaces/${name}`,
+      headers: { 'If-Match': `"${generation}"` },
+    }),
+  });
+  if (!deleted) return;
+  navigate(href('/namespaces'));
+  toast(`Deleted namespace ${name}.`);
+}
+
+/** @param {Namespace} namespace */
+function usage(namespace) {
+  const values = {
+    'Current period': namespace.period,
+    'High-water mark': count(namespace.high_water_mark),
+    'Values left': count(namespace.values_left),
+    'IDs per second': compact(namespace.per_second),
+    'Runs out': exhaustion(namespace),
+    'Rule changed': time(namespace.changed_at),
+  };
+  return card('Usage', facts(values));
+}
+
+/** @param {Namespace} namespace */
+function rule(namespace) {
+  const { layout } = namespace;
+  const labels = Object.entries(namespace.labels).map(
+    ([key, value]) => html`<span class="badge"><bdi>${key}=${value}</bdi></span> `,
+  );
+  return facts({
+    Kind: kindOf(namespace),
+    Template: code(namespace.template),
+    Prefix: code(namespace.prefix),
+    Rendering: namespace.rendering,
+    Start: count(namespace.start),
+    Step: count(namespace.step),
+    Maximum: count(namespace.max),
+    'Time zone': namespace.zone,
+    'Year starts': namespace.year_starts,
+    'Periods open early by': namespace.early,
+    'Periods stay open for': namespace.late,
+    Dates: namespace.chronological ? 'must be in order' : null,
+    'Series counter': namespace.series_counter,
+    Layout:
+      layout && `${layout.time_bits} time, ${layout.worker_bits} worker and ${layout.sequence_bits} sequence bits`,
+    Epoch: time(layout?.epoch),
+    Workers: namespace.workers,
+    'Documents kept': namespace.retention ?? 'for ever',
+    Labels: labels.length === 0 ? null : labels,
+  });
+}
+
+/** @param {Preview} preview */
+export function previewedIds({ examples, warnings }) {
+  return html`
+    ${warnings.map((warning) => notice('warning', 'Warning', warning))}
+    <ol class="examples">${examples.map((id) => html`<li>${code(id)}</li>`)}</ol>
+    <p class="muted">A preview reserves nothing.</p>`;
+}

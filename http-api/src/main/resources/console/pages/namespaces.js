@@ -1,0 +1,98 @@
+// The list of namespaces.
+
+/** @import { Namespace, NamespacePage } from '#api' */
+/** @import { Page, Resource, View } from '../core/view.js' */
+/** @import { Column } from '../ui/table.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../core/api.js';
+import { href } from '../core/router.js';
+import { can } from '../core/session.js';
+import { filters } from '../ui/form.js';
+import { code, compact, NONE, relativeTime } from '../ui/format.js';
+import { badge, empty, loaded } from '../ui/parts.js';
+import { pagedTable } from '../ui/table.js';
+
+const REFRESH_MILLIS = 10_000;
+const SOON_MILLIS = 90 * 86_400_000;
+const NEVER_MILLIS = 1000 * 365 * 86_400_000;
+
+/**
+ * @param {View} view
+ * @returns {Page}
+ */
+export function namespacesPage(view) {
+  return {
+    title: 'Namespaces',
+    actions: () =>
+      can('manage') ? html`<a class="button primary" href=${href('/new-namespace')}>New namespace</a>` : nothing,
+    content: namespaceList(view, [
+      ['Name', (namespace) => nameCell(namespace, path`/namespaces/${namespace.name}`), 'text'],
+      ['Kind', kindOf],
+      ['Template', (namespace) => code(namespace.template)],
+      ['IDs per second', (namespace) => compact(namespace.per_second), 'number'],
+      ['Runs out', exhaustion],
+    ]),
+  };
+}
+
+/**
+ * The first step to documents: choosing whose register to open.
+ * @param {View} view
+ * @returns {Page}
+ */
+export function registersPage(view) {
+  const list = namespaceList(view, [
+    ['Register', (namespace) => nameCell(namespace, path`/documents/${namespace.name}`), 'text'],
+    ['Kind', kindOf],
+    ['Template', (namespace) => code(namespace.template)],
+    ['Kept', (namespace) => namespace.retention ?? 'for ever'],
+  ]);
+  return {
+    title: 'Documents',
+    content: () =>
+      html`<p class="muted">Each namespace has a register of the IDs that were issued for a ref or in a transaction.</p>${list()}`,
+  };
+}
+
+/**
+ * @param {View} view
+ * @param {Column<Namespace>[]} columns
+ */
+function namespaceList(view, columns) {
+  const { search, page } = view.query;
+  /** @type {Resource<NamespacePage>} */
+  const list = view.load(
+    { path: '/v1/namespaces', query: { search, page_token: page, limit: 50 } },
+    { every: REFRESH_MILLIS },
+  );
+  const whenEmpty = search
+    ? empty('No match', html`No namespace has ${code(search)} in its name.`)
+    : empty('No namespaces yet', 'A namespace is a named rule for IDs, such as the format of your invoice numbers.');
+  return () => html`
+    <section class="card">
+      ${filters(view, [{ name: 'search', label: 'Name contains', type: 'search' }])}
+      ${loaded(list, (value) => pagedTable({ name: 'Namespaces', rows: value.namespaces, next: value.next_page_token, columns, whenEmpty }))}
+    </section>`;
+}
+
+/**
+ * @param {Namespace} namespace
+ * @param {string} page
+ */
+function nameCell({ name, description, held }, page) {
+  return html`<a href=${href(page)}><strong>${name}</strong></a> ${held ? badge('on hold', 'bad') : nothing}<small>${description}</small>`;
+}
+
+/** @param {Namespace} namespace */
+export function kindOf({ kind, mode, reset }) {
+  return [kind, mode, reset === 'none' ? null : reset].filter(Boolean).join(' · ');
+}
+
+/** @param {Namespace} namespace */
+export function exhaustion({ values_left: left, exhausted_at: at }) {
+  if (left === '0') return badge('exhausted', 'bad');
+  if (!at) return NONE;
+  const remaining = Date.parse(at) - Date.now();
+  if (remaining < SOON_MILLIS) return html`<span class="badge warning">${relativeTime(at)}</span>`;
+  return remaining < NEVER_MILLIS ? relativeTime(at) : 'in over 1,000 years';
+}

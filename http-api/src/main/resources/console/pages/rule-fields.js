@@ -1,0 +1,176 @@
+// The form fields of a namespace's rule, and their conversion to and from the API's.
+
+/** @import { Namespace } from '#api' */
+/** @import { Field, FormValues } from '../ui/form.js' */
+
+/**
+ * @typedef {Field & { applies?: (values: FormValues) => unknown, frozen?: boolean, advanced?: boolean }} RuleField
+ *   A frozen field can't change once the namespace may have issued IDs.
+ */
+
+const KINDS = [
+  'sequence',
+  'uuid7',
+  'uuid4',
+  'ulid',
+  'typeid',
+  'snowflake',
+  'snowflake53',
+  'ksuid',
+  'nanoid',
+  'objectid',
+];
+
+/** @param {FormValues} values */
+const sequence = (values) => values.kind === 'sequence';
+/** @param {FormValues} values */
+const resets = (values) => sequence(values) && values.reset !== 'none';
+
+/** @type {RuleField[]} */
+const FIELDS = [
+  { name: 'kind', label: 'Kind', options: KINDS, frozen: true },
+  {
+    name: 'mode',
+    label: 'Mode',
+    options: [
+      ['range', 'Range: fastest, with gaps'],
+      ['monotonic', 'Monotonic: always increasing'],
+      ['gapless', 'Gapless: every gap has a reason'],
+    ],
+    applies: sequence,
+  },
+  {
+    name: 'template',
+    label: 'Template',
+    placeholder: 'INV-{date:yyyy}-{seq:6}',
+    hint: 'Text with {seq:6}, {date:yyyy}, {series} or {check:luhn}. Leave it empty for plain numbers.',
+    applies: sequence,
+  },
+  {
+    name: 'reset',
+    label: 'Restart counting',
+    options: [['none', 'never'], 'yearly', 'quarterly', 'monthly', 'weekly', 'daily', 'hourly'],
+    applies: sequence,
+    frozen: true,
+  },
+  {
+    name: 'zone',
+    label: 'Time zone',
+    placeholder: 'UTC',
+    suggestions: Intl.supportedValuesOf('timeZone'),
+    applies: (values) => resets(values) || (sequence(values) && (values.zone || values.template?.includes('{date'))),
+    frozen: true,
+  },
+  {
+    name: 'series_counter',
+    label: 'Counter of each series',
+    options: ['separate', 'shared'],
+    applies: (values) => sequence(values) && values.template?.includes('{series}'),
+    frozen: true,
+  },
+  {
+    name: 'rendering',
+    label: 'Rendering',
+    options: ['canonical', 'no_dashes', 'upper_case', 'base58', 'urn'],
+    applies: (values) => values.kind?.startsWith('uuid'),
+    frozen: true,
+  },
+  { name: 'prefix', label: 'Prefix', placeholder: 'user', applies: (values) => values.kind === 'typeid', frozen: true },
+  {
+    name: 'preset',
+    label: 'Layout',
+    options: [['', 'default'], 'twitter', 'sonyflake', 'instagram', 'baidu'],
+    applies: (values) => values.kind === 'snowflake',
+    frozen: true,
+  },
+  { name: 'description', label: 'Description' },
+  { name: 'start', label: 'First value', placeholder: '1', applies: sequence, frozen: true, advanced: true },
+  { name: 'step', label: 'Step', placeholder: '1', applies: sequence, frozen: true, advanced: true },
+  { name: 'max', label: 'Last value', placeholder: 'no limit', applies: sequence, advanced: true },
+  { name: 'year_starts', label: 'Year starts on', placeholder: '01-01', applies: resets, frozen: true, advanced: true },
+  { name: 'late', label: 'Keep periods open for', placeholder: 'such as 5d', applies: resets, advanced: true },
+  {
+    name: 'early',
+    label: 'Open periods early by',
+    placeholder: 'such as 10d',
+    applies: resets,
+    frozen: true,
+    advanced: true,
+  },
+  { name: 'retention', label: 'Keep documents for', placeholder: 'for ever, or such as 3650d', advanced: true },
+  { name: 'labels', label: 'Labels', type: 'lines', hint: 'One name=value per line.', advanced: true },
+];
+
+/** Settings that the form doesn't offer. They keep their values, and the preview needs them. */
+const OTHER_SETTINGS = /** @type {const} */ ([
+  'range_size_min',
+  'range_size_max',
+  'chronological',
+  'layout',
+  'workers',
+]);
+
+/** @type {FormValues} */
+export const NEW_VALUES = { kind: 'sequence', mode: 'range', reset: 'none' };
+
+/** @param {FormValues} values */
+export function applicableFields(values) {
+  return FIELDS.filter(({ applies }) => !applies || applies(values));
+}
+
+/**
+ * @param {Namespace} namespace
+ * @returns {FormValues}
+ */
+export function valuesOfRule(namespace) {
+  const texts = Object.entries(namespace).filter(([, value]) => typeof value === 'string');
+  const labels = Object.entries(namespace.labels).map((label) => label.join('='));
+  return { ...Object.fromEntries(texts), preset: namespace.layout?.preset ?? '', labels: labels.join('\n') };
+}
+
+/**
+ * @param {FormValues} values
+ * @param {Namespace} [stored] the rule that is being edited
+ * @returns {Record<string, unknown>}
+ */
+export function ruleOf(values, stored) {
+  const given = applicableFields(values).map(({ name }) => [name, values[name] || null]);
+  const { preset, labels, ...rule } = Object.fromEntries(given);
+  const others = Object.fromEntries(OTHER_SETTINGS.map((name) => [name, stored?.[name]]));
+  return {
+    ...others,
+    ...rule,
+    prefix: values.kind === 'typeid' ? (rule.prefix ?? '') : null,
+    layout: stored?.layout ?? (preset ? { preset } : null),
+    labels: parseLabels(labels ?? ''),
+  };
+}
+
+/**
+ * Returns a JSON merge patch with only what the user has changed.
+ * @param {FormValues} values
+ * @param {Namespace} stored
+ */
+export function patchOf(values, stored) {
+  const before = ruleOf(valuesOfRule(stored), stored);
+  const after = ruleOf(values, stored);
+  const changed = Object.keys({ ...before, ...after }).filter(
+    (name) => JSON.stringify(before[name] ?? null) !== JSON.stringify(after[name] ?? null),
+  );
+  const patch = Object.fromEntries(changed.map((name) => [name, after[name] ?? null]));
+  if (patch.labels) {
+    patch.labels = { ...Object.fromEntries(Object.keys(stored.labels).map((name) => [name, null])), ...patch.labels };
+  }
+  return patch;
+}
+
+/** @param {string} text */
+function parseLabels(text) {
+  const lines = text.split('\n').filter((line) => line.trim() !== '');
+  return Object.fromEntries(
+    lines.map((line) => {
+      const [name = '', ...value] = line.split('=');
+      return [name.trim(), value.join('=').trim()];
+    }),
+  );
+}

@@ -1,0 +1,75 @@
+// The list of transactions.
+
+/** @import { Transaction, TransactionPage } from '#api' */
+/** @import { Page, Resource, View } from '../core/view.js' */
+import { html } from 'lit-html';
+import { filters } from '../ui/form.js';
+import { code, NONE, relativeTime, time } from '../ui/format.js';
+import { transactionLink } from '../ui/links.js';
+import { badge, empty, loaded, tabs } from '../ui/parts.js';
+import { pagedTable } from '../ui/table.js';
+
+const STATES = ['open', 'committed', 'voided', 'expired', 'cancelled', 'unknown', 'any'];
+const REFRESH_MILLIS = 10_000;
+
+/** @param {string} current */
+export function transactionTabs(current) {
+  const links = [
+    { name: 'Transactions', page: '/transactions' },
+    { name: 'Compensations', page: '/compensations' },
+  ];
+  return tabs(links.map((link) => ({ ...link, current: link.page === current })));
+}
+
+/**
+ * @param {View} view
+ * @returns {Page}
+ */
+export function transactionsPage(view) {
+  const { state = 'open', namespace, page } = view.query;
+  /** @type {Resource<TransactionPage>} */
+  const list = view.load(
+    {
+      path: '/v1/transactions',
+      query: { state: state === 'any' ? null : state, namespace, page_token: page, limit: 50 },
+    },
+    { every: state === 'open' ? REFRESH_MILLIS : undefined },
+  );
+  return {
+    title: 'Transactions',
+    content: () => html`
+      ${transactionTabs('/transactions')}
+      <section class="card">
+        ${filters(view, [
+          { name: 'state', label: 'State', options: STATES, value: state },
+          { name: 'namespace', label: 'Namespace', placeholder: 'all' },
+        ])}
+        ${loaded(list, (value) =>
+          pagedTable({
+            name: 'Transactions',
+            rows: value.transactions,
+            next: value.next_page_token,
+            whenEmpty: empty(
+              state === 'any' ? 'No transactions' : `No ${state} transactions`,
+              'Change the filters, or search for a transaction by its id.',
+            ),
+            columns: [
+              ['Transaction', (row) => transactionLink(row.id)],
+              ['State', (row) => badge(row.state)],
+              ['Ref', (row) => code(row.ref), 'text'],
+              ['Reserves', reservations, 'text'],
+              ['Opened', (row) => time(row.opened_at)],
+              state === 'open'
+                ? ['Expires', (row) => relativeTime(row.expires_at)]
+                : ['Ended', (row) => time(row.ended_at)],
+            ],
+          }),
+        )}
+      </section>`,
+  };
+}
+
+/** @param {Transaction} transaction */
+function reservations({ reserved }) {
+  return reserved.map(({ count, namespace }) => `${count} of ${namespace}`).join(', ') || NONE;
+}

@@ -1,0 +1,116 @@
+// What surrounds every page: the menu, the search box and the account.
+
+/** @import { Page, View } from './core/view.js' */
+import { html, nothing } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { credential, curl, selectedTenant } from './core/api.js';
+import { href, navigate } from './core/router.js';
+import { currentTenant, session } from './core/session.js';
+import { allowedSections } from './routes.js';
+import { inform } from './ui/dialog.js';
+import { onSubmit } from './ui/form.js';
+import { icon } from './ui/icons.js';
+import { copyable } from './ui/parts.js';
+
+const THEME = 'tidemark.theme';
+
+/**
+ * @param {Page & { section?: string }} page
+ * @param {View} view
+ * @param {{ signIn: () => void, signOut: () => void }} account
+ */
+export function shell(page, view, account) {
+  return html`
+    <div class="shell">
+      <aside class="sidebar">
+        <button type="button" class="skip" @click=${focusHeading}>Skip to content</button>
+        <a class="brand" href=${href('')}><img src="/console/assets/icon.svg" alt="">Tidemark</a>
+        ${menu(page.section)}
+        <div class="secondary">
+          <a href="/docs">${icon('book')}<span>API reference</span></a>
+          <button type="button" @click=${toggleTheme}>${icon('theme')}<span>Switch theme</span></button>
+        </div>
+      </aside>
+      <header class="topbar">${searchBox(view)}${caller(account)}</header>
+      <main>
+        <header>
+          <h1 tabindex="-1"><bdi>${page.title}</bdi></h1>
+          <div class="actions">${commandsButton(view)}${page.actions?.()}</div>
+        </header>
+        ${keyed(location.pathname, page.content())}
+      </main>
+      <div id="toasts" role="status"></div>
+    </div>`;
+}
+
+/** @param {string | undefined} current */
+function menu(current) {
+  return html`
+    <nav aria-label="Main">
+      ${allowedSections().map(
+        ({ id, name, page }) =>
+          html`<a href=${href(page)} aria-current=${id === current ? 'page' : nothing}>${icon(id)}${name}</a>`,
+      )}
+    </nav>`;
+}
+
+/** @param {View} view */
+function searchBox(view) {
+  return html`
+    <form role="search" @submit=${onSubmit(({ q }) => navigate(href('/search', { q })))}>
+      ${icon('search')}
+      <input id="search" name="q" type="search" .value=${view.query.q ?? ''} autocomplete="off" spellcheck="false"
+        aria-label="Search" aria-keyshortcuts="/" placeholder="Paste an ID, ref, transaction or request id">
+      <kbd aria-hidden="true">/</kbd>
+    </form>`;
+}
+
+/** @param {{ signIn: () => void, signOut: () => void }} account */
+function caller({ signIn, signOut }) {
+  const [who, action, listener] = credential.get()
+    ? [session.caller?.principal, 'Sign out', signOut]
+    : ['No key needed', 'Sign in', signIn];
+  return html`
+    <div class="account">
+      <div><strong>${who}</strong><small>Tenant <bdi>${currentTenant()}</bdi></small></div>
+      ${selectedTenant() ? html`<a class="button" href=${href('', { tenant: null })}>Leave tenant</a>` : nothing}
+      <button type="button" @click=${listener}>${action}</button>
+    </div>`;
+}
+
+/** @param {View} view */
+function commandsButton(view) {
+  if (view.requests.length === 0) return nothing;
+  const show = () =>
+    inform(
+      'This view as commands',
+      view.requests.map((request) => copyable(curl(request))),
+    );
+  return html`<button type="button" class="quiet" @click=${show}>${icon('terminal')}Show curl</button>`;
+}
+
+/** Tells keyboards and screen readers where the new page begins. */
+export function focusHeading() {
+  document.querySelector('h1')?.focus();
+}
+
+/** Applies the chosen theme. Without a choice, the system's applies. */
+export function applyTheme() {
+  document.documentElement.style.colorScheme = localStorage.getItem(THEME) ?? '';
+}
+
+function toggleTheme() {
+  const system = matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
+  if ((localStorage.getItem(THEME) ?? system) !== system) localStorage.removeItem(THEME);
+  else localStorage.setItem(THEME, system === 'dark' ? 'light' : 'dark');
+  applyTheme();
+}
+
+/** @param {KeyboardEvent} event */
+export function focusSearchOnSlash(event) {
+  const typing = event.target instanceof Element && event.target.closest('input, textarea, select, dialog');
+  if (event.key === '/' && !typing && !event.ctrlKey && !event.metaKey) {
+    event.preventDefault();
+    document.getElementById('search')?.focus();
+  }
+}

@@ -1,0 +1,97 @@
+// Modal dialogs and short confirmations.
+
+/** @import { ApiRequest } from '../core/api.js' */
+/** @import { Field, FormValues } from './form.js' */
+import { html, nothing, render } from 'lit-html';
+import { ApiError, call } from '../core/api.js';
+import { field, onSubmit } from './form.js';
+import { failure } from './parts.js';
+
+const TOAST_MILLIS = 6000;
+
+/**
+ * Opens a dialog that removes itself when it is closed.
+ * @param {(dialog: HTMLDialogElement) => void} draw
+ * @returns {Promise<void>} resolved when it is closed
+ */
+function open(draw) {
+  const dialog = document.createElement('dialog');
+  dialog.setAttribute('aria-labelledby', 'dialog-title');
+  document.body.append(dialog);
+  draw(dialog);
+  dialog.showModal();
+  return new Promise((resolve) => dialog.addEventListener('close', () => resolve(dialog.remove())));
+}
+
+/**
+ * @param {string} title
+ * @param {unknown} content
+ */
+export function inform(title, content) {
+  return open((dialog) =>
+    render(
+      html`
+        <h2 id="dialog-title">${title}</h2>
+        ${content}
+        <div class="actions"><button type="button" class="primary" @click=${() => dialog.close()}>Close</button></div>`,
+      dialog,
+    ),
+  );
+}
+
+/**
+ * Asks before a change, and makes it. After an error the dialog stays open and shows it.
+ * @template T
+ * @param {object} question
+ * @param {string} question.title
+ * @param {unknown} [question.text] the consequences
+ * @param {Field[]} [question.fields]
+ * @param {string} question.confirm the label of the button
+ * @param {boolean} [question.destructive]
+ * @param {(values: FormValues) => ApiRequest} question.request may throw an ApiError
+ * @returns {Promise<T | undefined>} the response, unless the user declined
+ */
+export async function ask({ title, text, fields = [], confirm, destructive, request }) {
+  /** @type {Promise<T> | undefined} */
+  let response;
+  await open(function draw(dialog, busy = false, /** @type {ApiError=} */ error = undefined) {
+    /** @param {FormValues} values */
+    async function submit(values) {
+      draw(dialog, true);
+      try {
+        response = call(request(values));
+        await response;
+        dialog.close();
+      } catch (thrown) {
+        if (dialog.open) draw(dialog, false, ApiError.of(thrown));
+        else toast(ApiError.of(thrown).message);
+      }
+    }
+    render(
+      html`
+        <form @submit=${onSubmit(submit)}>
+          <h2 id="dialog-title">${title}</h2>
+          ${text ? html`<p>${text}</p>` : nothing}
+          ${fields.map((each) => field(each, 'dialog'))}
+          ${failure(error)}
+          <div class="actions">
+            <button type="button" @click=${() => dialog.close()}>Back</button>
+            <button type="submit" class=${destructive ? 'danger' : 'primary'} ?disabled=${busy}>${confirm}</button>
+          </div>
+        </form>`,
+      dialog,
+    );
+  });
+  // Closing the dialog doesn't stop a request that is under way, so its result still counts.
+  return response?.catch(() => undefined);
+}
+
+/**
+ * Shows a message for a few seconds. Screen readers announce it.
+ * @param {string} message
+ */
+export function toast(message) {
+  const element = Object.assign(document.createElement('p'), { textContent: message });
+  document.getElementById('toasts')?.append(element);
+  setTimeout(() => element.remove(), TOAST_MILLIS);
+}

@@ -1,0 +1,26 @@
+// Links to the pages of objects. Without the permission for a page, they are plain text.
+
+import { html } from 'lit-html';
+import { path } from '../core/api.js';
+import { href } from '../core/router.js';
+import { can } from '../core/session.js';
+import { code, NONE } from './format.js';
+
+/** @param {string | null | undefined} name */
+export function namespaceLink(name) {
+  if (!name || !can('read', name)) return name ?? NONE;
+  return html`<a href=${href(path`/namespaces/${name}`)}>${name}</a>`;
+}
+
+/** @param {string | null | undefined} id */
+export function transactionLink(id) {
+  return id ? html`<a href=${href(path`/transactions/${id}`)}>${code(id)}</a>` : NONE;
+}
+
+/**
+ * @param {string | null | undefined} text
+ * @param {string} [namespace]
+ */
+export function searchLink(text, namespace) {
+  return text ? html`<a href=${href('/search', { q: text, namespace })}>${code(text)}</a>` : NONE;
+}
