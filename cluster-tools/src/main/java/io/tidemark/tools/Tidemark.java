@@ -19,6 +19,7 @@ import io.tidemark.tools.encryption.EncryptionCommand;
 import io.tidemark.tools.event.EventsCommand;
 import io.tidemark.tools.ids.DecodeCommand;
 import io.tidemark.tools.ids.GenerateCommand;
+import io.tidemark.tools.ids.SearchCommand;
 import io.tidemark.tools.kubernetes.KubernetesCommand;
 import io.tidemark.tools.lease.LeaseCommand;
 import io.tidemark.tools.namespace.GapsCommand;
@@ -120,6 +121,7 @@ public final class Tidemark implements Runnable {
       case "demo" -> new DemoCommand(environment);
       case "generate" -> new GenerateCommand();
       case "decode" -> new DecodeCommand();
+      case "search" -> new SearchCommand();
       case "tx" -> new TransactionCommand();
       case "documents" -> new DocumentsCommand();
       case "gaps" -> new GapsCommand();

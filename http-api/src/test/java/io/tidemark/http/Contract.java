@@ -130,6 +130,8 @@ final class Contract {
         ((ObjectNode) schema).put("additionalProperties", false);
       }
     }
+    // Each action adds fields of its own.
+    ((ObjectNode) schemas.at("/schemas/Event")).put("additionalProperties", true);
     // Deliberately undocumented.
     ((ObjectNode) schemas.at("/schemas/Version/properties")).putObject("java");
     return JsonNodeFactory.instance.objectNode().set("components", schemas);

@@ -56,6 +56,7 @@ import io.tidemark.node.service.Namespaces.Change;
 import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
+import io.tidemark.node.service.Search;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
@@ -143,6 +144,7 @@ final class FakeNode
   volatile @Nullable Overview overview;
   volatile List<NodeTraffic> traffic = List.of();
   volatile List<Reading> readings = List.of();
+  volatile Search.Found found = new Search.Found(List.of(), List.of(), true);
 
   /** Whom leadership was to be handed to. */
   final Queue<Optional<NodeName>> transfers = new ConcurrentLinkedQueue<>();
@@ -238,6 +240,14 @@ final class FakeNode
   @Override
   public Events events() {
     return events;
+  }
+
+  @Override
+  public Search search() {
+    return (context, _, _) -> {
+      Problem denial = denial(context);
+      return denial == null ? Result.of(found) : Result.failure(denial);
+    };
   }
 
   @Override

@@ -89,6 +89,7 @@ final class RequestContextTest {
         "POST   | /v1/destinations/shop/rotate       | {}",
         "DELETE | /v1/destinations/shop              | -",
         "GET    | /v1/ids/17                         | -",
+        "GET    | /v1/search?q=7                     | -",
         "POST   | /v1/ids/decode                     | {\"id\":\"17\"}",
         "GET    | /v1/cluster                        | -",
         "GET    | /v1/cluster/findings          | -",

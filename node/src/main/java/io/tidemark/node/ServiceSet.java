@@ -16,6 +16,7 @@ import io.tidemark.node.service.Imports;
 import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Search;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
@@ -32,6 +33,7 @@ record ServiceSet(
     Gaps gaps,
     Leases leases,
     Events events,
+    Search search,
     ClusterOperations operations,
     ClusterMembership membership,
     ClusterLimits limits,

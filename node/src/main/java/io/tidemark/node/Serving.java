@@ -63,6 +63,7 @@ import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.node.process.Registration;
 import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.search.SearchService;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.transaction.GapService;
@@ -238,11 +239,12 @@ public final class Serving {
             printing,
             random::nextLong,
             request -> issuing.issue(request, IdIssuing.BlockingRunner.CALLING_THREAD).join());
+    DecodingService decoding = new DecodingService(state, leaderTracker, log, printing);
     this.services =
         new ServiceSet(
             namespaces,
             new MarkService(commands, peers, state, quorumRead, leaderTracker, wall, printing),
-            new DecodingService(state, leaderTracker, log, printing),
+            decoding,
             new DocumentService(commands, state, quorumRead, leaderTracker, printing),
             new ImportService(commands, state, quorumRead, leaderTracker, shares, disk, printing),
             new GuardedTransactions(transactions, access.authorizer()),
@@ -250,6 +252,7 @@ public final class Serving {
             new LeaseService(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),
             new EventService(
                 commands, state, quorumRead, leaderTracker, access::signCheckpoint, nanos),
+            new SearchService(state, quorumRead, leaderTracker, decoding, printing),
             new OperationsService(
                 commands,
                 log,

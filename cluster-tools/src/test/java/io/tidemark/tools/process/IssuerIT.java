@@ -37,6 +37,7 @@ final class IssuerIT {
     start();
     issueEverywhere(cluster.everyone());
     checkForwardedRequests();
+    checkSearch();
     checkNetworksAndRevocation();
     checkStatusRoutes();
     checkClients();
@@ -122,6 +123,24 @@ final class IssuerIT {
                     .filter(node -> node.path("ids").asLong() > 0)
                     .count()
                 == 5);
+  }
+
+  private void checkSearch() {
+    assertTrue(
+        post(first, "/generate", root, "{\"namespace\":\"it-monotonic\",\"ref\":\"lost one\"}")
+            .ok());
+    JsonNode found =
+        second.call("GET", "/v1/search?q=%22lost+one%22", RealNode.showing(root), null).json();
+    assertEquals("it-monotonic", found.at("/matches/0/namespace").asText(), found::toString);
+    assertTrue(found.at("/matches/0/by").asText().startsWith("key:"), found::toString);
+    Answer events =
+        second.call(
+            "GET",
+            "/v1/events?order=newest&action=namespace&limit=1",
+            RealNode.showing(root),
+            null);
+    assertEquals("namespace.created", events.json().path("action").asText());
+    assertEquals("true", events.header("Tidemark-More"));
   }
 
   private void checkForwardedRequests() {

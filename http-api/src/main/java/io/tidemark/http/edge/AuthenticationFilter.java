@@ -66,7 +66,7 @@ final class AuthenticationFilter {
         route
             .getAnnotationMetadata()
             .enumValues(RequiresPermission.class, "or", Permission.class)) {
-      if (caller.may(other, namespace)) {
+      if (caller.grants().allow(other, namespace == null ? null : namespace.value())) {
         permission = other;
       }
     }

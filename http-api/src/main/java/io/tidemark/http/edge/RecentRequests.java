@@ -1,6 +1,8 @@
 package io.tidemark.http.edge;
 
 import io.tidemark.access.Redaction;
+import io.tidemark.http.api.cluster.LoggedRequest;
+import io.tidemark.http.json.ApiJson;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -59,6 +61,18 @@ public final class RecentRequests {
     @Override
     public String path() {
       return Redaction.apply(path);
+    }
+
+    /** Returns the request as the API reports it. */
+    public LoggedRequest logged() {
+      return new LoggedRequest(
+          time,
+          id,
+          ApiJson.emptyToNull(principal),
+          method,
+          path(),
+          status,
+          micros < 0 ? null : micros);
     }
   }
 

@@ -32,6 +32,7 @@ import io.tidemark.http.api.ProblemDetails;
       @Tag(
           name = "IDs",
           description = "Issue and decode IDs, and look up the numbers of documents."),
+      @Tag(name = "Search", description = "Find out what an ID, a ref or a request id stands for."),
       @Tag(name = "Namespaces", description = "Manage the rules by which IDs are generated."),
       @Tag(
           name = "Transactions",

@@ -21,6 +21,7 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Decoding;
+import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -98,7 +99,8 @@ public final class DecodingService implements Decoding {
         view -> {
           Provenance provenance = new Provenance(new Ownership(view, caller, stale));
           if (namespace.isEmpty()) {
-            Result<List<Reading>> result = anywhere(provenance, caller, id);
+            Result<List<Reading>> result =
+                anywhere(provenance, TemplateDecoding.sequences(provenance, caller), id);
             return new Lookup(result, false, provenance.mayBeBehind() || isDenied(result));
           }
           NamespaceRecord stored =
@@ -115,6 +117,25 @@ public final class DecodingService implements Decoding {
           boolean mayBeNewer = isDenied(result) && TemplateDecoding.isTemplated(stored);
           return new Lookup(result, false, provenance.mayBeBehind() || mayBeNewer);
         });
+  }
+
+  /** Decodes by format only, in state that the caller has confirmed. */
+  public List<Reading> byFormat(View view, Caller caller, String text) {
+    return orNone(anywhere(new Provenance(new Ownership(view, caller, false)), List.of(), text));
+  }
+
+  /** Decodes with a namespace's rule, in state that the caller has confirmed. */
+  public Optional<Reading> byRule(
+      View view, Caller caller, NamespaceRecord namespace, String text) {
+    return orNone(within(new Provenance(new Ownership(view, caller, false)), namespace, text))
+        .stream()
+        .findFirst();
+  }
+
+  private static List<Reading> orNone(Result<List<Reading>> result) {
+    return result instanceof Result.Success<List<Reading>>(List<Reading> readings)
+        ? readings
+        : List.of();
   }
 
   private static boolean isDenied(Result<?> result) {
@@ -156,8 +177,9 @@ public final class DecodingService implements Decoding {
                 ExpectedForm.of(rule, now)));
   }
 
-  /** Decodes by format, and with the templates of all namespaces. */
-  private Result<List<Reading>> anywhere(Provenance provenance, Caller caller, String text) {
+  /** Decodes by format, and with the rules of the given sequences. */
+  private Result<List<Reading>> anywhere(
+      Provenance provenance, List<NamespaceRecord> sequences, String text) {
     List<Reading> readings = new ArrayList<>();
     for (Reading reading : recognized(provenance, null, text)) {
       String id = KindSpelling.of(reading.kind(), null, text).stream().findFirst().orElse(text);
@@ -165,7 +187,7 @@ public final class DecodingService implements Decoding {
     }
     // A number may also be an ID whose leading zeros a spreadsheet removed.
     boolean isNumber = CopiedText.isDigits(text);
-    List<NamespaceRecord> sequences = TemplateDecoding.sequences(provenance, caller);
+
     List<Reading> printed =
         templates.candidates(provenance, sequences, text, isNumber || readings.isEmpty());
     boolean isId = !readings.isEmpty() || !printed.stream().allMatch(DecodingService::isRespelled);

@@ -25,7 +25,12 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /** Converts the entries of one namespace's register to documents, one per ID. */
-record DocumentPrinting(View view, NamespaceRecord namespace, SequencePrinting printing) {
+public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePrinting printing) {
+
+  /** Returns the document of one of an entry's IDs. */
+  public Documents.Document at(Document entry, int index) {
+    return documents(entry, index, index + 1).getFirst();
+  }
 
   static State state(Document entry) {
     return entry.cancelled() ? State.CANCELLED : State.ISSUED;

@@ -30,6 +30,8 @@ public interface ServingNode {
   /** Returns the audit log service. */
   Events events();
 
+  Search search();
+
   /** Returns the service for administrative operations. */
   ClusterOperations operations();
 

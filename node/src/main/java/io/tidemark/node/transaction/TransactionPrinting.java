@@ -16,11 +16,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Builds the status of transactions, with their numbers formatted as IDs. */
-final class TransactionPrinting {
+public final class TransactionPrinting {
 
   private final SequencePrinting printing;
 
-  TransactionPrinting(SequencePrinting printing) {
+  public TransactionPrinting(SequencePrinting printing) {
     this.printing = printing;
   }
 
@@ -41,7 +41,8 @@ final class TransactionPrinting {
             });
   }
 
-  TransactionStatus status(View view, TenantId tenant, TransactionRecord row, boolean replayed) {
+  public TransactionStatus status(
+      View view, TenantId tenant, TransactionRecord row, boolean replayed) {
     long served = AgeRecord.servedMillis(view);
     TransactionState state = row.stateAt(served);
     long now = view.cluster().replicatedTimeMillis();

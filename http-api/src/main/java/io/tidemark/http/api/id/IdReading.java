@@ -97,7 +97,7 @@ public record IdReading(
    */
   public record TransactionOfId(String id, @Schema(oneOf = TransactionState.class) String state) {}
 
-  static IdReading of(Reading reading) {
+  public static IdReading of(Reading reading) {
     return reading instanceof Reading.Respelled(String id, Reading meant)
         ? of(meant, id)
         : of(reading, null);

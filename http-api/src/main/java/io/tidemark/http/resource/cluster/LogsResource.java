@@ -136,16 +136,7 @@ final class LogsResource {
   }
 
   private static String line(Request request) {
-    LoggedRequest logged =
-        new LoggedRequest(
-            request.time(),
-            request.id(),
-            ApiJson.emptyToNull(request.principal()),
-            request.method(),
-            request.path(),
-            request.status(),
-            request.micros() < 0 ? null : request.micros());
-    return new String(ApiJson.write(logged), StandardCharsets.UTF_8) + "\n";
+    return new String(ApiJson.write(request.logged()), StandardCharsets.UTF_8) + "\n";
   }
 
   private static String row(Request request) {

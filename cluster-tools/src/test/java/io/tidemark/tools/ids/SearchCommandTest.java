@@ -1,0 +1,41 @@
+package io.tidemark.tools.ids;
+
+import static io.tidemark.tools.CommandRun.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.FakeNode;
+import org.junit.jupiter.api.Test;
+
+final class SearchCommandTest {
+
+  private static final String FOUND =
+      """
+      {"query":"a b","complete":false,"matches":[\
+      {"type":"document","namespace":"invoices","by":"key:shop","document":{"ref":"a b","id":"INV-7",\
+      "bound_at":"2026-12-22T10:00:00Z","state":"cancelled","date":"2026-12-22"}},\
+      {"type":"id","reading":{"kind":"uuid4"}},{"type":"request"}],\
+      "events":[{"time":"2026-12-22T11:00:00Z","action":"document.cancelled","number":"7"}]}\
+      """;
+
+  @Test
+  void matchesAndEventsArePrintedWithAWarningIfSomeMayBeMissing() {
+    try (FakeNode node = FakeNode.answering(200, FOUND)) {
+      CommandRun table = run("search", "a b", "--namespace", "invoices", "--endpoints", node.url());
+      assertEquals(0, table.exit(), table::err);
+      assertTrue(
+          table
+              .out()
+              .replaceAll(" +", " ")
+              .contains("document invoices INV-7 a b cancelled 2026-12-22T10:00:00Z key:shop"),
+          table::out);
+      assertTrue(table.out().contains("document.cancelled"), table::out);
+      assertTrue(table.err().contains("--namespace"), table::err);
+      assertEquals(
+          "GET /v1/search?q=a+b&namespace=invoices application/json", node.calls().getFirst());
+      assertEquals(
+          FOUND, run("search", "a b", "-o", "json", "--endpoints", node.url()).out().strip());
+    }
+  }
+}

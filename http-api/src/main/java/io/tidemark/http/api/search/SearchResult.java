@@ -1,0 +1,21 @@
+package io.tidemark.http.api.search;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.http.api.event.Event;
+import java.util.List;
+
+/**
+ * The result of a search.
+ *
+ * @param query the text, without the blanks around it
+ * @param complete false if a limit ended the search early, so that matches or events may be missing
+ * @param matches what the text stands for, the most certain first
+ * @param events the events of the matches with all their fields, newest first
+ */
+public record SearchResult(
+    String query,
+    boolean complete,
+    List<SearchMatch> matches,
+    @ArraySchema(schema = @Schema(implementation = Event.class)) List<JsonNode> events) {}

@@ -1,0 +1,5 @@
+/** The response of a search. */
+@NullMarked
+package io.tidemark.http.api.search;
+
+import org.jspecify.annotations.NullMarked;

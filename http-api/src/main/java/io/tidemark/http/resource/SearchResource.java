@@ -1,0 +1,97 @@
+package io.tidemark.http.resource;
+
+import static io.tidemark.http.problem.ApiError.valueOrThrow;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.QueryValue;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.search.SearchMatch;
+import io.tidemark.http.api.search.SearchResult;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.RecentRequests;
+import io.tidemark.http.edge.Requests;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.layout.CopiedText;
+import io.tidemark.node.service.Events;
+import io.tidemark.node.service.Search;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/search}: what a pasted text stands for. */
+@Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Search")
+final class SearchResource {
+
+  private static final int LENGTH_MAX = 512;
+
+  /** A client that retries sends the same request id several times. */
+  private static final int REQUESTS_MAX = 10;
+
+  private final Services services;
+
+  SearchResource(Services services) {
+    this.services = services;
+  }
+
+  /**
+   * Find an ID, a document, a transaction or a request. Any role may search, and finds only what it
+   * may read.
+   *
+   * @param q an ID, a document's number or ref, a transaction's id or ref, or a request id
+   * @param namespace look only in this namespace
+   */
+  @Get("/v1/search")
+  @RequiresPermission(
+      value = Permission.READ,
+      or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP})
+  SearchResult search(
+      Exchange exchange, @QueryValue @Nullable String q, @QueryValue @Nullable String namespace)
+      throws ApiErrorException {
+    if (q == null || q.isBlank() || q.length() > LENGTH_MAX) {
+      throw ApiError.invalid(
+              "q", "must be the text to search for, with 1 to %d characters".formatted(LENGTH_MAX))
+          .asException();
+    }
+    Optional<NamespaceName> only = Requests.namespace("namespace", namespace);
+    Search.Found found = valueOrThrow(services.open().search().find(exchange.context(), q, only));
+    List<SearchMatch> matches = new ArrayList<>();
+    if (only.isEmpty() && exchange.context().caller().may(Permission.OPERATE, null)) {
+      List<String> forms = CopiedText.forms(q);
+      RecentRequests.PROCESS
+          .latest(request -> forms.contains(request.id()), REQUESTS_MAX)
+          .forEach(request -> matches.add(SearchMatch.of(request.logged())));
+    }
+    boolean isLogged = !matches.isEmpty();
+    matches.addAll(
+        0,
+        found.matches().stream()
+            .filter(match -> !(isLogged && match instanceof Search.Match.OfRequest))
+            .map(SearchMatch::of)
+            .toList());
+    return new SearchResult(
+        q.strip(),
+        found.complete(),
+        matches,
+        found.events().stream().map(SearchResource::json).toList());
+  }
+
+  private static JsonNode json(Events.Event event) {
+    try {
+      return ApiJson.MAPPER.readTree(event.line());
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException("event %s is not JSON".formatted(event.id()), e);
+    }
+  }
+}
