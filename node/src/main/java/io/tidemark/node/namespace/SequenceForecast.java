@@ -39,6 +39,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
@@ -105,7 +106,7 @@ public final class SequenceForecast {
             demand
                 .exhausted(left)
                 .filter(end -> end.toEpochMilli() < span.get().window().endMillis()),
-            demand.perSecond());
+            namespace.isGapless() ? OptionalDouble.empty() : OptionalDouble.of(demand.perSecond()));
     return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held);
   }
 

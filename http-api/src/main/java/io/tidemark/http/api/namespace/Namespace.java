@@ -149,7 +149,8 @@ public record Namespace(
    * @param period the current period
    * @param valuesLeft values left in the current period
    * @param exhaustedAt when the namespace runs out of IDs
-   * @param perSecond values reserved per second, averaged over up to five minutes
+   * @param perSecond values reserved per second, averaged over up to five minutes, without those
+   *     for refs and transactions; null for a gapless sequence
    */
   public record SequenceUsage(
       @Nullable String period,
@@ -162,7 +163,9 @@ public record Namespace(
           line.period().orElse(null),
           line.left(),
           line.exhausted().orElse(null),
-          Math.round(line.perSecond() * 1e3) / 1e3);
+          line.perSecond().isPresent()
+              ? Math.round(line.perSecond().getAsDouble() * 1e3) / 1e3
+              : null);
     }
   }
 
