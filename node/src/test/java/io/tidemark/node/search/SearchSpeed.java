@@ -41,6 +41,8 @@ import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.HybridStore;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -91,15 +93,11 @@ final class SearchSpeed {
               new DecodingService(state, node.sight, node.log, node.context.printing()),
               node.context.printing());
       for (String text : List.of("INV-000001", "order-1", "1", "84f9bb11c929014a-1")) {
-        report(text, () -> get(later(() -> search.find(SHOP, text, Optional.empty()))));
+        report(text, () -> search.find(SHOP, text, Optional.empty()));
       }
       report(
           "order-1 in books",
-          () ->
-              get(
-                  later(
-                      () ->
-                          search.find(SHOP, "order-1", Optional.of(new NamespaceName("books"))))));
+          () -> search.find(SHOP, "order-1", Optional.of(new NamespaceName("books"))));
       EventFilter filter = new EventFilter("key", "", "", "", null, null);
       report(
           "a page of filtered events",
@@ -112,13 +110,14 @@ final class SearchSpeed {
   }
 
   private static void report(String name, Supplier<?> work) {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long[] millis = new long[5];
     for (int i = 0; i < millis.length; i++) {
-      long start = System.nanoTime();
+      long start = threads.getCurrentThreadCpuTime();
       var _ = work.get();
-      millis[i] = (System.nanoTime() - start) / 1_000_000;
+      millis[i] = (threads.getCurrentThreadCpuTime() - start) / 1_000_000;
     }
-    System.out.printf("MEASURED %s: %s ms%n", name, Arrays.toString(millis));
+    System.out.printf("MEASURED %s: %s ms of CPU time%n", name, Arrays.toString(millis));
   }
 
   /** Adds sequences that have issued IDs, each with a template of its own. */
