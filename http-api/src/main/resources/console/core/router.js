@@ -46,9 +46,9 @@ export function navigate(url, { replace = false } = {}) {
 export function onNavigation(listener) {
   addEventListener('popstate', listener);
   addEventListener('click', (event) => {
-    const url = event.target instanceof Element && event.target.closest('a')?.getAttribute('href');
+    const url = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : null;
     const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
-    if (url && url.startsWith(BASE) && !opensElsewhere) {
+    if (url?.startsWith(BASE) && !opensElsewhere) {
       event.preventDefault();
       navigate(url);
     }
