@@ -17,26 +17,26 @@
  * @returns {Sample}
  */
 export function sampleBetween(before, after) {
-  const elapsedSeconds = (Date.parse(after.time) - Date.parse(before.time)) / 1000;
   /** @type {number | null} */
-  let ids = null;
+  let idsPerSecond = null;
   /** @type {Map<number, number>} */
   const requestsUpTo = new Map();
   for (const node of after.nodes) {
-    const earlier = before.nodes.find((each) => each.name === node.name);
-    if (!earlier || Number(node.requests) < Number(earlier.requests) || Number(node.ids) < Number(earlier.ids))
-      continue;
-    ids = (ids ?? 0) + Number(node.ids) - Number(earlier.ids);
+    const earlier = before.nodes.find((each) => each.name === node.name && each.incarnation === node.incarnation);
+    if (!earlier || node.requests < earlier.requests || node.ids < earlier.ids) continue;
+    const elapsedSeconds = (Date.parse(node.time) - Date.parse(earlier.time)) / 1000;
+    if (elapsedSeconds <= 0) continue;
+    idsPerSecond = (idsPerSecond ?? 0) + (node.ids - earlier.ids) / elapsedSeconds;
     node.latency_buckets.forEach((bucket, index) => {
       const bound = bucket.le_micros ?? Infinity;
-      const added = Number(bucket.count) - Number(earlier.latency_buckets[index]?.count ?? 0);
+      const added = bucket.count - (earlier.latency_buckets[index]?.count ?? 0);
       requestsUpTo.set(bound, (requestsUpTo.get(bound) ?? 0) + added);
     });
   }
   const buckets = [...requestsUpTo].sort(([a], [b]) => a - b);
   return {
     seconds: Date.parse(after.time) / 1000,
-    idsPerSecond: ids === null || elapsedSeconds <= 0 ? null : ids / elapsedSeconds,
+    idsPerSecond,
     medianMillis: quantileMillis(buckets, 0.5),
     p99Millis: quantileMillis(buckets, 0.99),
   };

@@ -1,11 +1,11 @@
 // Who is signed in, and what they may do. This only decides what to offer; the API enforces it.
 
-/** @import { Caller } from '#api' */
+/** @import { CallerIdentity } from '#api' */
 import { ApiError, call, credential, selectedTenant } from './api.js';
 
 /** @typedef {'issue' | 'read' | 'manage' | 'audit' | 'keys' | 'monitor' | 'operate' | 'root'} Permission */
 
-/** @type {{ caller: Caller | null }} */
+/** @type {{ caller: CallerIdentity | null }} */
 export const session = { caller: null };
 
 /** Asks the node who the stored credential belongs to. */

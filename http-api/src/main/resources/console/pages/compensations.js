@@ -73,7 +73,7 @@ export function lastAttempt({ attempts, last_status: status, reason, next_attemp
     status && `status ${status}`,
     reason,
   ];
-  return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`Next attempt ${relativeTime(next)}` : nothing}`;
+  return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`<div>Next attempt ${relativeTime(next)}</div>` : nothing}`;
 }
 
 /**

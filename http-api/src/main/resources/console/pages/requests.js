@@ -25,7 +25,7 @@ export function requestsPage(view) {
       query: { path, status, request_id, since, limit: LIMIT },
       headers: { Accept: 'application/x-ndjson' },
     },
-    { read: jsonLines },
+    { read: (response) => jsonLines(response) },
   );
   return {
     title: 'Recent requests',

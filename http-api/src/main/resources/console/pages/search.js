@@ -1,14 +1,19 @@
 // Answers "what is this ID?" for IDs, refs, transaction ids and request ids.
 
-/** @import { IdReading, LoggedRequest, SearchMatch, SearchResult } from '#api' */
+/** @import { Document as IssuedDocument, IdReading, LoggedRequest, SearchMatch, SearchResult } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
+import { path } from '../core/api.js';
+import { href } from '../core/router.js';
+import { can } from '../core/session.js';
 import { code, count, millis, time } from '../ui/format.js';
 import { namespaceLink, transactionLink } from '../ui/links.js';
 import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
 import { eventsTable } from './audit.js';
 import { cancelButton } from './documents.js';
 import { transactionFacts } from './transaction.js';
+
+const UNPROVEN = 'Only IDs with a ref or a transaction are recorded, so this does not prove that it was issued.';
 
 /**
  * @param {View} view
@@ -46,7 +51,7 @@ function results({ query, matches, events, complete }, reload) {
  */
 function match(found, reload) {
   const { reading, document, transaction, request } = found;
-  if (found.type === 'request' && request) return requestCard(request);
+  if (found.type === 'request') return request ? requestCard(request) : nothing; // Otherwise only its events are known.
   if (found.type === 'transaction' && transaction) {
     return card(
       html`Transaction ${transactionLink(transaction.id)}`,
@@ -56,24 +61,36 @@ function match(found, reload) {
   }
   const namespace = found.namespace ?? reading?.namespace;
   const state = document?.state ?? reading?.state;
+  const unproven = !state && !reading?.range;
   const cancel =
     namespace && document
       ? cancelButton(namespace, { ...document, transaction: reading?.transaction?.id }, reload)
       : nothing;
   return card(
     document ? html`Document ${code(document.id)}` : `ID of kind ${reading?.kind}`,
-    facts({
+    html`${unproven ? notice('info', 'This text has the form of an ID', UNPROVEN) : nothing}${facts({
       Namespace: namespaceLink(namespace),
-      Ref: code(document?.ref ?? reading?.ref),
+      Ref: code(document?.ref || reading?.ref),
       'Document date': document?.date ?? reading?.date,
       Issued: time(document?.bound_at ?? reading?.issued_at),
-      'Issued by': code(reading?.by),
+      'Issued by': code(found.by ?? reading?.by),
       Period: document?.period ?? reading?.period,
       Series: document?.series ?? reading?.series,
       ...readingFacts(reading ?? {}),
-    }),
-    html`${state ? badge(state) : nothing}${cancel}`,
+    })}`,
+    html`${state ? badge(state) : nothing}${namespace && document ? registerButton(namespace, document) : nothing}${cancel}`,
   );
+}
+
+/**
+ * Leads to the document's period and series, where the gap report has the reason for a cancellation.
+ * @param {string} namespace
+ * @param {IssuedDocument} document
+ */
+function registerButton(namespace, { period, series, date }) {
+  if (!can('read', namespace)) return nothing;
+  const url = href(path`/documents/${namespace}`, { period, series, from: date, to: date });
+  return html`<a class="button" href=${url}>Show in register</a>`;
 }
 
 /** @param {IdReading} reading */

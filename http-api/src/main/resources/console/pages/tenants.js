@@ -12,7 +12,7 @@ import { loaded } from '../ui/parts.js';
 import { table } from '../ui/table.js';
 import { accessTabs } from './keys.js';
 
-/** @type {[name: keyof Tenant['limits'], label: string][]} */
+/** @type {[name: 'ids_per_second' | 'ids_per_day' | 'namespaces', label: string][]} */
 const QUOTAS = [
   ['ids_per_second', 'IDs per second'],
   ['ids_per_day', 'IDs per day'],

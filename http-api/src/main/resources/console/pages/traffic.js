@@ -49,10 +49,11 @@ export function trafficCharts(view) {
     const now = traffic.error ? undefined : samples.at(-1);
     /** @param {string} value */
     const figure = (value) => html`<span class="figure">${traffic.error ? 'Unavailable' : value}</span>`;
+    const p99 = html`<span class="muted">p99</span>${figure(millis(now?.p99Millis))}`;
     return html`
       <div class="columns">
         ${card('IDs per second', rate.element, figure(compact(now?.idsPerSecond)))}
-        ${card('Latency in the node', latency.element, html`<span class="muted">median</span>${figure(millis(now?.medianMillis))}`)}
+        ${card(html`Latency <span class="muted">· waiting for the cluster</span>`, latency.element, p99)}
       </div>`;
   };
 }

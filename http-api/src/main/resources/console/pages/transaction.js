@@ -1,16 +1,16 @@
 // One transaction: its numbers, and a timeline with its compensations.
 
-/** @import { Compensation, CompensationPage, SearchResult, Transaction } from '#api' */
+/** @import { Compensation, CompensationPage, Transaction } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
+import { href } from '../core/router.js';
 import { can } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
 import { code, count, NONE, relativeTime, time } from '../ui/format.js';
 import { namespaceLink, searchLink } from '../ui/links.js';
 import { badge, card, facts, failure, loaded } from '../ui/parts.js';
 import { table } from '../ui/table.js';
-import { eventsTable } from './audit.js';
 import { compensationButtons, lastAttempt } from './compensations.js';
 
 const REFRESH_MILLIS = 5000;
@@ -28,16 +28,17 @@ export function transactionPage(view, id) {
   const compensations = can('read')
     ? view.load({ path: '/v1/compensations', query: { transaction: id, limit: 1000 } }, { every: REFRESH_MILLIS })
     : undefined;
-  /** @type {Resource<SearchResult> | undefined} */
-  const related = can('audit') ? view.load({ path: '/v1/search', query: { q: id } }) : undefined;
 
   function reload() {
-    for (const resource of [transaction, compensations, related]) resource?.reload();
+    transaction.reload();
+    compensations?.reload();
   }
 
   return {
     title: `Transaction ${id}`,
-    actions: () => (transaction.value ? endButton(transaction.value, reload) : nothing),
+    actions: () => html`
+      ${can('audit') ? html`<a class="button" href=${href('/search', { q: id })}>Events</a>` : nothing}
+      ${transaction.value ? endButton(transaction.value, reload) : nothing}`,
     content: () =>
       loaded(
         transaction,
@@ -45,8 +46,7 @@ export function transactionPage(view, id) {
           <div class="columns">
             <div class="stack">${card('Summary', transactionFacts(value), badge(value.state))}${numbers(value)}</div>
             ${card('Timeline', html`${timeline(value, compensations?.value?.compensations ?? [], reload)}${failure(compensations?.error)}`)}
-          </div>
-          ${related?.value?.events.length ? card('Events', eventsTable(related.value.events)) : nothing}`,
+          </div>`,
       ),
   };
 }
