@@ -35,7 +35,7 @@ final class AppliedWatch implements AppliedListener {
   /** Refreshes the given authorizer now, and after every later change of access control. */
   void setAuthorizer(Authorizer next) {
     activeAuthorizer = next;
-    next.renew(); // // Picks up the changes that were applied earlier.
+    next.renew(); // Picks up the changes that were applied earlier.
   }
 
   /** Starts notifying these components. The issuers must reflect everything applied so far. */

@@ -1,16 +1,13 @@
 package io.tidemark.node;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
-import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.encryption.KeySource;
 import io.tidemark.node.encryption.KeySourceException;
@@ -31,16 +28,13 @@ import io.tidemark.node.operate.LeaderZoneService;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.TrafficCounts;
-import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ClockWatch;
-import io.tidemark.node.process.DiskSpace;
 import io.tidemark.node.process.ElapsedTime;
 import io.tidemark.node.process.HistoryComparison;
 import io.tidemark.node.process.HistorySampler;
 import io.tidemark.node.process.LiveStores;
-import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.ClusterObservation.Overview;
@@ -95,15 +89,6 @@ public final class Node implements NodeServices {
   private static final long TRANSFER_MILLIS_MAX = 2_000;
   private static final long SCHEDULE_END_MILLIS_MAX = 500;
 
-  /** The interval between disk usage checks. Peers get the latest result. */
-  private static final long DISK_MILLIS = 5_000;
-
-  private static final long MIGRATION_MILLIS = 1_000;
-
-  private static final long UNUSED_KEY_MILLIS = 1_000;
-
-  private static final long CLOCK_MILLIS = 10_000;
-
   /** Sized so that commands are rejected at the row limit long before the store is full. */
   private static final long STORE_BYTES_MAX = LmdbStore.mapBytesFor(ClusterRecord.ROWS_MAX_DEFAULT);
 
@@ -117,13 +102,11 @@ public final class Node implements NodeServices {
   private final LiveStores stores = new LiveStores(STORE_BYTES_MAX);
   private final HistorySampler sampler = new HistorySampler(applied, stores::historyTotals);
   private final HistoryComparison history;
+  private final PeriodicChecks checks;
   private final ScheduledExecutorService scheduler;
   private final ScheduledExecutorService drainThread;
   private volatile String progress = "starting";
   private volatile boolean draining;
-  private volatile boolean migrated;
-  private volatile boolean keyUseChecked;
-  private volatile DiskSpace disk = DiskSpace.UNKNOWN;
   private volatile @Nullable RaftMember member;
   private volatile @Nullable ClockWatch clock;
   private volatile @Nullable Serving serving;
@@ -160,6 +143,7 @@ public final class Node implements NodeServices {
     DivergenceMarker diverged =
         new DivergenceMarker(new ReplicaDirectory(DataDirectory.replicaIn(config.dataDir())));
     this.history = new HistoryComparison(config.name(), sampler::samples, diverged.before(faults));
+    this.checks = new PeriodicChecks(config, stores, history, keySource);
     this.scheduler =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-node").factory());
@@ -214,23 +198,7 @@ public final class Node implements NodeServices {
     drainService = service;
     new LeaderZoneService(config.name(), config.zones(), started, started.peers(), nanos)
         .start(drainThread);
-    Recurring.run(
-        drainThread,
-        "compare the clock and the history",
-        CLOCK_MILLIS,
-        () -> history.compare(watch.poll()));
-    Recurring.run(
-        drainThread,
-        "check disk usage",
-        DISK_MILLIS,
-        () -> disk = DiskSpace.of(config.dataDir(), stores));
-    Recurring.run(
-        drainThread, "check the migration", MIGRATION_MILLIS, () -> checkMigration(started));
-    Recurring.run(
-        drainThread,
-        "check that the master key is used",
-        UNUSED_KEY_MILLIS,
-        () -> warnOfUnusedKey(started));
+    checks.start(drainThread, started, watch, () -> trouble().isEmpty());
     begun.start(number -> registered(started, number));
   }
 
@@ -254,7 +222,7 @@ public final class Node implements NodeServices {
         boolean handedOver = running.leaveLeadership(TRANSFER_MILLIS_MAX).join();
         LOG.info(
             "node {} is drained{}", config.name(), handedOver ? "" : ", but is still the leader");
-        stopScheduler(); // // Scheduled tasks read the state that is closed next.
+        stopScheduler(); // Scheduled tasks read the state that is closed next.
         running.close();
       }
       return done;
@@ -276,7 +244,7 @@ public final class Node implements NodeServices {
   }
 
   private void stopScheduler() throws InterruptedException {
-    scheduler.shutdown(); // // Lets a task that is writing a file finish.
+    scheduler.shutdown(); // Lets a task that is writing a file finish.
     if (!scheduler.awaitTermination(SCHEDULE_END_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
       scheduler.shutdownNow();
     }
@@ -410,26 +378,6 @@ public final class Node implements NodeServices {
     }
   }
 
-  /** Warns once, after the node has caught up: an earlier state may predate the encryption. */
-  private void warnOfUnusedKey(RaftMember running) {
-    if (keyUseChecked || keySource.all().isEmpty() || !trouble().isEmpty()) {
-      return;
-    }
-    keyUseChecked = true;
-    if (running.read(view -> EncryptionRecord.of(view) == null)) {
-      LOG.warn(
-          "node {} has a master key, but the cluster's data is not encrypted; once all nodes have"
-              + " the key, run: tidemark encryption enable",
-          config.name());
-    }
-  }
-
-  private void checkMigration(RaftMember running) {
-    if (!migrated && running.read(view -> view.cluster().featureLevel()) >= FeatureLevel.LATEST) {
-      migrated = !running.files().hasLogicalSnapshot();
-    }
-  }
-
   /** The status that this node reports to its peers. */
   private final class Report implements SelfReport {
 
@@ -456,18 +404,7 @@ public final class Node implements NodeServices {
 
     @Override
     public Vitals vitals() {
-      DiskSpace known = disk;
-      return new Vitals(
-              isDraining(),
-              known.diskUsableBytes(),
-              known.diskTotalBytes(),
-              known.mapUsedBytes(),
-              known.mapBytes())
-          .withUpgrade(
-              new UpgradeState(
-                  FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated))
-          .withHistory(history.report())
-          .withZones(config.zones());
+      return checks.vitals(isDraining());
     }
   }
 

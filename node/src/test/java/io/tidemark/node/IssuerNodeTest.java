@@ -20,6 +20,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
@@ -91,15 +92,17 @@ final class IssuerNodeTest {
       raft = new HostPort("127.0.0.1", free.getLocalPort());
     }
     config =
-        new NodeConfig(
+        NodeConfigs.with(
+            new NodeConfig(
                 N1,
                 root.resolve("n1"),
                 HTTP,
                 raft,
                 new TreeMap<>(Map.of(N1, raft)),
                 null,
-                NodeLimits.DEFAULT)
-            .withPeerTls(authority.issued(PeerTlsMode.REQUIRED, N1));
+                NodeLimits.DEFAULT),
+            "peerTls",
+            authority.issued(PeerTlsMode.REQUIRED, N1));
     PeerTls tls = authority.issuedForIssuers();
     first = startIssuer(I1, tls);
     second = startIssuer(I2, tls);

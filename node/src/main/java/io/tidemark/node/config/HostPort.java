@@ -57,7 +57,7 @@ public record HostPort(String host, int port) {
     try {
       return InetAddress.ofLiteral(host).isLoopbackAddress();
     } catch (IllegalArgumentException e) {
-      return false; // // A host name, which may resolve to anything.
+      return false; // A host name, which may resolve to anything.
     }
   }
 

@@ -49,7 +49,7 @@ final class LimitsCheck {
         return value;
       }
     } catch (NumberFormatException e) {
-      // // Reported below, together with the allowed range.
+      // Reported below, together with the allowed range.
     }
     errors.add(
         key,

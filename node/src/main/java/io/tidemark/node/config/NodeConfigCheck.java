@@ -265,7 +265,7 @@ final class NodeConfigCheck {
       return null;
     }
     TlsFiles files = new TlsFiles(certificate, key);
-    // // Checks both files, so that all errors are reported at once.
+    // Checks both files, so that all errors are reported at once.
     boolean hasChain = isUsable(ConfigKey.TLS_CERTIFICATE, files::chain);
     boolean hasKey = isUsable(ConfigKey.TLS_KEY, files::privateKey);
     return hasChain && hasKey && isUsable(ConfigKey.TLS_KEY, files::read) ? files : null;

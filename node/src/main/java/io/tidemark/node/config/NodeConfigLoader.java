@@ -36,7 +36,7 @@ public final class NodeConfigLoader {
           ConfigKey.VARIABLE_PREFIX + "LOG",
           ConfigKey.VARIABLE_PREFIX + "LOG_FORMAT",
           ConfigKey.VARIABLE_PREFIX + "LOG_REQUESTS",
-          // // A restart command gets these to identify its node, and the node may inherit them.
+          // A restart command gets these to identify its node, and the node may inherit them.
           ConfigKey.VARIABLE_PREFIX + "NODE",
           ConfigKey.VARIABLE_PREFIX + "NODE_HTTP",
           ConfigKey.VARIABLE_PREFIX + "NODE_RAFT",
@@ -90,7 +90,7 @@ public final class NodeConfigLoader {
     loader.takeFlags(flags);
     return ConfigReport.of(
         loader.settings,
-        // // If the file is unreadable, don't also report its settings as missing.
+        // If the file is unreadable, don't also report its settings as missing.
         whole
             ? new NodeConfigCheck(loader.settings, loader.errors, loader.misspelt).result()
             : new LoadedConfig.Refused(ofFile));

@@ -87,7 +87,7 @@ final class PeerTlsCheck {
       return PeerTls.OFF;
     }
     TlsFiles own = new TlsFiles(certificate, key);
-    // // Checks all files, so that all errors are reported at once.
+    // Checks all files, so that all errors are reported at once.
     List<X509Certificate> chain = read(ConfigKey.PEER_TLS_CERTIFICATE, own::chain);
     boolean hasKey = read(ConfigKey.PEER_TLS_KEY, own::privateKey) != null;
     TrustedCas authorities = read(ConfigKey.PEER_TLS_AUTHORITY, () -> TrustedCas.read(authority));

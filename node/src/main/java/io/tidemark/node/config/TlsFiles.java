@@ -151,7 +151,7 @@ public record TlsFiles(Path certificate, Path key) {
   PrivateKey privateKey() {
     for (PemObject object : keyObjects()) {
       if (object.getType().equals("ENCRYPTED PRIVATE KEY")
-          || !object.getHeaders().isEmpty()) { // // The legacy marker of encryption.
+          || !object.getHeaders().isEmpty()) { // The legacy marker of encryption.
         throw new IllegalArgumentException(
             "%s is encrypted, and a node can't prompt for a password; decrypt it with 'openssl pkey -in %s -out FILE' and make the result readable only by this user"
                 .formatted(key, key));

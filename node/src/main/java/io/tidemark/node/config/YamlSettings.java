@@ -168,7 +168,7 @@ final class YamlSettings {
   }
 
   private static String oneLine(String text) {
-    // // The parser's message has the context first, then the location, then the problem.
+    // The parser's message has the context first, then the location, then the problem.
     return text.replaceFirst("(?s)^while .*\\R(?=\\S)", "")
         .replaceFirst("(?s)\\s+in '?(reader|string)'?, line .*", "")
         .replaceFirst(

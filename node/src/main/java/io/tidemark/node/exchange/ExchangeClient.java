@@ -83,7 +83,7 @@ public final class ExchangeClient implements AutoCloseable {
       channel.resetConnectBackoff();
     }
     if (closed) {
-      // // The client was closed concurrently, and close() may have missed this channel.
+      // The client was closed concurrently, and close() may have missed this channel.
       channel.shutdownNow();
     }
     Attempt attempt = new Attempt(identity.member(node), address, channel, deadlineMillis);

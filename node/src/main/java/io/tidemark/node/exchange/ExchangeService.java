@@ -65,8 +65,7 @@ public final class ExchangeService {
     return builder.build();
   }
 
-  @SuppressWarnings(
-      "FutureReturnValueIgnored") // // The observer receives both success and failure.
+  @SuppressWarnings("FutureReturnValueIgnored") // The observer receives both success and failure.
   private static <Q, A> void addMethod(
       ServerServiceDefinition.Builder builder, PeerRpc<Q, A> call, PeerExchange exchange) {
     builder.addMethod(

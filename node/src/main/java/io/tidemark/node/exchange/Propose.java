@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Forwards an entry to the leader, which submits it to its Raft server. */
-@SuppressWarnings("ArrayRecordComponent") // // The arrays are only transported, never compared.
+@SuppressWarnings("ArrayRecordComponent") // The arrays are only transported, never compared.
 public final class Propose {
 
   private Propose() {}

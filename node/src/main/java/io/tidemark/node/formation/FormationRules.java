@@ -184,7 +184,7 @@ final class FormationRules {
           "node %s was restored as cluster %s, but that cluster has run with this node already: this directory lacks the node's state from that run; restore the directory that it had, or remove the node from the cluster and re-add it as a new peer with an empty one"
               .formatted(self, id));
     }
-    // // A peer that does not respond may have observed this node running.
+    // A peer that does not respond may have observed this node running.
     boolean ready =
         isInitiator()
             ? areAll(observations, new Restored(id)::equals)

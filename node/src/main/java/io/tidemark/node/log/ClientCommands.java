@@ -31,7 +31,7 @@ public final class ClientCommands {
           RejectionReason.KEY_NOT_FOUND,
           RejectionReason.TENANT_NOT_FOUND,
           RejectionReason.DESTINATION_NOT_FOUND,
-          RejectionReason.NOT_ALLOWED, // // A key may have revoked itself.
+          RejectionReason.NOT_ALLOWED, // A key may have revoked itself.
           RejectionReason.MARK_NOT_RAISED);
 
   private final Proposer proposer;

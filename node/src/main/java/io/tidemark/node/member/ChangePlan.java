@@ -240,7 +240,7 @@ final class ChangePlan {
     if (unfit != null) {
       return unfit;
     }
-    // // A leader that is being replaced only transfers leadership. Its successor admits the new
+    // A leader that is being replaced only transfers leadership. Its successor admits the new
     // node.
     Admission admission =
         old.equals(self)

@@ -276,7 +276,7 @@ public final class MemberStart {
     for (int i = 1;
         i < DUPLICATE_PROBES && response instanceof ProbeRounds.ProbeResult.Failed;
         i++) {
-      response = rounds.probeSelfAt(known); // // A busy machine may not respond in time.
+      response = rounds.probeSelfAt(known); // A busy machine may not respond in time.
     }
     if (response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
         && !exchange.wasProbedBySelf()

@@ -205,7 +205,7 @@ final class PeerSurvey implements Peers {
     return send(
             leader,
             PeerRpc.PENDING,
-            // // Leaves time for the leader's own response.
+            // Leaves time for the leader's own response.
             new Pending.Request(division.clusterId(), timeoutMillis / 2),
             local::pending,
             timeoutMillis)

@@ -35,7 +35,7 @@ record RaftPeers(RaftServer server, RaftGroupId group, long startedAtIndex)
               .getRaftConf()
               .getPeer(RaftPeerId.valueOf(node), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
     } catch (IOException closed) {
-      return -1; // // A closed server counts no responses.
+      return -1; // A closed server counts no responses.
     }
     String note = peer == null ? null : peer.getDataStreamAddress();
     return note != null && note.startsWith(ADMITTED_AT)

@@ -85,7 +85,7 @@ final class RaftServers {
                 Math.toIntExact(limits.electionMillisMax()),
                 limits.logSegmentBytes())
             .toProperties();
-    // // Widens the range: nodes that start together would time out together and split the vote.
+    // Widens the range: nodes that start together would time out together and split the vote.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
         properties, TimeDuration.valueOf(FIRST_ELECTION_MILLIS_MIN, TimeUnit.MILLISECONDS));
     RaftServerConfigKeys.setStagingTimeout(

@@ -46,7 +46,7 @@ public final class MembershipService implements ClusterMembership {
   public Result<Changed> change(RequestContext context, MemberChange change) {
     long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(CHANGE_MILLIS_MAX);
     MemberChange.Result result = roster.change(change, millisUntil(deadline)).join();
-    // // A leader that is being removed transfers leadership first, so retry with the new one.
+    // A leader that is being removed transfers leadership first, so retry with the new one.
     while (result.verdict() == MemberChange.Verdict.NO_LEADER
         && !leaderTracker.isLost()
         && millisUntil(deadline) > RETRY_MILLIS) {
@@ -65,7 +65,7 @@ public final class MembershipService implements ClusterMembership {
     String detail = result.detail();
     return switch (result.verdict()) {
       case DONE -> {
-        // // Makes the change visible to the next read on this node.
+        // Makes the change visible to the next read on this node.
         var _ = log.readPoint(READ_MILLIS_MAX).join();
         yield Result.of(new Changed(true, result.membersIndex()));
       }

@@ -54,7 +54,7 @@ public final class ClockReports {
   /** Handles a rejected command. Every node applies the rejection, so each reports its clock. */
   public void refused(RejectionReason reason) {
     switch (reason) {
-      // // A rule is also invalid while its epoch is in the future.
+      // A rule is also invalid while its epoch is in the future.
       case CLOCK_OUT_OF_BOUNDS, NO_WORKER_FREE, RULE_INVALID, LEASE_HELD -> requested = true;
       default -> {}
     }

@@ -38,7 +38,7 @@ public final class ExtraClockReports {
   private final LongSupplier nanos;
   private final AtomicInteger changesRunning = new AtomicInteger();
 
-  // // Used only by the polling thread.
+  // Used only by the polling thread.
   private CompletableFuture<?> lastReport = CompletableFuture.completedFuture(null);
   private long lastNanos;
   private long lastDeadline = NOTHING_DUE;

@@ -96,7 +96,7 @@ public record RestorePlan(
       long valuesMax,
       long restoredMillis,
       long clockErrorMillisMax) {
-    // // A sum, so that two successive restores of one backup never share a number.
+    // A sum, so that two successive restores of one backup never share a number.
     long incarnations =
         INCARNATIONS_MIN
             + INCARNATIONS_PER_SECOND_MAX * ageSeconds(backup, restoredMillis, clockErrorMillisMax);

@@ -75,7 +75,7 @@ final class KeyMaterial {
             found.authorities().certificates().size());
       }
     } catch (RuntimeException e) {
-      // // The certificate and the key may be replaced one after the other.
+      // The certificate and the key may be replaced one after the other.
       LOG.warn("the peer certificate was not reloaded: {}", e.getMessage());
     }
   }

@@ -58,7 +58,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
     HostPort address = addressOf(engine);
     NodeName presented = verify(chain, "the server at " + address);
     Set<NodeName> expected = expectedPeers.at(address);
-    // // A joining node may not know every member yet, so it accepts any node at an unknown
+    // A joining node may not know every member yet, so it accepts any node at an unknown
     // address.
     if (!expected.isEmpty() && !expected.contains(presented)) {
       mismatchCounter.run();
@@ -101,7 +101,7 @@ final class PeerTrust extends X509ExtendedTrustManager {
 
   private static HostPort addressOf(SSLEngine engine) {
     String host = engine.getPeerHost();
-    // // gRPC passes host and port as one string if the host is invalid by RFC 3986, e.g. with '_'.
+    // gRPC passes host and port as one string if the host is invalid by RFC 3986, e.g. with '_'.
     return HostPort.parse(engine.getPeerPort() < 0 ? host : host + ":" + engine.getPeerPort());
   }
 

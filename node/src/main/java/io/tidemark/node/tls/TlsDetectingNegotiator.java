@@ -88,7 +88,7 @@ final class TlsDetectingNegotiator implements InternalProtocolNegotiator.Protoco
       if (begun != null) {
         context.fireUserEventTriggered(begun);
       }
-      context.pipeline().remove(this); // // Passes the buffered bytes to the next handler.
+      context.pipeline().remove(this); // Passes the buffered bytes to the next handler.
     }
 
     private void refuse(ChannelHandlerContext context, ByteBuf in) {

@@ -14,6 +14,7 @@ import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
@@ -131,7 +132,7 @@ class MemberStartTest {
     KeyFile.write(file, key);
     LocalNode first = cluster.node(1);
     LocalNode second = cluster.node(2);
-    first.config = first.config.withRootKeyFile(file);
+    first.config = NodeConfigs.with(first.config, "rootKeyFile", file);
     var _ = first.start();
     var _ = second.start();
     Awaitility.await()
@@ -140,7 +141,7 @@ class MemberStartTest {
                 first.waitingFor.contains("n2")
                     && first.waitingFor.contains("was given no root key"));
     second.interruptStart();
-    second.config = second.config.withRootKeyFile(file);
+    second.config = NodeConfigs.with(second.config, "rootKeyFile", file);
     second.start().get(60, TimeUnit.SECONDS);
     Awaitility.await().until(first::isRunning);
     Files.delete(file);
@@ -155,7 +156,7 @@ class MemberStartTest {
   void aFounderWithoutTheAgreedRootKeyIsRefused() throws Exception {
     cluster = new LocalCluster(root.resolve("a"), 1);
     LocalNode node = cluster.node(1);
-    node.config = node.config.withRootKeyFile(root.resolve("missing.key"));
+    node.config = NodeConfigs.with(node.config, "rootKeyFile", root.resolve("missing.key"));
     StartRefusedException refusal = refusal(node);
     assertEquals(Kind.USAGE, refusal.kind());
     assertTrue(refusal.getMessage().contains("missing.key"), refusal.getMessage());

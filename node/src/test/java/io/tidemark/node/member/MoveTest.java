@@ -11,6 +11,7 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Move;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
@@ -241,7 +242,7 @@ class MoveTest {
 
   private LocalNode node(NodeName name, Path directory, Map<NodeName, HostPort> peers, Move move) {
     LocalNode node = new LocalNode(name, directory, peers);
-    node.config = node.config.withMove(move);
+    node.config = NodeConfigs.with(node.config, "move", move);
     cluster.nodes.add(node);
     return node;
   }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
@@ -75,7 +76,7 @@ class PeerTlsTest {
   }
 
   private void configure(LocalNode node, PeerTlsMode mode) throws IOException {
-    node.config = node.config.withPeerTls(authority.issued(mode, node.name));
+    node.config = NodeConfigs.with(node.config, "peerTls", authority.issued(mode, node.name));
   }
 
   private static void requireCommits(LocalNode node) {

@@ -14,6 +14,7 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
@@ -74,7 +75,8 @@ class SkippedEntryTest {
     cluster.nodes.forEach(node -> assertEquals(Optional.of(poisoned), failedAt(node)));
 
     // Two of three are a majority, but they still wait.
-    cluster.nodes.forEach(node -> node.config = node.config.withSkipEntry(poisoned));
+    cluster.nodes.forEach(
+        node -> node.config = NodeConfigs.with(node.config, "skipEntry", Optional.of(poisoned)));
     CompletableFuture<RaftMember> first = cluster.node(1).start();
     CompletableFuture<RaftMember> second = cluster.node(2).start();
     for (LocalNode node : List.of(cluster.node(1), cluster.node(2))) {
@@ -107,7 +109,7 @@ class SkippedEntryTest {
   void aMemberThatOfferedToSkipTheEntryNeverAppliesItLater() {
     LogPosition poisoned = failedAt(cluster.node(1)).orElseThrow();
     LocalNode node = cluster.node(1);
-    node.config = node.config.withSkipEntry(poisoned);
+    node.config = NodeConfigs.with(node.config, "skipEntry", Optional.of(poisoned));
     var _ = node.start();
     Awaitility.await()
         .atMost(LocalCluster.WAIT_MAX)
@@ -153,7 +155,11 @@ class SkippedEntryTest {
   void anEntryThatDidNotFailHereIsNotSkipped() {
     LogPosition poisoned = failedAt(cluster.node(1)).orElseThrow();
     LocalNode node = cluster.node(1);
-    node.config = node.config.withSkipEntry(new LogPosition(poisoned.term(), poisoned.index() - 1));
+    node.config =
+        NodeConfigs.with(
+            node.config,
+            "skipEntry",
+            Optional.of(new LogPosition(poisoned.term(), poisoned.index() - 1)));
     ExecutionException thrown =
         assertThrows(ExecutionException.class, () -> node.start().get(60, TimeUnit.SECONDS));
     StartRefusedException refusal =

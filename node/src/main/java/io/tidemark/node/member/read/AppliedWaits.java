@@ -58,8 +58,7 @@ public final class AppliedWaits {
     return waiting > 0;
   }
 
-  @SuppressWarnings(
-      "CollectionUndefinedEquality") // // Futures are compared by identity on purpose.
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity on purpose.
   private void removeIfTimedOut(boolean reached, long index, CompletableFuture<Boolean> future) {
     if (reached) {
       return;

@@ -33,7 +33,7 @@ public final class CatchUp {
    *     applied
    */
   @SuppressWarnings("FutureReturnValueIgnored")
-  public // // The effect of the request arrives through the log.
+  public // The effect of the request arrives through the log.
   CatchUp(AppliedWaits waits, LongSupplier appliedIndex, Leader leader) {
     this.waits = waits;
     this.appliedIndex = appliedIndex;
@@ -70,7 +70,7 @@ public final class CatchUp {
       return;
     }
     polling.set(false);
-    // // A waiter may have arrived between the check and the reset.
+    // A waiter may have arrived between the check and the reset.
     if (waits.isAnyWaiting() && polling.compareAndSet(false, true)) {
       later.execute(this::pollWhileWaiting);
     }

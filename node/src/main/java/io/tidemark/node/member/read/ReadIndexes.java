@@ -57,7 +57,7 @@ public final class ReadIndexes {
   public CompletableFuture<Long> confirm(long timeoutMillis) {
     long term = raft.term();
     boolean isLeaderReady = raft.isLeaderReady();
-    // // Read after the readiness check: a leader that has not committed in its term may not know
+    // Read after the readiness check: a leader that has not committed in its term may not know
     // of all commits.
     long commitIndex = raft.commitIndex();
     if (!isLeaderReady || raft.term() != term) {
@@ -72,7 +72,7 @@ public final class ReadIndexes {
     }
     SortedMap<NodeName, CompletableFuture<Inquiry.Response>> inquiries =
         raft.inquireOthers(timeoutMillis);
-    // // Wait for the counting stages rather than for the responses. Dependents of one future run
+    // Wait for the counting stages rather than for the responses. Dependents of one future run
     // in no fixed order,
     // so the last response could be counted too late.
     List<CompletableFuture<?>> counted = new ArrayList<>();
@@ -82,7 +82,7 @@ public final class ReadIndexes {
               .getValue()
               .thenAccept(
                   response -> {
-                    // // Term -1 is a voter that is not running Raft yet and has not read its term
+                    // Term -1 is a voter that is not running Raft yet and has not read its term
                     // from disk.
                     if (response.term() >= 0 && response.term() <= term) {
                       confirmed.add(inquiry.getKey());

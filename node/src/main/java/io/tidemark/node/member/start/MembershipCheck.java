@@ -122,7 +122,7 @@ public final class MembershipCheck {
             observed.put(name, probe.seen());
           }
         });
-    // // A joining node is a voter once its log has the configuration that adds it.
+    // A joining node is a voter once its log has the configuration that adds it.
     boolean votes =
         voters.contains(config.name())
             && (identity.phase() != Identity.Phase.JOINING || lastIndex >= latest.index());

@@ -54,7 +54,7 @@ public final class PeerProgressStore {
             "%s is of version %d, and this node supports up to %d; upgrade this node"
                 .formatted(path, content.path("version").asInt(), VERSION));
       }
-      // // The unversioned format contains only the map.
+      // The unversioned format contains only the map.
       JSON.convertValue(versioned ? content.path("seen") : content, SEEN)
           .forEach((name, progress) -> book.seen.put(new NodeName(name), progress));
     } catch (JsonProcessingException | IllegalArgumentException e) {

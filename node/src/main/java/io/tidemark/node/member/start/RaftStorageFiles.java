@@ -52,7 +52,7 @@ public final class RaftStorageFiles {
     deleteTree(raft);
     Files.createDirectories(raft);
     StorageImplUtils.initRaftStorage(clusterId, StartupOption.FORMAT, properties).close();
-    // // Ratis fsyncs the file, but not the directories.
+    // Ratis fsyncs the file, but not the directories.
     try (FileChannel meta = FileChannel.open(meta(), StandardOpenOption.WRITE)) {
       meta.force(true);
     }

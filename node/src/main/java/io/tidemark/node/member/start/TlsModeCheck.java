@@ -81,7 +81,7 @@ public final class TlsModeCheck {
     if (response != null) {
       Vitals vitals = response.vitals();
       TlsState tls = vitals == null ? null : vitals.tls();
-      // // A peer that reports no mode runs a version without TLS.
+      // A peer that reports no mode runs a version without TLS.
       return Optional.of(
           tls == null || tls.mode() == null ? PeerTlsMode.OFF : PeerTlsMode.parse(tls.mode()));
     }

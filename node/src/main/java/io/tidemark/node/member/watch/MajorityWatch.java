@@ -52,7 +52,7 @@ public final class MajorityWatch {
   }
 
   public void poll() {
-    // // A new leader's followers appear silent until it has contacted them.
+    // A new leader's followers appear silent until it has contacted them.
     if (raft.leaderForMillis() <= silenceMillisMax || raft.isMajority(reachable())) {
       failedPolls = 0;
       return;

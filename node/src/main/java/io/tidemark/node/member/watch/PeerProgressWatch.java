@@ -45,7 +45,7 @@ public final class PeerProgressWatch {
         .get()
         .forEach(
             (node, held) -> {
-              // // Ratis also reports 0 for a member that it has never heard from, and it includes
+              // Ratis also reports 0 for a member that it has never heard from, and it includes
               // joining nodes whose
               // addition may be aborted.
               if (held > 0 && members.contains(node)) {

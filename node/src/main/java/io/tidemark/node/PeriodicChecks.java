@@ -1,0 +1,106 @@
+package io.tidemark.node;
+
+import io.tidemark.core.encryption.EncryptionRecord;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.encryption.KeySource;
+import io.tidemark.node.member.RaftMember;
+import io.tidemark.node.peer.UpgradeState;
+import io.tidemark.node.peer.Vitals;
+import io.tidemark.node.process.ClockWatch;
+import io.tidemark.node.process.DiskSpace;
+import io.tidemark.node.process.HistoryComparison;
+import io.tidemark.node.process.LiveStores;
+import io.tidemark.node.schedule.Recurring;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches a member's clock, history, disk and migration. Peers get the latest results. Thread-safe.
+ */
+final class PeriodicChecks {
+
+  private static final Logger LOG = LoggerFactory.getLogger(PeriodicChecks.class);
+
+  private static final long CLOCK_MILLIS = 10_000;
+  private static final long DISK_MILLIS = 5_000;
+  private static final long MIGRATION_MILLIS = 1_000;
+  private static final long UNUSED_KEY_MILLIS = 1_000;
+
+  private final NodeConfig config;
+  private final LiveStores stores;
+  private final HistoryComparison history;
+  private final KeySource keySource;
+  private volatile DiskSpace disk = DiskSpace.UNKNOWN;
+  private volatile boolean migrated;
+  private volatile boolean keyUseChecked;
+
+  PeriodicChecks(
+      NodeConfig config, LiveStores stores, HistoryComparison history, KeySource keySource) {
+    this.config = config;
+    this.stores = stores;
+    this.history = history;
+    this.keySource = keySource;
+  }
+
+  /** Schedules the checks; they end with the executor. */
+  void start(
+      ScheduledExecutorService executor,
+      RaftMember member,
+      ClockWatch clock,
+      BooleanSupplier ready) {
+    Recurring.run(
+        executor,
+        "compare the clock and the history",
+        CLOCK_MILLIS,
+        () -> history.compare(clock.poll()));
+    Recurring.run(
+        executor,
+        "check disk usage",
+        DISK_MILLIS,
+        () -> disk = DiskSpace.of(config.dataDir(), stores));
+    Recurring.run(executor, "check the migration", MIGRATION_MILLIS, () -> checkMigration(member));
+    Recurring.run(
+        executor,
+        "check that the master key is used",
+        UNUSED_KEY_MILLIS,
+        () -> warnOfUnusedKey(member, ready));
+  }
+
+  Vitals vitals(boolean draining) {
+    DiskSpace known = disk;
+    return new Vitals(
+            draining,
+            known.diskUsableBytes(),
+            known.diskTotalBytes(),
+            known.mapUsedBytes(),
+            known.mapBytes())
+        .withUpgrade(
+            new UpgradeState(FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated))
+        .withHistory(history.report())
+        .withZones(config.zones());
+  }
+
+  private void checkMigration(RaftMember member) {
+    if (!migrated && member.read(view -> view.cluster().featureLevel()) >= FeatureLevel.LATEST) {
+      migrated = !member.files().hasLogicalSnapshot();
+    }
+  }
+
+  /** Warns once, after the node has caught up: an earlier state may predate the encryption. */
+  private void warnOfUnusedKey(RaftMember member, BooleanSupplier ready) {
+    if (keyUseChecked || keySource.all().isEmpty() || !ready.getAsBoolean()) {
+      return;
+    }
+    keyUseChecked = true;
+    if (member.read(view -> EncryptionRecord.of(view) == null)) {
+      LOG.warn(
+          "node {} has a master key, but the cluster's data is not encrypted; once all nodes have"
+              + " the key, run: tidemark encryption enable",
+          config.name());
+    }
+  }
+}
