@@ -1,18 +1,20 @@
 // What surrounds every page: the menu, the search box and the account.
 
 /** @import { Page, View } from './core/view.js' */
+/** @import { FormValues } from './ui/form.js' */
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { credential, curl, selectedTenant } from './core/api.js';
 import { href, navigate } from './core/router.js';
 import { currentTenant, session } from './core/session.js';
 import { allowedSections } from './routes.js';
-import { inform } from './ui/dialog.js';
+import { inform, toast } from './ui/dialog.js';
 import { onSubmit } from './ui/form.js';
 import { icon } from './ui/icons.js';
 import { copyable } from './ui/parts.js';
 
 const THEME = 'tidemark.theme';
+const SECRET = /tmk_[a-z0-9]{16}_|eyJ[\w-]+\.eyJ[\w-]+\./;
 
 /**
  * @param {Page & { section?: string }} page
@@ -57,12 +59,19 @@ function menu(current) {
 /** @param {View} view */
 function searchBox(view) {
   return html`
-    <form role="search" @submit=${onSubmit(({ q }) => navigate(href('/search', { q })))}>
+    <form role="search" @submit=${onSubmit(search)}>
       ${icon('search')}
       <input id="search" name="q" type="search" .value=${view.query.q ?? ''} autocomplete="off" spellcheck="false"
         aria-label="Search" aria-keyshortcuts="/" placeholder="Paste an ID, ref, transaction or request id">
       <kbd aria-hidden="true">/</kbd>
     </form>`;
+}
+
+/** @param {FormValues} values */
+function search({ q = '' }) {
+  // The text becomes part of the URL, which browsers and proxies record.
+  if (SECRET.test(q)) toast("That looks like an API key or a token, so it wasn't sent. Keys are listed under Access.");
+  else navigate(href('/search', { q }));
 }
 
 /** @param {{ signIn: () => void, signOut: () => void }} account */
