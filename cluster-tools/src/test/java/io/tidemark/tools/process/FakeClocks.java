@@ -50,7 +50,7 @@ final class FakeClocks {
     return clocks;
   }
 
-  /** From within a second on, the node's clock is so far ahead of the true time. */
+  /** Sets the node's clock so far ahead of the true time, within two seconds. */
   void set(RealNode node, Duration ahead) {
     try {
       Path next = Files.writeString(file(node).resolveSibling("next.clock"), text(ahead));

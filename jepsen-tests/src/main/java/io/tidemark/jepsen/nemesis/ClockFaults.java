@@ -4,6 +4,7 @@ import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Injection;
 import io.tidemark.jepsen.nemesis.Fault.Need;
+import io.tidemark.jepsen.os.FakeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -13,8 +14,11 @@ final class ClockFaults {
   private static final Duration HOUR = Duration.ofHours(1);
   private static final Duration LASTS = Duration.ofSeconds(15);
 
-  /** A process rereads its clock file once a second. */
-  private static final Duration NOTICED = Duration.ofMillis(1_500);
+  /**
+   * How long a corrected clock can still fail requests. A proposal that was made just before the
+   * change is still rejected, and the node repeats that rejection for 200 ms.
+   */
+  private static final Duration NOTICED = FakeClock.DELAY_MAX.plusSeconds(1);
 
   private static final int STROBES = 10;
   private static final Duration STROBE = Duration.ofMillis(700);

@@ -16,6 +16,13 @@ import java.util.stream.Stream;
  * A wall clock that jumps and drifts on demand, using libfaketime. Monotonic time is unaffected.
  */
 public final class FakeClock {
+
+  /**
+   * How long a change can take to reach a process. libfaketime rereads the file when the current
+   * second exceeds that of the last read by more than the cache duration, which is one second.
+   */
+  public static final Duration DELAY_MAX = Duration.ofSeconds(2);
+
   private final Path file;
   private final Path library;
 
@@ -53,14 +60,14 @@ public final class FakeClock {
         "FAKETIME_FORCE_MONOTONIC_FIX", "0");
   }
 
-  /** Sets the clock's offset from the real time. Takes effect within a second. */
+  /** Sets the clock's offset from the real time. Takes effect within {@link #DELAY_MAX}. */
   public void ahead(Duration offset) {
     set(String.format(Locale.ROOT, "%+.3f", offset.toMillis() / 1e3));
   }
 
   /**
-   * Runs the clock at a multiple of real speed, starting from the real time. Takes effect within a
-   * second.
+   * Runs the clock at a multiple of real speed, starting from the real time. Takes effect within
+   * {@link #DELAY_MAX}.
    */
   public void drift(double speed) {
     set(String.format(Locale.ROOT, "+0 x%.3f", speed));

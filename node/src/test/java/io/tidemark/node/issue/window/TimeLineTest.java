@@ -151,6 +151,21 @@ final class TimeLineTest {
   }
 
   @Test
+  void aRejectionOutlastsTheCorrectionOfTheClockBy200MillisAtMost() {
+    id(node.issue(issuer, 1));
+    cluster.passMillis(node.limits.windowAheadMillis() - 100);
+    node.clock.stepMillis(HOUR);
+    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(issuer, 1)).code());
+
+    node.clock.stepMillis(-HOUR);
+    String fromTheOldWindow = id(node.issue(issuer, 1));
+    cluster.passMillis(199);
+    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(issuer, 1)).code());
+    cluster.passMillis(1);
+    assertEquals(millisOf(fromTheOldWindow) + 200, millisOf(id(node.issue(issuer, 1))));
+  }
+
+  @Test
   void anExtensionWhoseReplyWasLostIsRetriedWithTheSameNonce() {
     node.log.next(Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
     assertNull(issuer.tryIssue(1));
