@@ -14,6 +14,8 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.Encryption;
+import io.tidemark.node.service.Encryption.KeyKind;
+import io.tidemark.node.service.Encryption.MemberKeys;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -186,6 +189,7 @@ final class EncryptionService implements Encryption {
 
   /** Reads the key last, so that a change in the meantime can't make a former state look done. */
   private Status survey(boolean reload) {
+    peers.reconnect().join();
     List<MemberKeys> members = members(reload);
     EncryptionRecord record = record();
     return new Status(record == null ? null : record.key(), members);

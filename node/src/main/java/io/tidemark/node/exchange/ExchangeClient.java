@@ -29,6 +29,7 @@ public final class ExchangeClient implements AutoCloseable {
 
   private static final long KEEP_ALIVE_MILLIS = 5_000;
   private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
+  private static final long RECONNECT_POLL_MILLIS = 10;
 
   /** The largest response is an issuer's copy of the access settings, with every table full. */
   private static final int RESPONSE_BYTES_MAX = 64 << 20;
@@ -78,7 +79,7 @@ public final class ExchangeClient implements AutoCloseable {
     }
     transport.expect(node, address);
     ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
-    if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
+    if (isBroken(channel)) {
       // gRPC would wait up to two minutes; a peer that has just come back must be seen at once.
       channel.resetConnectBackoff();
     }
@@ -88,6 +89,39 @@ public final class ExchangeClient implements AutoCloseable {
     }
     Attempt attempt = new Attempt(identity.member(node), address, channel, deadlineMillis);
     return attempt.send(call, request).thenCompose(attempt::verify);
+  }
+
+  /**
+   * Connects again if the last attempt failed. Otherwise the first request to a peer that has come
+   * back fails, because it only starts the new connection.
+   *
+   * @return completes when the connection is no longer broken, or the time is up; never fails
+   */
+  public CompletableFuture<Void> reconnect(HostPort address, long millisMax) {
+    ManagedChannel channel = channels.get(address);
+    if (channel == null || !isBroken(channel)) {
+      return CompletableFuture.completedFuture(null);
+    }
+    channel.resetConnectBackoff();
+    CompletableFuture<Void> done =
+        new CompletableFuture<Void>().completeOnTimeout(null, millisMax, TimeUnit.MILLISECONDS);
+    completeOnceRepaired(channel, done);
+    return done;
+  }
+
+  /** Polls, because gRPC can't remove a state listener, and they would pile up for a dead peer. */
+  private static void completeOnceRepaired(ManagedChannel channel, CompletableFuture<Void> done) {
+    if (!isBroken(channel)) {
+      done.complete(null);
+    } else if (!done.isDone()) {
+      CompletableFuture.delayedExecutor(
+              RECONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+          .execute(() -> completeOnceRepaired(channel, done));
+    }
+  }
+
+  private static boolean isBroken(ManagedChannel channel) {
+    return channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE;
   }
 
   @Override

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerSurvey implements Peers {
 
   private static final long PENDING_MILLIS_MAX = 2_000;
+  private static final long RECONNECT_MILLIS_MAX = 200;
 
   private final Division division;
   private final ExchangeClient client;
@@ -83,6 +84,14 @@ final class PeerSurvey implements Peers {
     return leader == null
         ? new LeadershipTransfer.Failed(response.detail())
         : new LeadershipTransfer.Done(new NodeName(leader));
+  }
+
+  @Override
+  public CompletableFuture<Void> reconnect() {
+    return CompletableFuture.allOf(
+        allMembers().values().stream()
+            .map(address -> client.reconnect(address, RECONNECT_MILLIS_MAX))
+            .toArray(CompletableFuture<?>[]::new));
   }
 
   @Override

@@ -62,6 +62,7 @@ public final class ClusterStatusService {
   }
 
   private static Overview ofMember(NodeConfig config, RaftMember member) {
+    member.peers().reconnect().join();
     // Read first: a change that is based on these statuses must fail if the members changed since.
     long membersIndex = member.read(view -> view.cluster().members().index());
     CompletableFuture<Optional<PendingMember>> pending = member.peers().pending(STATUS_MILLIS_MAX);

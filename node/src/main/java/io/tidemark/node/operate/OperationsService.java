@@ -12,6 +12,9 @@ import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.service.ClusterOperations.Commit;
+import io.tidemark.node.service.ClusterOperations.DrainChange;
+import io.tidemark.node.service.ClusterOperations.Transfer;
 import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -21,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -192,6 +196,7 @@ public final class OperationsService implements ClusterOperations {
    * @param why returns why a member is not eligible, or an empty string
    */
   private Optional<Problem> checkMember(NodeName candidate, Function<MemberStatus, String> why) {
+    peers.reconnect().join();
     for (MemberStatus member : peers.statuses(STATUS_MILLIS_MAX).join()) {
       if (member.name().equals(candidate)) {
         String reason = why.apply(member);

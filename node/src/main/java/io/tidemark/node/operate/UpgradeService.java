@@ -19,6 +19,7 @@ import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.snapshot.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,7 @@ public final class UpgradeService implements Upgrades {
     if (unconfirmed != null) {
       return Result.failure(unconfirmed);
     }
+    peers.reconnect().join();
     List<MemberStatus> statuses = peers.statuses(STATUS_MILLIS_MAX).join();
     return Result.of(state.read(view -> progress(view, statuses)));
   }

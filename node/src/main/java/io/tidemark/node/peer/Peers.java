@@ -90,4 +90,10 @@ public interface Peers {
 
   /** Returns the counters of the members that respond in time, and then of their issuers. */
   CompletableFuture<List<NodeTraffic>> traffic(long timeoutMillis);
+
+  /**
+   * Waits briefly for new connections to the members that could not be reached last time, so that
+   * the next request finds those that have come back. Never fails.
+   */
+  CompletableFuture<Void> reconnect();
 }

@@ -132,6 +132,22 @@ class ExchangeTest {
   }
 
   @Test
+  void afterAReconnectTheFirstRequestReachesAPeerThatHasComeBack() throws Exception {
+    assertThrows(
+        CompletionException.class,
+        () ->
+            client
+                .call(N1, address, PeerRpc.PROBE, new Probe.Request("n2"), DEADLINE_MILLIS)
+                .join());
+    client.reconnect(address, 50).join(); // Gives up, because the peer is still down.
+
+    try (ExchangeServer _ = serve(new EchoExchange())) {
+      client.reconnect(address, DEADLINE_MILLIS).join();
+      assertEquals("n2", call(PeerRpc.PROBE, new Probe.Request("n2")).node());
+    }
+  }
+
+  @Test
   void anUnresponsivePeerTimesOutWithoutDelayingOthers() throws Exception {
     EchoExchange silent =
         new EchoExchange() {

@@ -110,4 +110,9 @@ public final class FakePeers implements Peers {
   public CompletableFuture<List<NodeTraffic>> traffic(long timeoutMillis) {
     return CompletableFuture.completedFuture(List.of());
   }
+
+  @Override
+  public CompletableFuture<Void> reconnect() {
+    return CompletableFuture.completedFuture(null);
+  }
 }
