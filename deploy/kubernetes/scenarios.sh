@@ -14,8 +14,9 @@ scenario_install() {
   follow_notes
   await_voters 3
   expect "the status without a key" 401 "$(curl -s -o /dev/null -w '%{http_code}' -X POST "$url/generate")"
-  expect "the voters' zones" zone1,zone2,zone3 "$(cluster_field '[.members[].zone] | sort | join(",")')"
-  expect "peer TLS" required "$(cluster_field '[.members[].peer_tls] | unique | join(",")')"
+  # The Service may pick another voter now, which may not have reached the others yet.
+  await "one voter in each zone" 60 cluster_has '([.members[].zone] | sort) == ["zone1", "zone2", "zone3"]'
+  await "peer TLS on every voter" 60 cluster_has '([.members[].peer_tls] | unique) == ["required"]'
   expect "encryption at rest" true "$(api /v1/cluster/encryption | jq .enabled)"
   api /v1/namespaces/orders -X PUT -d '{"kind":"sequence"}' >/dev/null
   api /v1/namespaces/invoices -X PUT -d '{"kind":"sequence","mode":"gapless"}' >/dev/null

@@ -25,6 +25,7 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.log.RecordedFaults;
+import io.tidemark.node.member.TestPorts;
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
@@ -39,9 +40,9 @@ import io.tidemark.node.service.request.Result;
 import io.tidemark.node.tls.TestingAuthority;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
@@ -52,8 +53,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -74,6 +75,7 @@ final class IssuerNodeTest {
   private static final IssueRequest.Source SEQUENCE = new IssueRequest.Source.OfNamespace(ORDERS);
   private static final HostPort HTTP = new HostPort("127.0.0.1", 1);
   private static final RequestContext ANYONE = RequestContext.ofNode();
+  private static final Duration WAIT_MAX = Duration.ofSeconds(60);
 
   @TempDir Path root;
   private final RecordedFaults faults = new RecordedFaults();
@@ -87,10 +89,7 @@ final class IssuerNodeTest {
   @BeforeEach
   void start() throws Exception {
     TestingAuthority authority = new TestingAuthority(root.resolve("certs"));
-    HostPort raft;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      raft = new HostPort("127.0.0.1", free.getLocalPort());
-    }
+    HostPort raft = new HostPort("127.0.0.1", TestPorts.next());
     config =
         NodeConfigs.with(
             new NodeConfig(
@@ -107,7 +106,7 @@ final class IssuerNodeTest {
     first = startIssuer(I1, tls);
     second = startIssuer(I2, tls);
     startVoter();
-    await(() -> first.health().ready() && second.health().ready());
+    awaitHealthy(first, second);
   }
 
   private void startVoter() throws Exception {
@@ -115,7 +114,7 @@ final class IssuerNodeTest {
         new Node(
             config, new SimpleMeterRegistry(), faults, InstantSource.system(), System::nanoTime);
     voter.run();
-    await(() -> voter.health().ready());
+    awaitHealthy(voter);
   }
 
   private IssuerNode startIssuer(NodeName name, PeerTls tls) {
@@ -176,10 +175,13 @@ final class IssuerNodeTest {
     }
   }
 
-  private void theVoterKnowsTheTrafficOfEveryNode() throws InterruptedException {
-    await(
-        () ->
-            voter.traffic(ANYONE).stream().filter(node -> node.counts().ids() == 200).count() == 3);
+  private void theVoterKnowsTheTrafficOfEveryNode() {
+    Awaitility.await()
+        .atMost(WAIT_MAX)
+        .until(
+            () ->
+                voter.traffic(ANYONE).stream().filter(node -> node.counts().ids() == 200).count()
+                    == 3);
 
     assertEquals(
         Set.of("n1 voter 20", "i1 issuer 20", "i2 issuer 20"),
@@ -235,7 +237,7 @@ final class IssuerNodeTest {
     assertFalse(first.health().ready());
 
     startVoter();
-    await(() -> first.health().ready() && second.health().ready());
+    awaitHealthy(first, second);
     take(first, admin, SEQUENCE);
     take(voter, admin, SEQUENCE);
   }
@@ -278,10 +280,12 @@ final class IssuerNodeTest {
     return assertInstanceOf(Result.Failure.class, result).problem().code();
   }
 
-  /** The class's timeout bounds the wait. */
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(20);
+  /** Readiness is not enough: an issuer can be ready before its watch has found the leader. */
+  private static void awaitHealthy(NodeServices... nodes) {
+    for (NodeServices node : nodes) {
+      Awaitility.await(node.self().value())
+          .atMost(WAIT_MAX)
+          .until(node::health, health -> health.checks().stream().allMatch(check -> check.ok()));
     }
   }
 }

@@ -87,8 +87,9 @@ final class EncryptionIT {
     assertTrue(joined.logText().contains("the checkpoint is complete"), joined::logText);
   }
 
+  /** Kills a follower other than n1, because no write may fail, and they all go to n1. */
   private void enableAndKillANode() {
-    RealNode victim = cluster.node(2);
+    RealNode victim = cluster.others(cluster.awaitLeader()).getLast();
     encryption.enable();
     victim.await(
         RealCluster.PATIENCE,
@@ -166,6 +167,7 @@ final class EncryptionIT {
   private void startAll() {
     cluster.startAll();
     cluster.awaitAllReady();
+    cluster.awaitAllConnected();
   }
 
   private void writeMarkers() throws Exception {

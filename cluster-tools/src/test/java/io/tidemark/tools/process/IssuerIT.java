@@ -1,7 +1,6 @@
 package io.tidemark.tools.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,9 +50,10 @@ final class IssuerIT {
     assertTrue(change.path("in_force_on").toString().contains(first.name()), change::toString);
     assertEquals(List.of(second.name()), change.path("still_holding").findValuesAsText("node"));
 
+    String usedName = first.cluster().path("self").asText();
     RealNode used =
         cluster.nodes().stream()
-            .filter(voter -> voter.name().equals(first.cluster().path("self").asText()))
+            .filter(voter -> voter.name().equals(usedName))
             .findFirst()
             .orElseThrow();
     used.kill();
@@ -67,7 +68,10 @@ final class IssuerIT {
     assertTrue(issuers().contains(first.name()));
     first.process().terminate();
     assertEquals(0, first.process().exitCode());
-    assertFalse(issuers().contains(first.name()));
+    // A lease that merely expires lasts much longer than this waits.
+    Awaitility.await("the lease ends")
+        .atMost(RealCluster.PATIENCE)
+        .until(() -> !issuers().contains(first.name()));
   }
 
   private void start() {
@@ -89,6 +93,7 @@ final class IssuerIT {
     cluster.startAll();
     cluster.spares().forEach(issuer -> issuer.startIssuer(cluster.peers()));
     cluster.everyone().forEach(node -> node.awaitReady(RealCluster.PATIENCE));
+    cluster.awaitAllConnected();
     cluster.putNamespaces();
     root = commandOn(cluster.node(0), "access", "enable", "-o", "plain").strip();
     cluster.everyone().forEach(node -> node.show(root));

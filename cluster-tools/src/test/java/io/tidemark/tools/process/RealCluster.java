@@ -2,6 +2,7 @@ package io.tidemark.tools.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.tools.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,6 +139,34 @@ final class RealCluster implements AutoCloseable {
 
   void awaitAllReady() {
     nodes.forEach(node -> node.awaitReady(PATIENCE));
+  }
+
+  /** Waits until every node sees all members up. A new connection can take longer than a start. */
+  void awaitAllConnected() {
+    for (RealNode node : nodes) {
+      node.await(
+          PATIENCE,
+          "connected to all members",
+          () -> {
+            JsonNode members = node.cluster().path("members");
+            return !members.isEmpty()
+                && members
+                    .valueStream()
+                    .allMatch(member -> member.path("state").asText().equals("up"));
+          });
+    }
+  }
+
+  /** Makes a node the leader. A transfer fails if it takes longer than an election timeout. */
+  void transferLeadership(RealNode to) {
+    String body = "{\"to\":\"%s\"}".formatted(to.name());
+    to.await(
+        PATIENCE,
+        "the leader",
+        () ->
+            node(0)
+                .call("POST", "/v1/cluster/transfer-leader", RealNode.showing(to.key()), body)
+                .ok());
   }
 
   /** Every other node. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,9 +65,7 @@ final class SelfHealingIT {
   }
 
   private void shrinkFromUnderTheLeader() {
-    Answer transfer =
-        cluster.node(0).call("POST", "/v1/cluster/transfer-leader", Map.of(), "{\"to\":\"n5\"}");
-    assertTrue(transfer.ok(), transfer::toString);
+    cluster.transferLeadership(cluster.spares().getLast());
     String output = reconcile(3);
     assertTrue(output.contains("transfer leadership to n"), output);
     assertVoters(3);
@@ -131,9 +130,11 @@ final class SelfHealingIT {
       node.awaitReady(RealCluster.PATIENCE);
       assertTrue(issued.add(node.issue(IdKind.SEQUENCE)), "an ID was issued twice");
     }
-    assertEquals(
-        voters.stream().map(RealNode::name).toList(),
-        voters.getLast().cluster().path("members").findValuesAsText("name"));
+    Awaitility.await("the members")
+        .atMost(RealCluster.PATIENCE)
+        .until(
+            () -> voters.getLast().cluster().path("members").findValuesAsText("name"),
+            voters.stream().map(RealNode::name).toList()::equals);
   }
 
   /** A waiting node is live, and gives its reason. */

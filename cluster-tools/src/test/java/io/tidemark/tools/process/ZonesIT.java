@@ -3,8 +3,9 @@ package io.tidemark.tools.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,7 @@ final class ZonesIT {
                         List.of("--zone", "z-" + node.name(), "--preferred-leader-zone", "z-n3")));
     cluster.startAll();
     cluster.awaitAllReady();
+    cluster.awaitAllConnected();
     RealNode preferred = cluster.node(2);
     assertEquals(
         List.of("z-n1", "z-n2", "z-n3"),
@@ -40,8 +42,13 @@ final class ZonesIT {
             "tidemark_issuers_max 2000")) {
       assertTrue(metrics.contains("\n" + line), () -> line + " is not in " + metrics);
     }
-    assertTrue(
-        preferred.call("POST", "/v1/cluster/transfer-leader", Map.of(), "{\"to\":\"n3\"}").ok());
+    cluster.transferLeadership(preferred);
+    // Followers note the leader once a second. One that missed n3 would take its own election for
+    // a transfer from the earlier leader, and keep leadership for ten minutes.
+    Awaitility.await("n3 keeps leading")
+        .atMost(RealCluster.PATIENCE)
+        .during(Duration.ofSeconds(3))
+        .until(cluster::awaitLeader, preferred::equals);
 
     preferred.kill();
     RealNode interim = cluster.awaitLeader();

@@ -6,14 +6,14 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Free local ports below the ephemeral range. */
-final class TestPorts {
+public final class TestPorts {
 
   private static final AtomicInteger NEXT =
       new AtomicInteger(Integer.getInteger("tidemark.test.port", 22_000));
 
   private TestPorts() {}
 
-  static int next() {
+  public static int next() {
     while (true) {
       int port = NEXT.getAndIncrement();
       try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
