@@ -42,11 +42,11 @@ public final class SequenceMeters {
   }
 
   private double leastLeft() {
-    return statuses().mapToDouble(LineStatus::leftShare).min().orElse(1);
+    return statuses(0).mapToDouble(LineStatus::leftShare).min().orElse(1);
   }
 
   private double soonestExhaustionSeconds() {
-    return statuses()
+    return statuses(Double.POSITIVE_INFINITY)
         .flatMap(status -> status.exhausted().stream())
         .mapToDouble(end -> Math.max(0, end.toEpochMilli() - wall.millis()) / 1e3)
         .min()
@@ -54,7 +54,7 @@ public final class SequenceMeters {
   }
 
   /** Returns the status of a bounded sample of the sequences in use, which may be very many. */
-  private Stream<LineStatus> statuses() {
+  private Stream<LineStatus> statuses(double measuredBelowShare) {
     return opened.keysInUse().stream()
         .limit(SEQUENCES_MAX)
         .flatMap(
@@ -62,7 +62,8 @@ public final class SequenceMeters {
                 state.read(
                     view ->
                         Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
-                            .flatMap(stored -> outlook.listed(view, stored).line())
+                            .flatMap(
+                                stored -> outlook.listed(view, stored, measuredBelowShare).line())
                             .stream()));
   }
 }

@@ -39,7 +39,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
@@ -80,6 +79,14 @@ public final class SequenceForecast {
 
   /** Returns a namespace with the status of its current period's line. */
   public Listed listed(View view, NamespaceRecord namespace) {
+    return listed(view, namespace, Double.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Like {@link #listed(View, NamespaceRecord)}, but measures the demand, which takes further
+   * reads, only if less than this share of the line is left. Other lines appear idle.
+   */
+  public Listed listed(View view, NamespaceRecord namespace, double measuredBelowShare) {
     boolean held = RestoreHistory.isHeld(view, namespace);
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || rule.hasSeriesLines()) {
@@ -97,16 +104,19 @@ public final class SequenceForecast {
             : line.highWaterMark();
     SequenceRule bounded = rule.bounded();
     long left = bounded.remainingFrom(mark);
-    LineDemand demand = new LineDemand(view, key, rule.step());
+    long all = bounded.remainingFrom(rule.start());
+    LineDemand demand =
+        new LineDemand(
+            view, namespace, rule, key, (double) left / all < measuredBelowShare ? line : null);
     LineStatus status =
         new LineStatus(
             Optional.ofNullable(span.get().period()).map(Period::label),
             left,
-            bounded.remainingFrom(rule.start()),
+            all,
             demand
                 .exhausted(left)
                 .filter(end -> end.toEpochMilli() < span.get().window().endMillis()),
-            namespace.isGapless() ? OptionalDouble.empty() : OptionalDouble.of(demand.perSecond()));
+            demand.perSecond());
     return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held);
   }
 

@@ -119,7 +119,8 @@ public final class StateSurvey {
     rows.stream()
         .limit(ROWS_PER_READ)
         .filter(row -> !row.deleted())
-        .forEach(row -> riskOf(forecast.listed(view, row), now).ifPresent(risks::add));
+        .forEach(
+            row -> riskOf(forecast.listed(view, row, FORECAST_SHARE), now).ifPresent(risks::add));
     return rows.size() > ROWS_PER_READ ? Optional.of(rows.getLast().key()) : Optional.empty();
   }
 

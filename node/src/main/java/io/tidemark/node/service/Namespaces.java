@@ -10,7 +10,6 @@ import io.tidemark.node.service.request.Result;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -147,15 +146,10 @@ public interface Namespaces {
    * @param all the total number of values in the line
    * @param exhausted when the line runs out at the recent rate; empty if unknown, or if the period
    *     ends first
-   * @param perSecond how many values were reserved per second in the last minutes; empty for a
-   *     gapless sequence, whose numbers leave no record of ranges
+   * @param perSecond how many values were taken per second in the last minutes
    */
   record LineStatus(
-      Optional<String> period,
-      long left,
-      long all,
-      Optional<Instant> exhausted,
-      OptionalDouble perSecond) {
+      Optional<String> period, long left, long all, Optional<Instant> exhausted, double perSecond) {
 
     /** Returns the remaining fraction of the line, from 1 to 0. */
     public double leftShare() {

@@ -18,7 +18,6 @@ import io.tidemark.access.Role;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
@@ -51,7 +50,6 @@ import io.tidemark.template.PrintedId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
@@ -275,24 +273,18 @@ class TemplateDecodingTest {
   @Test
   void theRateCoversOnlyTheLastMinutes() {
     node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000_000, 10, 10));
-    assertEquals(0, status().perSecond().orElseThrow());
+    assertEquals(0, status().perSecond());
     for (int i = 0; i < 10; i++) {
       issued(10);
       node.clock.stepMillis(10_000);
     }
-    assertEquals(1, status().perSecond().orElseThrow(), 0.5);
+    assertEquals(1, status().perSecond(), 0.5);
 
     for (int i = 0; i < 40; i++) {
       node.clock.stepMillis(10_000);
       var _ = node.outcomeOf(new IncarnationCommand.ReportClock());
     }
-    assertEquals(0, status().perSecond().orElseThrow());
-  }
-
-  @Test
-  void theRateOfAGaplessSequenceIsUnknown() {
-    node.put("orders", SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS));
-    assertEquals(OptionalDouble.empty(), status().perSecond());
+    assertEquals(0, status().perSecond());
   }
 
   private LineStatus status() {

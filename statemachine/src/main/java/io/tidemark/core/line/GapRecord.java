@@ -57,7 +57,7 @@ public record GapRecord(
     /**
      * Returns whether this cluster never gave the values to anyone, so that they can be imported.
      */
-    boolean isSkip() {
+    public boolean isSkip() {
       return this == RAISED || this == RESTORED || this == EXTERNAL || this == NOT_IMPORTED;
     }
   }

@@ -149,8 +149,7 @@ public record Namespace(
    * @param period the current period
    * @param valuesLeft values left in the current period
    * @param exhaustedAt when the namespace runs out of IDs
-   * @param perSecond values reserved per second, averaged over up to five minutes, without those
-   *     for refs and transactions; null for a gapless sequence
+   * @param perSecond an estimate of the values taken per second, averaged over up to five minutes
    */
   public record SequenceUsage(
       @Nullable String period,
@@ -163,9 +162,7 @@ public record Namespace(
           line.period().orElse(null),
           line.left(),
           line.exhausted().orElse(null),
-          line.perSecond().isPresent()
-              ? Math.round(line.perSecond().getAsDouble() * 1e3) / 1e3
-              : null);
+          Math.round(line.perSecond() * 1e3) / 1e3);
     }
   }
 

@@ -1,0 +1,125 @@
+package io.tidemark.node.namespace;
+
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.document.RefRecords;
+import io.tidemark.core.event.EventRecord;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.EventHead;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionOfValues;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.node.event.EventLines;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds when this cluster issued a value of a line for a document.
+ *
+ * <p>The register doesn't mark imported documents, but the audit log has their values. Searching it
+ * takes some twenty reads, so that is done only for a document that is recent, or that has the same
+ * time as a neighbor, as all rows of one import do.
+ */
+final class IssueTimes {
+
+  /** An event has its proposer's time, which differs a little from replicated time. */
+  private static final long SKEW_MILLIS_MAX = 5_000;
+
+  private static final int EVENTS_MAX = 256;
+
+  /** Few entries of the log hold this many requests for one line. */
+  private static final int LONG_RUN = 100;
+
+  private static final Pattern VALUES =
+      Pattern.compile("\"first\":\"?(\\d+)\"?,\"last\":\"?(\\d+)");
+
+  private final View view;
+  private final NamespaceRecord namespace;
+  private final LineKey line;
+  private final long step;
+
+  IssueTimes(View view, NamespaceRecord namespace, LineKey line, long step) {
+    this.view = view;
+    this.namespace = namespace;
+    this.line = line;
+    this.step = step;
+  }
+
+  /** Returns the replicated time; empty if the value was imported or the register lacks it. */
+  OptionalLong of(long value) {
+    RefRecord record = recordOf(value);
+    if (record != null) {
+      return isImported(record) ? OptionalLong.empty() : OptionalLong.of(record.boundMillis());
+    }
+    TransactionRecord transaction = TransactionOfValues.of(view, line, value);
+    if (transaction == null) {
+      return OptionalLong.empty();
+    }
+    boolean atCommit =
+        transaction.hasDocuments()
+            && transaction.items().stream()
+                .noneMatch(item -> item.early() && item.namespace().equals(namespace.name()));
+    return OptionalLong.of(
+        atCommit ? transaction.committed().millis() : transaction.openedMillis());
+  }
+
+  private @Nullable RefRecord recordOf(long value) {
+    RefKey key = value < 0 ? null : RefRecords.keyOfValue(view, namespace, line, value);
+    return key == null ? null : RefRecords.stored(view, key);
+  }
+
+  private boolean isImported(RefRecord record) {
+    if (!namespace.isGapless() || record.entry().count() > 1) {
+      return false;
+    }
+    if (!record.entry().transaction().isEmpty()) {
+      return true;
+    }
+    boolean recent =
+        view.cluster().replicatedTimeMillis() - record.boundMillis() < LineDemand.RECENT_MILLIS;
+    if (!recent && !sharesItsTime(record, 1)) {
+      return false;
+    }
+    return EventHead.of(view).firstMillis() > record.boundMillis() + SKEW_MILLIS_MAX
+        || hasImportEvent(record);
+  }
+
+  private boolean sharesItsTime(RefRecord record, long distance) {
+    return LongStream.of(-distance, distance)
+        .mapToObj(offset -> recordOf(record.value() + offset * step))
+        .anyMatch(other -> other != null && other.boundMillis() == record.boundMillis());
+  }
+
+  /**
+   * If there are too many events around the document's time, it judges by the size of the batch.
+   */
+  private boolean hasImportEvent(RefRecord record) {
+    List<EventRecord> events = new ArrayList<>();
+    view.table(EventRecord.TABLE)
+        .scan(
+            EventLines.firstFrom(view, record.boundMillis() - SKEW_MILLIS_MAX),
+            (_, event) ->
+                event.timeMillis() <= record.boundMillis() + SKEW_MILLIS_MAX
+                    && events.add(event)
+                    && events.size() < EVENTS_MAX);
+    String action =
+        "\"action\":\"documents.imported\",\"object\":\"" + namespace.name().value() + '"';
+    return events.stream()
+            .filter(event -> event.tenant().equals(line.tenant()) && event.line().contains(action))
+            .anyMatch(event -> covers(event, record.value()))
+        || (events.size() == EVENTS_MAX && sharesItsTime(record, LONG_RUN));
+  }
+
+  private static boolean covers(EventRecord event, long value) {
+    Matcher values = VALUES.matcher(event.line());
+    return values.find()
+        && Long.parseLong(values.group(1)) <= value
+        && value <= Long.parseLong(values.group(2));
+  }
+}
