@@ -9,6 +9,7 @@ import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.ssl.CertificateProvider;
 import io.micronaut.inject.qualifiers.Qualifiers;
+import io.tidemark.http.check.HttpsCertificate;
 import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.BlockingLimit;
@@ -34,6 +35,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -146,6 +148,8 @@ public final class HttpServer {
     context.registerSingleton(BlockingLimit.class, content.waiting());
     context.registerSingleton(CorsPolicy.class, crossOrigin);
     context.registerSingleton(ConsoleConfig.class, console);
+    HttpsCertificate served = () -> Optional.ofNullable(certificate).map(NodeCertificate::end);
+    context.registerSingleton(HttpsCertificate.class, served);
     if (certificate != null) {
       context.registerSingleton(
           CertificateProvider.class, certificate, Qualifiers.byName(NodeCertificate.NAME));

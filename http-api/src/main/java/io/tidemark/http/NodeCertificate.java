@@ -5,6 +5,7 @@ import io.tidemark.node.config.TlsFiles;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -41,6 +42,11 @@ final class NodeCertificate implements CertificateProvider {
     TlsFiles.Identity identity = files.identity();
     this.served = identity.chain();
     this.first = identity.keyStore();
+  }
+
+  /** Returns when the certificate that new connections get expires. */
+  Instant end() {
+    return served.getFirst().getNotAfter().toInstant();
   }
 
   @Override

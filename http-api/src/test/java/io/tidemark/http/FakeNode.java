@@ -58,6 +58,7 @@ import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.Search;
 import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.TokenIssuers;
 import io.tidemark.node.service.Tokens;
 import io.tidemark.node.service.Transactions;
@@ -142,6 +143,7 @@ final class FakeNode
   volatile Health health = UP;
   volatile Health issuingHealth = UP;
   volatile @Nullable Overview overview;
+  volatile @Nullable StateReport stateReport;
   volatile List<NodeTraffic> traffic = List.of();
   volatile List<Reading> readings = List.of();
   volatile Search.Found found = new Search.Found(List.of(), List.of(), true);
@@ -301,6 +303,7 @@ final class FakeNode
     waits = count -> true;
     runs = false;
     overview = null;
+    stateReport = null;
     traffic = List.of();
     health = UP;
     issuingHealth = UP;
@@ -634,6 +637,11 @@ final class FakeNode
             page.size() < rest.size()
                 ? Optional.of(page.getLast().namespace().name().value())
                 : Optional.empty()));
+  }
+
+  @Override
+  public Optional<StateReport> stateReport(RequestContext context) {
+    return Optional.ofNullable(stateReport);
   }
 
   @Override

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
@@ -21,14 +22,17 @@ import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
 import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.Vitals;
+import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.ClusterObservation;
 import io.tidemark.node.service.ClusterObservation.Check;
 import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.Decoding.Origin;
 import io.tidemark.node.service.Decoding.Reading;
+import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.request.Problem;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -368,5 +372,62 @@ final class ObservationTest {
 
     assertEquals("quorum", worst.path("check").asText());
     assertEquals("critical", worst.path("severity").asText());
+  }
+
+  @Test
+  void encryptionIsCheckedOnlyInAnEncryptedClusterWithAQuorum() throws Exception {
+    NodeName self = new NodeName("n1");
+    MemberStatus leader =
+        new MemberStatus(
+            self,
+            MemberStatus.Role.VOTER,
+            MemberStatus.State.UP,
+            "127.0.0.1:7400",
+            "127.0.0.1:8080",
+            "leader",
+            self,
+            7,
+            100,
+            100,
+            "1.2.3",
+            true,
+            "",
+            0,
+            null);
+    server.node.overview =
+        new Overview(
+            Optional.of("c-1"),
+            2,
+            Optional.of(self),
+            7,
+            0,
+            91,
+            self,
+            List.of(leader),
+            Map.of(),
+            Optional.empty(),
+            1,
+            100,
+            Optional.of(AccessMode.OFF),
+            List.of());
+    assertEquals(List.of(), encryptionFindings(false));
+    assertEquals(
+        List.of("warning Encryption is not done or not reachable: n2"), encryptionFindings(true));
+
+    server.node.overview = null;
+    assertEquals(List.of(), encryptionFindings(true));
+  }
+
+  private static List<String> encryptionFindings(boolean encrypted) throws Exception {
+    HistoryLimits limits = new HistoryLimits(100_000_000, 100_000_000, 100_000_000);
+    server.node.stateReport =
+        new StateReport(new ClusterLimits.Status(limits, 0, 0, 0), encrypted, 0, List.of());
+    List<String> found = new ArrayList<>();
+    for (JsonNode finding : server.get("/v1/cluster/findings").json().required("findings")) {
+      if (finding.path("check").asText().equals("encryption")) {
+        found.add(finding.path("severity").asText() + " " + finding.path("message").asText());
+      }
+    }
+    return found;
   }
 }

@@ -204,4 +204,16 @@ final class TlsTest {
       serving.dispose();
     }
   }
+
+  @Test
+  void theFindingsWarnOfTheServedCertificatesExpiry() throws Exception {
+    try (HttpClient client = HttpClient.newBuilder().sslContext(trusting).build()) {
+      URI findings =
+          URI.create("https://localhost:" + server.server.port() + "/v1/cluster/findings");
+      String body =
+          client.send(HttpRequest.newBuilder(findings).build(), BodyHandlers.ofString()).body();
+
+      assertTrue(body.contains("The HTTPS certificate of n1 ends in "), body);
+    }
+  }
 }

@@ -9,11 +9,13 @@ import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.Member;
 import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.node.peer.CertificateValidity;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.request.Caller;
 import java.time.Instant;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Runs all checks with their default thresholds, and adds advice to what they find. */
 public final class Diagnosis {
@@ -29,15 +31,19 @@ public final class Diagnosis {
   private final ClusterChecks checks;
   private final FindingList found = new FindingList();
 
-  /** Checks the members. */
-  public Diagnosis(Cluster cluster, Instant now) {
+  /**
+   * Checks the members.
+   *
+   * @param httpsEnd when this node's HTTPS certificate expires; null without one
+   */
+  public Diagnosis(Cluster cluster, @Nullable Instant httpsEnd, Instant now) {
     this.cluster = cluster;
     this.checks = new ClusterChecks(cluster);
     checkQuorum();
     checkMembers();
     checkMetrics();
     checkHistory();
-    checkCertificates(now);
+    checkCertificates(httpsEnd, now);
     checkZones();
     checkAccess();
   }
@@ -210,18 +216,35 @@ public final class Diagnosis {
     found.otherwiseOk("history", "No member reports a history that differs");
   }
 
-  private void checkCertificates(Instant now) {
+  private void checkCertificates(@Nullable Instant httpsEnd, Instant now) {
     checks
         .expiringCertificates(now)
         .forEach(
             (name, validity) ->
-                found.add(
-                    validity.end().isBefore(now) ? Severity.CRITICAL : Severity.WARNING,
-                    "certificates",
-                    name,
-                    "The peer certificate of %s %s".formatted(name, validity),
-                    "Run: tidemark certs renew " + name));
-    found.otherwiseOk("certificates", "No peer certificate is due for renewal");
+                addExpiry("peer", name, validity, "Run: tidemark certs renew " + name));
+    CertificateValidity https = httpsEnd == null ? null : new CertificateValidity(httpsEnd, now);
+    if (https != null && https.isRenewalDue()) {
+      addExpiry(
+          "HTTPS",
+          cluster.self(),
+          https,
+          "Replace its certificate and key files, which it reloads within a minute. Check the other"
+              + " nodes too");
+    }
+    found.otherwiseOk(
+        "certificates",
+        https == null
+            ? "No peer certificate is due for renewal"
+            : "Neither a peer certificate nor this node's HTTPS certificate is due for renewal");
+  }
+
+  private void addExpiry(String use, String node, CertificateValidity validity, String advice) {
+    found.add(
+        validity.end().isBefore(validity.now()) ? Severity.CRITICAL : Severity.WARNING,
+        "certificates",
+        node,
+        "The %s certificate of %s %s".formatted(use, node, validity),
+        advice);
   }
 
   /** A silent voter reports no zone, and has a finding of its own. */

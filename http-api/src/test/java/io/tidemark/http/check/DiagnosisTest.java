@@ -23,10 +23,12 @@ import io.tidemark.node.service.StateReport.Risk;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class DiagnosisTest {
@@ -36,6 +38,11 @@ final class DiagnosisTest {
   private static final String DOWN = "'state':'down'";
 
   private static Diagnosis of(String access, String second, String third) throws IOException {
+    return of(access, second, third, null);
+  }
+
+  private static Diagnosis of(
+      String access, String second, String third, @Nullable Instant httpsEnd) throws IOException {
     String json =
         """
         {'self':'n1','leader':'n1','access':'%s','rows':1,'rows_max':100,'members':[
@@ -47,6 +54,7 @@ final class DiagnosisTest {
             .readerFor(Cluster.class)
             .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
             .readValue(json.replace("'", "\"")),
+        httpsEnd,
         NOW);
   }
 
@@ -151,5 +159,15 @@ final class DiagnosisTest {
             "1 more namespace is on hold after a restore",
             "1 namespace is running out of values"),
         bad(diagnosis).stream().map(Finding::message).toList());
+  }
+
+  @Test
+  void theHttpsCertificateIsAFindingFromThirtyDaysBeforeItExpires() throws IOException {
+    assertEquals(List.of(), summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(31)))));
+    assertEquals(
+        List.of("warning certificates n1"),
+        summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(29)))));
+    assertEquals(
+        List.of("critical certificates n1"), summary(of("enforce", UP, UP, NOW.minusSeconds(1))));
   }
 }

@@ -11,6 +11,7 @@ import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.Findings;
 import io.tidemark.http.api.cluster.Traffic;
 import io.tidemark.http.check.Diagnosis;
+import io.tidemark.http.check.HttpsCertificate;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.NodeServices;
@@ -28,8 +29,10 @@ final class ClusterResource {
 
   private final NodeServices node;
   private final InstantSource wall;
+  private final HttpsCertificate https;
 
-  ClusterResource(NodeServices node, InstantSource wall) {
+  ClusterResource(NodeServices node, InstantSource wall, HttpsCertificate https) {
+    this.https = https;
     this.wall = wall;
     this.node = node;
   }
@@ -46,7 +49,8 @@ final class ClusterResource {
   @RequiresPermission(Permission.MONITOR)
   Findings getFindings(Exchange exchange) {
     RequestContext context = exchange.context();
-    Diagnosis diagnosis = new Diagnosis(Cluster.of(node.overview(context)), wall.instant());
+    Diagnosis diagnosis =
+        new Diagnosis(Cluster.of(node.overview(context)), https.end().orElse(null), wall.instant());
     Optional<StateReport> state = node.stateReport(context);
     state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
     if (state.filter(StateReport::encrypted).isPresent()
