@@ -9,6 +9,7 @@ import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.service.NodeServices;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,7 +59,7 @@ final class RunningServer implements AutoCloseable {
     server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin, console);
   }
 
-  static HttpServer.Dependencies content(FakeNode node, PrometheusMeterRegistry registry) {
+  static HttpServer.Dependencies content(NodeServices node, PrometheusMeterRegistry registry) {
     return new HttpServer.Dependencies(
         node,
         registry,

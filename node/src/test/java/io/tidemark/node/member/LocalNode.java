@@ -20,6 +20,7 @@ import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.replica.AppliedListener;
 import io.tidemark.replica.RaftEvents;
@@ -193,6 +194,11 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   @Override
   public long clockMillis() {
     return System.currentTimeMillis();
+  }
+
+  @Override
+  public TrafficCounts traffic() {
+    return new TrafficCounts(clockMillis(), 0, 0, List.of());
   }
 
   @Override

@@ -14,12 +14,22 @@ import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.NodeTraffic;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.HandlerRegistry;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -265,5 +275,41 @@ class RaftMemberTest {
       return committed.position();
     }
     throw new AssertionError(node.name + ": " + submission);
+  }
+
+  @Test
+  void trafficLeavesOutAnOlderMemberThatDoesNotKnowTheRequest() throws Exception {
+    form(3);
+    LocalNode old = cluster.node(3);
+    old.close();
+    Set<String> unknown = ConcurrentHashMap.newKeySet();
+    Server server =
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", old.config.raft().port()))
+            .fallbackHandlerRegistry(
+                new HandlerRegistry() {
+                  @Override
+                  public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+                      String method, @Nullable String authority) {
+                    unknown.add(method.toLowerCase(Locale.ROOT));
+                    return null;
+                  }
+                })
+            .build()
+            .start();
+    try {
+      Awaitility.await()
+          .atMost(LocalCluster.WAIT_MAX)
+          .untilAsserted(
+              () -> {
+                List<NodeTraffic> nodes =
+                    cluster.node(1).member().peers().traffic(REQUEST_TIMEOUT_MILLIS).get();
+                assertEquals(List.of("n1", "n2"), nodes.stream().map(NodeTraffic::name).toList());
+                assertTrue(
+                    unknown.stream().anyMatch(method -> method.contains("traffic")),
+                    unknown::toString);
+              });
+    } finally {
+      server.shutdownNow().awaitTermination();
+    }
   }
 }
