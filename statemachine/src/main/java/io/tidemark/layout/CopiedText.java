@@ -46,18 +46,27 @@ public final class CopiedText {
   /** Spreadsheets keep at least six digits when they round a number. */
   private static final int DIGITS_KEPT_MIN = 6;
 
+  /** Callers repeat their work for each form. */
+  private static final int FORMS_MAX = 10;
+
+  /** After this many forms, a run of stray characters is one layer. */
+  private static final int SINGLE_STRAY_FORMS_MAX = 5;
+
   private CopiedText() {}
 
   /**
    * Returns the text with successive layers of quotes, brackets and punctuation removed. The first
-   * element is the whole text, with characters normalized and invisible ones removed.
+   * element is the whole text, with characters normalized and invisible ones removed. There are at
+   * most ten.
    */
   public static List<String> forms(String text) {
     List<String> forms = new ArrayList<>();
     String form = normalized(text).strip();
-    while (!form.isEmpty() && (forms.isEmpty() || !form.equals(forms.getLast()))) {
+    while (!form.isEmpty()
+        && forms.size() < FORMS_MAX
+        && (forms.isEmpty() || !form.equals(forms.getLast()))) {
       forms.add(form);
-      form = unwrapped(form).strip();
+      form = unwrapped(form, forms.size() < SINGLE_STRAY_FORMS_MAX ? 1 : form.length()).strip();
     }
     return forms;
   }
@@ -93,7 +102,7 @@ public final class CopiedText {
     }
   }
 
-  private static String unwrapped(String text) {
+  private static String unwrapped(String text, int straysMax) {
     int last = text.length() - 1;
     if (last > 0) {
       String ends = "" + text.charAt(0) + text.charAt(last);
@@ -107,10 +116,17 @@ public final class CopiedText {
         return wrapped.group(1);
       }
     }
-    if (STRAY_LEADING.indexOf(text.charAt(0)) >= 0) {
-      return text.substring(1);
+    int strays = 0;
+    while (strays < straysMax && STRAY_LEADING.indexOf(text.charAt(strays)) >= 0) {
+      strays++;
     }
-    return STRAY_TRAILING.indexOf(text.charAt(last)) >= 0 ? text.substring(0, last) : text;
+    if (strays > 0) {
+      return text.substring(strays);
+    }
+    while (strays < straysMax && STRAY_TRAILING.indexOf(text.charAt(last - strays)) >= 0) {
+      strays++;
+    }
+    return text.substring(0, text.length() - strays);
   }
 
   /**

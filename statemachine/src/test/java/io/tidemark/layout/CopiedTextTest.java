@@ -9,6 +9,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.StringLength;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,5 +105,17 @@ class CopiedTextTest {
     for (String id : List.of(NanoIdText.format(random, more), UuidText.format(random, more))) {
       assertEquals(List.of(id), CopiedText.forms(id));
     }
+  }
+
+  @Test
+  void aTextHasFewFormsHoweverMuchSurroundsIt() {
+    assertEquals(List.of("(A.)..", "(A.).", "(A.)", "A.", "A"), CopiedText.forms("(A.).."));
+    for (String text :
+        List.of("x" + ".".repeat(511), "#".repeat(200) + "(\"x\")" + "!?".repeat(100))) {
+      List<String> forms = CopiedText.forms(text);
+      assertTrue(forms.size() <= 10, text);
+      assertEquals("x", forms.getLast());
+    }
+    assertEquals(10, CopiedText.forms("(".repeat(200) + "x" + ")".repeat(200)).size());
   }
 }

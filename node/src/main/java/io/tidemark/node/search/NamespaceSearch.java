@@ -172,7 +172,8 @@ final class NamespaceSearch {
   }
 
   private void byRef(NamespaceRecord namespace) {
-    if (namespace.deleted()
+    if (refLookups.isExceeded()
+        || namespace.deleted()
         || !(caller.may(Permission.READ, namespace.name())
             || caller.may(Permission.ISSUE, namespace.name()))) {
       return;

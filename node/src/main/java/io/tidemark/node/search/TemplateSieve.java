@@ -23,6 +23,7 @@ final class TemplateSieve {
   private static final int LIKELY_MAX = 2_000;
 
   private final List<String> forms;
+  private final boolean isNumber;
   private final Map<Source, Boolean> tried = new HashMap<>();
   private final Effort likely = new Effort(LIKELY_MAX);
   private final Effort unlikely = new Effort(UNLIKELY_MAX);
@@ -32,6 +33,7 @@ final class TemplateSieve {
   /** Creates a sieve for the forms of one text. */
   TemplateSieve(List<String> forms) {
     this.forms = forms;
+    this.isNumber = forms.stream().anyMatch(form -> !CopiedText.numbers(form).isEmpty());
   }
 
   /** Returns whether one of a sequence's present or former templates fits the text. */
@@ -47,7 +49,7 @@ final class TemplateSieve {
   private boolean passes(SequenceRule rule) {
     String template = rule.template();
     if (template == null) {
-      return forms.stream().anyMatch(form -> !CopiedText.numbers(form).isEmpty());
+      return isNumber;
     }
     Source source = new Source(template, rule.recurrence());
     Boolean fits = tried.get(source);
