@@ -11,6 +11,7 @@ import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +136,7 @@ public final class ApiClient {
           new String(bytes, StandardCharsets.UTF_8),
           Objects.requireNonNullElse(connection.getHeaderField(LAST_EVENT), ""),
           Objects.requireNonNullElse(connection.getHeaderField(SCOPE), ""),
-          Boolean.parseBoolean(connection.getHeaderField(MORE)));
+          Optional.ofNullable(connection.getHeaderField(MORE)).map(Boolean::parseBoolean));
     }
   }
 

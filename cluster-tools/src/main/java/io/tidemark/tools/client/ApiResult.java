@@ -23,7 +23,8 @@ public sealed interface ApiResult {
    * @param lastEvent the position at which to resume an event feed; empty for other responses
    * @param scope the scope of an event feed; empty for other responses, or if the node is too old
    *     to report it
-   * @param moreEvents whether events beyond {@code lastEvent} remain to be examined
+   * @param moreEvents whether events beyond {@code lastEvent} remain to be examined; empty for
+   *     other responses, or if the node is too old to filter events
    */
   record Response(
       Endpoint endpoint,
@@ -31,12 +32,12 @@ public sealed interface ApiResult {
       String text,
       String lastEvent,
       String scope,
-      boolean moreEvents)
+      Optional<Boolean> moreEvents)
       implements ApiResult {
 
     /** Creates a response that is not an event feed. */
     public Response(Endpoint endpoint, int status, String text) {
-      this(endpoint, status, text, "", "", false);
+      this(endpoint, status, text, "", "", Optional.empty());
     }
 
     /** Returns whether the status is 2xx. */

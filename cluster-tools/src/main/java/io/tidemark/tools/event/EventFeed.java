@@ -22,6 +22,7 @@ public final class EventFeed {
   private final EventQueryOptions query;
   private String last;
   private boolean more;
+  private boolean queryIgnored;
   private String scope = "";
 
   /**
@@ -69,7 +70,8 @@ public final class EventFeed {
       return new Page.Failed(result);
     }
     scope = response.scope();
-    more = response.moreEvents();
+    more = response.moreEvents().orElse(false);
+    queryIgnored = query.isSet() && response.moreEvents().isEmpty();
     List<String> lines = response.text().lines().toList();
     String gap = "";
     if (!lines.isEmpty() && !mapper.readTree(lines.getFirst()).has("id")) {
@@ -109,6 +111,11 @@ public final class EventFeed {
   /** Returns whether the node has more events to examine, even if the last page was empty. */
   boolean hasMore() {
     return more;
+  }
+
+  /** Returns whether the last page came from a release that ignores filters and the order. */
+  boolean wasQueryIgnored() {
+    return queryIgnored;
   }
 
   /** Returns the gapless sequence number at the end of an event id, or 0 if there is none. */

@@ -50,9 +50,16 @@ final class EventQueryOptions {
     return newest;
   }
 
+  /** Returns whether any of the options was given. */
+  boolean isSet() {
+    return !addedTo("").isEmpty();
+  }
+
   /** Appends the options to a path. */
   String addedTo(String path) {
-    String query = Pages.withParameter(path, "order", newest ? "newest" : null);
+    // Without another parameter, a node would ignore a malformed --from.
+    String order = newest ? "newest" : from == null ? null : "oldest";
+    String query = Pages.withParameter(path, "order", order);
     query = Pages.withParameter(query, "action", action);
     query = Pages.withParameter(query, "object", object);
     query = Pages.withParameter(query, "principal", principal);

@@ -14,6 +14,7 @@ import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.time.Instant;
 import java.util.List;
@@ -63,9 +64,9 @@ public final class SearchCommand implements Callable<Integer> {
   public Integer call() {
     String path =
         Pages.withParameter(Pages.withParameter("/v1/search", "q", text), "namespace", namespace);
-    ApiResult result = client.call(ApiCall.get(path));
+    ApiResult result = NewRoute.send(client, ApiCall.get(path));
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
-      return CommandOutput.print(spec, result);
+      return NewRoute.print(spec, result);
     }
     SearchResult found = response.as(SearchResult.class);
     List<List<String>> rows =

@@ -6,6 +6,7 @@ import io.tidemark.http.api.namespace.NamespacePage;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.Pages;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,13 +40,17 @@ final class NamespaceListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
+    // Nodes of an earlier release ignore the parameter.
+    String part = search == null ? "" : search.toLowerCase(Locale.ROOT);
     return Pages.print(
         spec,
         client,
         Pages.withParameter(NamespacePath.ALL, "search", search),
         NamespacePage.class,
         HEADER,
-        NamespaceListCommand::row);
+        NamespaceListCommand::row,
+        _ -> "",
+        namespace -> namespace.name().contains(part));
   }
 
   private static List<String> row(Namespace namespace) {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +39,7 @@ public final class Pages {
       List<String> header,
       Function<T, List<String>> row)
       throws JsonProcessingException {
-    return print(spec, client, path, type, header, row, page -> "");
+    return print(spec, client, path, type, header, row, _ -> "", _ -> true);
   }
 
   /**
@@ -55,6 +56,20 @@ public final class Pages {
       List<String> header,
       Function<T, List<String>> row,
       Function<P, String> summary)
+      throws JsonProcessingException {
+    return print(spec, client, path, type, header, row, summary, _ -> true);
+  }
+
+  /** Prints only the items that pass a filter. */
+  public static <T, P extends Page<T>> int print(
+      CommandSpec spec,
+      ClientOptions client,
+      String path,
+      Class<P> type,
+      List<String> header,
+      Function<T, List<String>> row,
+      Function<P, String> summary,
+      Predicate<T> filter)
       throws JsonProcessingException {
     String itemsField =
         Stream.of(type.getRecordComponents())
@@ -74,9 +89,14 @@ public final class Pages {
         return CommandOutput.print(spec, result);
       }
       json = ApiJson.MAPPER.readTree(response.text());
-      json.path(itemsField).forEach(items::add);
       page = response.as(type);
-      page.items().forEach(item -> rows.add(row.apply(item)));
+      for (int i = 0; i < page.items().size(); i++) {
+        T item = page.items().get(i);
+        if (filter.test(item)) {
+          items.add(json.path(itemsField).get(i));
+          rows.add(row.apply(item));
+        }
+      }
       token = page.nextPageToken();
     } while (token != null);
     CommandOutput.print(

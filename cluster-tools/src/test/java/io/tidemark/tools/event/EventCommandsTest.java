@@ -139,4 +139,18 @@ final class EventCommandsTest {
       assertTrue(list.out().lines().anyMatch(line -> line.contains("namespace.created  n19")));
     }
   }
+
+  @Test
+  void aNodeThatIgnoresFiltersAndOrderIsReported() {
+    try (FakeNode node = FakeNode.answering(200, sample.lines(0, EVENTS))) {
+      for (String option : List.of("--newest", "--action=key", "--from=yesterday")) {
+        CommandRun list = run("events", "list", option, "--limit=99", "--endpoints", node.url());
+        assertEquals(1, list.exit(), list::err);
+        assertEquals("", list.out());
+        assertTrue(list.err().contains("can't filter events"), list::err);
+      }
+      assertTrue(
+          node.calls().getLast().contains("order=oldest&from=yesterday"), node.calls()::toString);
+    }
+  }
 }

@@ -38,4 +38,15 @@ final class SearchCommandTest {
           FOUND, run("search", "a b", "-o", "json", "--endpoints", node.url()).out().strip());
     }
   }
+
+  @Test
+  void nodesOfAnEarlierReleaseArePassedOver() {
+    try (FakeNode old = FakeNode.answering(404, "{\"code\":\"path_not_found\"}");
+        FakeNode node = FakeNode.answering(200, FOUND)) {
+      assertEquals(0, run("search", "a", "--endpoints", old.url() + "," + node.url()).exit());
+      CommandRun alone = run("search", "a", "--endpoints", old.url());
+      assertEquals(1, alone.exit());
+      assertTrue(alone.err().contains("upgrade a node"), alone::err);
+    }
+  }
 }
