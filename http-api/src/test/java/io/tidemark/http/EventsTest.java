@@ -93,7 +93,9 @@ final class EventsTest {
             "before=c-2",
             "order=newest&after=c-1",
             "order=newest&wait=1s",
-            "from=yesterday",
+            "from=yesterday&order=oldest",
+            "from=yesterday&action=key",
+            "from=22.12.2026",
             "to=%2B999999999-01-01")) {
       assertProblem(server.get("/v1/events?" + query), 422, "request_invalid");
     }
@@ -141,5 +143,12 @@ final class EventsTest {
     assertEquals(scope, server.get("/v1/events" + query, header).header("Tidemark-Scope"));
     assertEquals(
         scope, server.get("/v1/events/checkpoint" + query, header).json().path("scope").asText());
+  }
+
+  @Test
+  void aClientMayTagItsRequestsWithFrom() throws Exception {
+    assertEquals(
+        lines(FakeEvents.SECOND.line()), server.get("/v1/events?after=c-1&from=my-service").body());
+    assertEquals(EventFilter.ALL, server.node.events.lastFilter);
   }
 }

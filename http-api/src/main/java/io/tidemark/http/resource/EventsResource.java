@@ -44,7 +44,9 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/events}: the audit log. */
@@ -143,13 +145,20 @@ final class EventsResource {
         Optional.ofNullable(lastEvent == null ? after : lastEvent).filter(text -> !text.isEmpty());
     Duration timeout =
         Requests.wait(wait, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
+    // Released clients may tag their requests with from=my-service.
+    boolean isTag =
+        from != null
+            && !from.isEmpty()
+            && !Character.isDigit(from.charAt(0))
+            && Stream.of(order, before, action, object, principal, requestId, to)
+                .allMatch(Objects::isNull);
     EventFilter filter =
         new EventFilter(
             orEmpty(action),
             orEmpty(object),
             orEmpty(principal),
             orEmpty(requestId),
-            time("from", from, LocalTime.MIN),
+            time("from", isTag ? null : from, LocalTime.MIN),
             time("to", to, LocalTime.MAX));
     Optional<String> end = Optional.ofNullable(before).filter(text -> !text.isEmpty());
     boolean newest =
