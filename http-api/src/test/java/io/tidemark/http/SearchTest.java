@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
+import io.tidemark.access.KeyText;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.namespace.Kind;
@@ -113,5 +114,13 @@ final class SearchTest {
     for (String query : List.of("", "q=", "q=+", "q=" + "a".repeat(513), "q=a&namespace=A+B")) {
       assertProblem(server.get("/v1/search?" + query), 422, "request_invalid");
     }
+  }
+
+  @Test
+  void aPastedKeyIsNotEchoed() throws Exception {
+    String publicPart = KeyText.PREFIX + "8pw2mfk3q4t6dn7a_";
+    RunningServer.Reply reply = server.get("/v1/search?q=" + publicPart + "a".repeat(32));
+
+    assertEquals(publicPart + "(hidden)", reply.json().path("query").asText());
   }
 }

@@ -10,6 +10,7 @@ import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.access.Redaction;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.search.SearchMatch;
@@ -81,7 +82,7 @@ final class SearchResource {
             .map(SearchMatch::of)
             .toList());
     return new SearchResult(
-        q.strip(),
+        Redaction.apply(q.strip()),
         found.complete(),
         matches,
         found.events().stream().map(SearchResource::json).toList());
