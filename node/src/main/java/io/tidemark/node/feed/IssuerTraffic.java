@@ -5,6 +5,7 @@ import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.TrafficCounts;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -15,6 +16,9 @@ final class IssuerTraffic {
   /** An issuer reports every second; one that misses several reports has stopped or moved. */
   private static final long SILENCE_NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
 
+  /** Leaves room for a later release to have more buckets. */
+  private static final int BUCKETS_MAX = 64;
+
   private final LongSupplier nanos;
   private final Map<Long, Report> byIncarnation = new ConcurrentHashMap<>();
 
@@ -24,7 +28,12 @@ final class IssuerTraffic {
     this.nanos = nanos;
   }
 
+  /** Keeps a report, unless it is malformed. Decoding it has not ruled out nulls. */
   void add(NodeName name, long incarnation, TrafficCounts counts) {
+    List<TrafficCounts.Bucket> waits = counts.waits();
+    if (waits == null || waits.size() > BUCKETS_MAX || waits.stream().anyMatch(Objects::isNull)) {
+      return;
+    }
     NodeTraffic traffic = new NodeTraffic(name.value(), NodeTraffic.ISSUER, incarnation, counts);
     if (byIncarnation.put(incarnation, new Report(traffic, nanos.getAsLong())) == null) {
       removeSilent();

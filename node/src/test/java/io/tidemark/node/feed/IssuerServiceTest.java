@@ -28,6 +28,8 @@ import io.tidemark.node.exchange.IssuerPoll;
 import io.tidemark.node.exchange.IssuerWatch;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.peer.TrafficCounts;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -174,5 +176,22 @@ final class IssuerServiceTest {
     watch(NONCE, 0, "gone");
 
     assertFalse(voter.service.takeStale(new IssuerName("gone")));
+  }
+
+  @Test
+  void aMalformedTrafficReportIsIgnored() {
+    TrafficCounts.Bucket bucket = new TrafficCounts.Bucket(null, 1);
+    report(null);
+    report(Arrays.asList(bucket, null));
+    report(Collections.nCopies(1_000, bucket));
+    assertEquals(List.of(), voter.service.traffic());
+
+    report(List.of(bucket));
+    assertEquals(List.of(bucket), voter.service.traffic().getFirst().counts().waits());
+  }
+
+  private void report(List<TrafficCounts.Bucket> waits) {
+    TrafficCounts counts = new TrafficCounts(1, 1, 1, waits);
+    voter.service.watch(new IssuerWatch.Request(own, NONCE, 0, 0, List.of(), counts)).join();
   }
 }
