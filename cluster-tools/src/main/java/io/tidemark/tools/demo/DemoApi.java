@@ -7,6 +7,7 @@ import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,13 @@ record DemoApi(List<Endpoint> endpoints) {
   boolean canGet(String path) {
     return new ApiClient(endpoints).call(ApiCall.get(path)) instanceof ApiResult.Response response
         && response.succeeded();
+  }
+
+  /** Returns whether the cluster rejects requests for lack of a key. */
+  boolean needsKey() {
+    return new ApiClient(endpoints).call(ApiCall.get("/v1/caller"))
+            instanceof ApiResult.Response response
+        && response.status() == HttpURLConnection.HTTP_UNAUTHORIZED;
   }
 
   JsonNode get(String path) throws IOException {

@@ -152,7 +152,7 @@ final class DemoRun {
   /** Sets up the ready cluster and shows it. Returns false if that fails. */
   private boolean present(DemoDirectory directory) throws InterruptedException {
     try {
-      setup.prepareAccess(directory.path());
+      setup.prepareAccess(directory.path(), screen::say);
     } catch (IOException e) {
       if (stopIsNext()) {
         return true;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** The demo's output: the cluster overview on standard output, progress on standard error. */
@@ -57,7 +58,8 @@ final class DemoScreen {
     out.println("Try:");
     String curl = "curl ";
     if (setup.isEnforced()) {
-      out.println("  export TIDEMARK_API_KEY=" + setup.rootKey());
+      out.println(
+          "  export TIDEMARK_API_KEY=" + Objects.requireNonNullElse(setup.rootKey(), "YOUR_KEY"));
       curl += "-H \"X-API-Key: $TIDEMARK_API_KEY\" ";
     }
     for (String example : examples(setup.hasSampleData())) {

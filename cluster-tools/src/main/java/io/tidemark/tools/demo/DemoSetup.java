@@ -12,26 +12,29 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares a running demo cluster as {@code --access} and {@code --sample-data} ask. */
 final class DemoSetup implements AutoCloseable {
 
   private final DemoApi api;
-  private final boolean enforced;
+  private final boolean enforce;
   private final @Nullable ShopWebhooks webhooks;
+  private boolean enforced;
   private @Nullable String rootKey;
   private @Nullable Thread shop;
 
   /**
    * @param webhooks the sample shop's receiver, which this instance closes; null for no sample data
    */
-  DemoSetup(List<DemoNode> nodes, boolean enforced, @Nullable ShopWebhooks webhooks) {
+  DemoSetup(List<DemoNode> nodes, boolean enforce, @Nullable ShopWebhooks webhooks) {
     this.api = new DemoApi(nodes.stream().map(DemoNode::endpoint).toList());
-    this.enforced = enforced;
+    this.enforce = enforce;
     this.webhooks = webhooks;
   }
 
+  /** Returns whether the cluster enforces access control, perhaps since an earlier run. */
   boolean isEnforced() {
     return enforced;
   }
@@ -40,7 +43,7 @@ final class DemoSetup implements AutoCloseable {
     return webhooks != null;
   }
 
-  /** Returns the root key, or null if the demo has no use for one. */
+  /** Returns the root key, or null if the demo has none. */
   @Nullable String rootKey() {
     return rootKey;
   }
@@ -48,22 +51,27 @@ final class DemoSetup implements AutoCloseable {
   /**
    * Sets up access. Sample data needs a root key in every access mode, to allow its destination.
    */
-  void prepareAccess(Path directory) throws IOException {
-    if (enforced || hasSampleData()) {
-      rootKey = obtainRootKey(directory.resolve("root.key"));
-      if (enforced) {
-        api.withKey(rootKey).put("/v1/access", Map.of("mode", "enforce"));
-      }
+  void prepareAccess(Path directory, Consumer<String> say) throws IOException {
+    Path file = directory.resolve("root.key");
+    enforced = enforce || api.needsKey();
+    rootKey = enforced || hasSampleData() ? savedRootKey(file) : null;
+    if (rootKey == null && (enforce || hasSampleData())) {
+      rootKey = createRootKey(file);
+      say.accept("created a root key in %s; any earlier root keys are revoked".formatted(file));
+    }
+    if (enforce && rootKey != null) {
+      api.withKey(rootKey).put("/v1/access", Map.of("mode", "enforce"));
     }
   }
 
-  private String obtainRootKey(Path file) throws IOException {
-    if (Files.exists(file)) {
-      String saved = Files.readString(file).strip();
-      if (KeyText.parse(saved).isPresent() && api.withKey(saved).canGet("/v1/access")) {
-        return saved;
-      }
-    }
+  private @Nullable String savedRootKey(Path file) throws IOException {
+    String saved = Files.exists(file) ? Files.readString(file).strip() : "";
+    return KeyText.parse(saved).isPresent() && api.withKey(saved).canGet("/v1/access")
+        ? saved
+        : null;
+  }
+
+  private String createRootKey(Path file) throws IOException {
     return switch (NewRootKey.create(api.endpoints())) {
       case NewRootKey.Result.Created created -> {
         Files.deleteIfExists(file);

@@ -2,6 +2,7 @@ package io.tidemark.tools.demo;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,10 +13,12 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.tools.FreePorts;
 import io.tidemark.tools.server.Member;
 import io.tidemark.tools.server.ServingMember;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -49,11 +52,25 @@ final class SampleShopTest {
     try (DemoSetup setup = new DemoSetup(List.of(node), true, webhooks)) {
       DemoApi anonymous = new DemoApi(List.of(node.endpoint()));
       patiently().until(() -> anonymous.canGet("/health/readiness"));
-      setup.prepareAccess(directory);
+      DemoSetup plain = new DemoSetup(List.of(node), false, null);
+      List<String> said = new ArrayList<>();
+      plain.prepareAccess(directory, said::add);
+      assertFalse(plain.isEnforced());
+      setup.prepareAccess(directory, said::add);
       String key = setup.rootKey();
       assertFalse(anonymous.canGet("/v1/namespaces"));
-      setup.prepareAccess(directory);
+      setup.prepareAccess(directory, said::add);
       assertEquals(key, setup.rootKey());
+
+      // A later run without options finds access enforced, and never replaces the key.
+      plain.prepareAccess(directory, said::add);
+      assertTrue(plain.isEnforced());
+      assertEquals(key, plain.rootKey());
+      Files.delete(directory.resolve("root.key"));
+      plain.prepareAccess(directory, said::add);
+      assertNull(plain.rootKey());
+      assertEquals(1, said.size());
+      assertTrue(said.getFirst().contains("earlier root keys are revoked"), said::toString);
 
       DemoApi root = anonymous.withKey(key);
       LocalDate today = LocalDate.now(ZoneOffset.UTC);
