@@ -305,7 +305,7 @@ public final class Node implements NodeServices {
   @Override
   public Optional<StateReport> stateReport(RequestContext context) {
     Serving open = servingIfInitialized();
-    return open == null || draining ? Optional.empty() : Optional.of(open.survey().report());
+    return open == null || draining ? Optional.empty() : open.survey().report();
   }
 
   @Override

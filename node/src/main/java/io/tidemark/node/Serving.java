@@ -38,6 +38,7 @@ import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.mark.MarkService;
@@ -119,6 +120,7 @@ public final class Serving {
   private final EncryptionComponents encryption;
   private final IdIssuing guarded;
   private final ServingNode services;
+  private final ScanThread scans = new ScanThread();
   private final StateSurvey survey;
   private final @Nullable ScheduledExecutorService backupThread;
 
@@ -185,7 +187,8 @@ public final class Serving {
     LeaderTracker leaderTracker = issuance.leaderTracker();
     ClientCommands commands = new ClientCommands(proposer, leaderTracker);
     NamespaceService namespaces =
-        new NamespaceService(commands, log, peers, state, limits, leaderTracker, wall, printing);
+        new NamespaceService(
+            commands, log, peers, state, scans, limits, leaderTracker, wall, printing);
     QuorumRead quorumRead = issuance.quorumRead();
     BackupService backups =
         new BackupService(
@@ -252,7 +255,7 @@ public final class Serving {
             new LeaseService(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),
             new EventService(
                 commands, state, quorumRead, leaderTracker, access::signCheckpoint, nanos),
-            new SearchService(state, quorumRead, leaderTracker, decoding, printing),
+            new SearchService(state, scans, quorumRead, leaderTracker, decoding, printing),
             new OperationsService(
                 commands,
                 log,
@@ -272,7 +275,7 @@ public final class Serving {
             new GuardedCompensations(
                 compensations.compensations(), transactions, access.authorizer()),
             compensations.destinations());
-    this.survey = new StateSurvey(state, new SequenceForecast(printing, wall), wall, nanos);
+    this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
     applied.setAuthorizer(access.authorizer());
     this.guarded =
         new GuardedIssuing(new ExplainedIssuing(issuing, namespaces), access.authorizer());
@@ -385,6 +388,7 @@ public final class Serving {
       backupThread.shutdownNow();
     }
     long deadline = nanos.getAsLong() + millisMax * 1_000_000;
+    scans.close();
     compensations.close();
     encryption.close();
     boolean quiet = issuance.stop(millisMax);
@@ -393,6 +397,7 @@ public final class Serving {
       proposer.awaitQuiet(nanos.getAsLong() + millisMax * 1_000_000, nanos);
     }
     proposer.close();
+    scans.awaitIdle();
     return quiet;
   }
 

@@ -21,6 +21,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.DocumentDate;
@@ -40,6 +41,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Changes and reads ID rules through the replicated log. */
@@ -48,9 +51,13 @@ public final class NamespaceService implements Namespaces {
   /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
 
+  /** A search that needs more names than this moves to the scan thread. */
+  private static final int QUICK_SEARCH_NAMES_MAX = 1_000;
+
   private final ClientCommands commands;
   private final Peers peers;
   private final StateReader state;
+  private final ScanThread scans;
   private final NodeLimits limits;
   private final InstantSource wall;
   private final LeaderTracker leaderTracker;
@@ -63,6 +70,7 @@ public final class NamespaceService implements Namespaces {
       ReplicatedLog log,
       Peers peers,
       StateReader state,
+      ScanThread scans,
       NodeLimits limits,
       LeaderTracker leaderTracker,
       InstantSource wall,
@@ -70,6 +78,7 @@ public final class NamespaceService implements Namespaces {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
+    this.scans = scans;
     this.limits = limits;
     this.wall = wall;
     this.leaderTracker = leaderTracker;
@@ -259,13 +268,24 @@ public final class NamespaceService implements Namespaces {
     }
     NamespaceName last = after.orElse(null);
     String part = search.toLowerCase(Locale.ROOT); // Names are in lower case.
-    return state.read(
-        view ->
-            Result.of(page(view, context.caller(), Math.clamp(limit, 1, PAGE_MAX), last, part)));
+    int size = Math.clamp(limit, 1, PAGE_MAX);
+    LongFunction<Optional<Page>> read =
+        namesMax -> state.read(view -> page(view, context.caller(), size, last, part, namesMax));
+    return read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
+        .map(Result::of)
+        .orElseGet(
+            () -> scans.run(context.caller(), () -> read.apply(Long.MAX_VALUE).orElseThrow()));
   }
 
-  private Page page(
-      View view, Caller caller, int limit, @Nullable NamespaceName after, String part) {
+  /** Returns a page, or nothing if that takes more than {@code namesMax} names. */
+  private Optional<Page> page(
+      View view,
+      Caller caller,
+      int limit,
+      @Nullable NamespaceName after,
+      String part,
+      long namesMax) {
+    AtomicLong namesLeft = new AtomicLong(namesMax);
     TenantId tenant = caller.tenant();
     List<NamespaceRecord> found = new ArrayList<>();
     NamespaceName from = after == null ? new NamespaceName("0") : after;
@@ -273,7 +293,7 @@ public final class NamespaceService implements Namespaces {
         .scanKeys(
             new NamespaceKey(tenant, from),
             key -> {
-              if (!key.tenant().equals(tenant)) {
+              if (!key.tenant().equals(tenant) || namesLeft.decrementAndGet() < 0) {
                 return false;
               }
               NamespaceName name = key.name();
@@ -284,11 +304,15 @@ public final class NamespaceService implements Namespaces {
               }
               return found.size() <= limit;
             });
+    if (namesLeft.get() < 0) {
+      return Optional.empty();
+    }
     boolean more = found.size() > limit;
     List<Listed> listed =
         found.stream().limit(limit).map(stored -> outlook.listed(view, stored)).toList();
-    return new Page(
-        listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty());
+    return Optional.of(
+        new Page(
+            listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty()));
   }
 
   private @Nullable Problem ensureConsistency(Consistency consistency) {

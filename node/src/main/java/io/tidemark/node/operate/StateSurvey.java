@@ -6,12 +6,14 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.service.Namespaces;
 import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.StateReport.Cause;
 import io.tidemark.node.service.StateReport.Risk;
+import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -47,6 +49,7 @@ public final class StateSurvey {
   private static final Duration LAYOUT_NOTICE = Duration.ofDays(365);
 
   private final StateReader state;
+  private final ScanThread scans;
   private final SequenceForecast forecast;
   private final InstantSource wall;
   private final LongSupplier nanos;
@@ -56,54 +59,58 @@ public final class StateSurvey {
   private record Scan(List<Risk> risks, long untilNanos) {}
 
   public StateSurvey(
-      StateReader state, SequenceForecast forecast, InstantSource wall, LongSupplier nanos) {
+      StateReader state,
+      ScanThread scans,
+      SequenceForecast forecast,
+      InstantSource wall,
+      LongSupplier nanos) {
     this.state = state;
+    this.scans = scans;
     this.forecast = forecast;
     this.wall = wall;
     this.nanos = nanos;
   }
 
-  /** Returns the report. Blocks if it has to scan the namespaces. */
-  public StateReport report() {
-    List<Risk> risks = risks();
-    return state.read(
-        view ->
-            new StateReport(
-                LimitService.status(view, HistoryLimits.of(view)),
-                EncryptionRecord.of(view) != null,
-                view.table(CompensationRecord.DEAD).rows(),
-                risks));
+  /** Returns the report, unless the node is stopping. Blocks if it has to scan the namespaces. */
+  public Optional<StateReport> report() {
+    return recentScan().map(scan -> state.read(view -> report(view, scan.risks())));
   }
 
-  private List<Risk> risks() {
+  private static StateReport report(View view, List<Risk> risks) {
+    return new StateReport(
+        LimitService.status(view, HistoryLimits.of(view)),
+        EncryptionRecord.of(view) != null,
+        view.table(CompensationRecord.DEAD).rows(),
+        risks);
+  }
+
+  private Optional<Scan> recentScan() {
     scanning.lock();
     try {
-      Scan known = last;
-      long begun = nanos.getAsLong();
-      if (known == null || begun - known.untilNanos() >= 0) {
-        List<Risk> risks = scan();
-        long ended = nanos.getAsLong();
-        long reuse =
-            Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
-        known = new Scan(risks, ended + reuse);
-        last = known;
+      if ((last == null || nanos.getAsLong() - last.untilNanos() >= 0)
+          && scans.runOwn(this::scan) instanceof Result.Success<Scan>(Scan scan)) {
+        last = scan;
       }
-      return known.risks();
+      return scans.isClosed() ? Optional.empty() : Optional.ofNullable(last);
     } finally {
       scanning.unlock();
     }
   }
 
-  private List<Risk> scan() {
+  private Scan scan() {
+    long begun = nanos.getAsLong();
     List<Risk> risks = new ArrayList<>();
     Optional<NamespaceKey> next = Optional.empty();
     do {
       Optional<NamespaceKey> from = next;
       next = state.read(view -> scanPart(view, from, risks));
-    } while (next.isPresent());
+    } while (next.isPresent() && !scans.isClosed());
     risks.sort(
         Comparator.comparing(Risk::cause).thenComparing(risk -> risk.end().orElse(Instant.MAX)));
-    return List.copyOf(risks);
+    long ended = nanos.getAsLong();
+    long reuse =
+        Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
+    return new Scan(List.copyOf(risks), ended + reuse);
   }
 
   /** Adds the risks of some namespaces, and returns where to continue. */

@@ -10,6 +10,7 @@ import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Search;
 import io.tidemark.node.service.Search.Found;
@@ -31,6 +32,7 @@ public final class SearchService implements Search {
   private static final int TRANSACTIONS_MAX = 20_000;
 
   private final StateReader state;
+  private final ScanThread scans;
   private final QuorumRead quorumRead;
   private final LeaderTracker leaderTracker;
   private final DecodingService decoding;
@@ -38,11 +40,13 @@ public final class SearchService implements Search {
 
   public SearchService(
       StateReader state,
+      ScanThread scans,
       QuorumRead quorumRead,
       LeaderTracker leaderTracker,
       DecodingService decoding,
       SequencePrinting printing) {
     this.state = state;
+    this.scans = scans;
     this.quorumRead = quorumRead;
     this.leaderTracker = leaderTracker;
     this.decoding = decoding;
@@ -55,7 +59,9 @@ public final class SearchService implements Search {
     Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
     return unconfirmed != null
         ? Result.failure(unconfirmed)
-        : Result.of(state.read(view -> find(view, context.caller(), text, namespace)));
+        : scans.run(
+            context.caller(),
+            () -> state.read(view -> find(view, context.caller(), text, namespace)));
   }
 
   private Found find(View view, Caller caller, String text, Optional<NamespaceName> namespace) {

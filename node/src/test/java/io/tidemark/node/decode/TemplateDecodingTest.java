@@ -27,6 +27,7 @@ import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.Issuer;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.mark.TestingMarks;
@@ -82,6 +83,7 @@ class TemplateDecodingTest {
           node.log,
           new FakePeers(),
           state,
+          new ScanThread(),
           node.limits,
           node.sight,
           node.clock,

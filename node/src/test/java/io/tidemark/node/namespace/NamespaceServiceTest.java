@@ -6,6 +6,7 @@ import static io.tidemark.node.issue.TestingNode.problem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -40,6 +41,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.mark.TestingMarks;
@@ -67,6 +69,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -80,6 +83,7 @@ final class NamespaceServiceTest {
   private static final NamespaceName ORDERS = new NamespaceName("orders");
   private static final NamespaceRule RULE = NamespaceRule.of(SequenceRule.DEFAULT);
 
+  @AutoClose private final ScanThread scans = new ScanThread();
   private final TestingNode node = new TestingNode();
   private final FakePeers peers = new FakePeers();
   private final NamespaceService service = service(node.proposer);
@@ -99,6 +103,7 @@ final class NamespaceServiceTest {
         node.log,
         peers,
         state,
+        scans,
         node.limits,
         node.sight,
         node.clock,
@@ -687,5 +692,30 @@ final class NamespaceServiceTest {
     assertEquals(
         List.of(),
         granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "<b>")).namespaces());
+  }
+
+  @Test
+  void onlyASearchThroughManyNamesNeedsTheScanThread() {
+    for (int i = 0; i < 1_100; i++) {
+      node.put("n" + i, SequenceRule.DEFAULT);
+    }
+    node.put("orders", SequenceRule.DEFAULT);
+    Page found = granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord"));
+    assertEquals(
+        List.of(ORDERS), found.namespaces().stream().map(each -> each.namespace().name()).toList());
+
+    scans.close();
+    assertInstanceOf(
+        Result.Failure.class, service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord"));
+    assertEquals(
+        2,
+        granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "n1"))
+            .namespaces()
+            .size());
+    assertEquals(
+        1_000,
+        granted(service.list(CONTEXT, 1_000, Optional.empty(), Consistency.LOCAL, ""))
+            .namespaces()
+            .size());
   }
 }

@@ -12,17 +12,22 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.service.StateReport.Cause;
 import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class StateSurveyTest {
 
+  @AutoClose private final ScanThread scans = new ScanThread();
   private final TestingNode node = new TestingNode();
   private final StateSurvey survey =
       new StateSurvey(
           node.log.store()::read,
+          scans,
           new SequenceForecast(node.context.printing(), node.clock),
           node.clock,
           node.ticker);
@@ -36,7 +41,7 @@ final class StateSurveyTest {
   }
 
   private List<String> risks() {
-    return survey.report().risks().stream()
+    return survey.report().orElseThrow().risks().stream()
         .map(risk -> risk.namespace().name() + " " + risk.cause())
         .toList();
   }
@@ -59,5 +64,12 @@ final class StateSurveyTest {
 
     node.ticker.advanceMillis(10_000);
     assertEquals(List.of("z-none " + Cause.EXHAUSTED, "a-few " + Cause.FEW_VALUES), risks());
+  }
+
+  @Test
+  void aStoppingNodeDoesNotReadItsStore() {
+    scans.close();
+    node.log.store().close();
+    assertEquals(Optional.empty(), survey.report());
   }
 }

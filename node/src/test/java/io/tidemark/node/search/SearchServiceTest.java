@@ -32,6 +32,7 @@ import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.Decoding;
@@ -49,6 +50,7 @@ import io.tidemark.node.service.Transactions.OpenRequest;
 import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.TransactionService;
@@ -59,6 +61,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -69,6 +72,7 @@ final class SearchServiceTest {
   private static final NamespaceName BOOKS = new NamespaceName("books");
   private static final SequenceRule GAPLESS = SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS);
 
+  @AutoClose private final ScanThread scans = new ScanThread();
   private final TestingNode node = new TestingNode();
   private final StateReader state =
       new StateReader() {
@@ -96,6 +100,7 @@ final class SearchServiceTest {
   private final SearchService search =
       new SearchService(
           state,
+          scans,
           quorumRead,
           node.sight,
           new DecodingService(state, node.sight, node.log, node.context.printing()),
@@ -383,5 +388,13 @@ final class SearchServiceTest {
       return value;
     }
     throw new AssertionError("request failed: " + result);
+  }
+
+  @Test
+  void aStoppingNodeBeginsNoSearch() {
+    scans.close();
+    Result.Failure<?> refused =
+        assertInstanceOf(Result.Failure.class, search.find(SHOP, "order-1", Optional.empty()));
+    assertEquals(Problem.Code.DRAINING, refused.problem().code());
   }
 }

@@ -28,6 +28,7 @@ import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.EventFilter;
@@ -88,6 +89,7 @@ final class SearchSpeed {
       SearchService search =
           new SearchService(
               state,
+              new ScanThread(),
               new QuorumRead(node.log, node.sight),
               node.sight,
               new DecodingService(state, node.sight, node.log, node.context.printing()),
