@@ -3,19 +3,12 @@ package io.tidemark.node.namespace;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RefRecords;
-import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionRecord;
-import io.tidemark.node.event.EventLines;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,23 +21,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class IssueTimes {
 
-  /** An event has its proposer's time, which differs a little from replicated time. */
-  private static final long SKEW_MILLIS_MAX = 5_000;
-
-  private static final int EVENTS_MAX = 256;
-
-  /** Few entries of the log hold this many requests for one line. */
+  /** Few entries of the log hold this many requests for one line, so it indicates an import. */
   private static final int LONG_RUN = 100;
 
-  private static final Pattern VALUES =
-      Pattern.compile("\"first\":\"?(\\d+)\"?,\"last\":\"?(\\d+)");
-
+  private final ImportEvents imports;
   private final View view;
   private final NamespaceRecord namespace;
   private final LineKey line;
   private final long step;
 
-  IssueTimes(View view, NamespaceRecord namespace, LineKey line, long step) {
+  IssueTimes(View view, ImportEvents imports, NamespaceRecord namespace, LineKey line, long step) {
+    this.imports = imports;
     this.view = view;
     this.namespace = namespace;
     this.line = line;
@@ -86,40 +73,17 @@ final class IssueTimes {
     if (!recent && !sharesItsTime(record, 1)) {
       return false;
     }
-    return EventHead.of(view).firstMillis() > record.boundMillis() + SKEW_MILLIS_MAX
-        || hasImportEvent(record);
+    if (imports.areGone(record.boundMillis())) {
+      return true;
+    }
+    ImportEvents.Span span = imports.around(record.boundMillis());
+    return span.covers(namespace, record.value())
+        || (!span.complete() && sharesItsTime(record, LONG_RUN));
   }
 
   private boolean sharesItsTime(RefRecord record, long distance) {
     return LongStream.of(-distance, distance)
         .mapToObj(offset -> recordOf(record.value() + offset * step))
         .anyMatch(other -> other != null && other.boundMillis() == record.boundMillis());
-  }
-
-  /**
-   * If there are too many events around the document's time, it judges by the size of the batch.
-   */
-  private boolean hasImportEvent(RefRecord record) {
-    List<EventRecord> events = new ArrayList<>();
-    view.table(EventRecord.TABLE)
-        .scan(
-            EventLines.firstFrom(view, record.boundMillis() - SKEW_MILLIS_MAX),
-            (_, event) ->
-                event.timeMillis() <= record.boundMillis() + SKEW_MILLIS_MAX
-                    && events.add(event)
-                    && events.size() < EVENTS_MAX);
-    String action =
-        "\"action\":\"documents.imported\",\"object\":\"" + namespace.name().value() + '"';
-    return events.stream()
-            .filter(event -> event.tenant().equals(line.tenant()) && event.line().contains(action))
-            .anyMatch(event -> covers(event, record.value()))
-        || (events.size() == EVENTS_MAX && sharesItsTime(record, LONG_RUN));
-  }
-
-  private static boolean covers(EventRecord event, long value) {
-    Matcher values = VALUES.matcher(event.line());
-    return values.find()
-        && Long.parseLong(values.group(1)) <= value
-        && value <= Long.parseLong(values.group(2));
   }
 }

@@ -3,7 +3,6 @@ package io.tidemark.node.namespace;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.RangeKey;
-import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,13 +35,13 @@ final class LatestDocuments {
    * @param hasSkips whether the line's mark has ever skipped values
    */
   LatestDocuments(
-      View view, NamespaceRecord namespace, LineKey line, long mark, long step, boolean hasSkips) {
+      View view, IssueTimes times, LineKey line, long mark, long step, boolean hasSkips) {
     this.view = view;
     this.line = line;
     this.mark = mark;
     this.step = step;
     this.hasSkips = hasSkips;
-    this.times = new IssueTimes(view, namespace, line, step);
+    this.times = times;
   }
 
   /** Returns how many of the last values are younger than this. It may be a little too low. */

@@ -48,6 +48,7 @@ final class LineDemand {
    */
   LineDemand(
       View view,
+      ImportEvents imports,
       NamespaceRecord namespace,
       SequenceRule rule,
       LineKey key,
@@ -59,7 +60,13 @@ final class LineDemand {
     long mark = line.highWaterMark();
     boolean hasSkips = (mark - rule.start()) / rule.step() > line.reservedTotal();
     LatestDocuments documents =
-        new LatestDocuments(view, namespace, key, mark, rule.step(), hasSkips);
+        new LatestDocuments(
+            view,
+            new IssueTimes(view, imports, namespace, key, rule.step()),
+            key,
+            mark,
+            rule.step(),
+            hasSkips);
     if (namespace.isGapless()) {
       measureDocuments(documents, Math.min(line.reservedTotal(), RECENT_NUMBERS_MAX));
       return;

@@ -308,8 +308,7 @@ public final class NamespaceService implements Namespaces {
       return Optional.empty();
     }
     boolean more = found.size() > limit;
-    List<Listed> listed =
-        found.stream().limit(limit).map(stored -> outlook.listed(view, stored)).toList();
+    List<Listed> listed = outlook.listed(view, more ? found.subList(0, limit) : found);
     return Optional.of(
         new Page(
             listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty()));

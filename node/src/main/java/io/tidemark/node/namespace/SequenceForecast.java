@@ -87,6 +87,19 @@ public final class SequenceForecast {
    * reads, only if less than this share of the line is left. Other lines appear idle.
    */
   public Listed listed(View view, NamespaceRecord namespace, double measuredBelowShare) {
+    return listed(view, new ImportEvents(view), namespace, measuredBelowShare);
+  }
+
+  /** Returns the namespaces of a page, each with the status of its line. */
+  List<Listed> listed(View view, List<NamespaceRecord> namespaces) {
+    ImportEvents imports = new ImportEvents(view);
+    return namespaces.stream()
+        .map(each -> listed(view, imports, each, Double.POSITIVE_INFINITY))
+        .toList();
+  }
+
+  private Listed listed(
+      View view, ImportEvents imports, NamespaceRecord namespace, double measuredBelowShare) {
     boolean held = RestoreHistory.isHeld(view, namespace);
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || rule.hasSeriesLines()) {
@@ -107,7 +120,12 @@ public final class SequenceForecast {
     long all = bounded.remainingFrom(rule.start());
     LineDemand demand =
         new LineDemand(
-            view, namespace, rule, key, (double) left / all < measuredBelowShare ? line : null);
+            view,
+            imports,
+            namespace,
+            rule,
+            key,
+            (double) left / all < measuredBelowShare ? line : null);
     LineStatus status =
         new LineStatus(
             Optional.ofNullable(span.get().period()).map(Period::label),
