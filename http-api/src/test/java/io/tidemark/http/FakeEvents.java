@@ -1,8 +1,5 @@
 package io.tidemark.http;
 
-import io.tidemark.http.api.Page;
-import io.tidemark.http.api.event.Checkpoint;
-import io.tidemark.http.api.event.Event;
 import io.tidemark.node.service.EventFilter;
 import io.tidemark.node.service.Events;
 import io.tidemark.node.service.Events.Missing;

@@ -1,6 +1,5 @@
 package io.tidemark.http;
 
-import io.micronaut.http.annotation.Status;
 import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.node.service.ClusterLimits;

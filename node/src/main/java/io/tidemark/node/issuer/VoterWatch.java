@@ -11,7 +11,6 @@ import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import java.lang.annotation.Target;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;

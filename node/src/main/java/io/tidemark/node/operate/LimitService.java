@@ -16,7 +16,6 @@ import io.tidemark.node.service.ClusterLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /** Reads and changes the limits of the history, through the replicated log. */
 public final class LimitService implements ClusterLimits {

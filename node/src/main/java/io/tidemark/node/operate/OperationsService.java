@@ -12,9 +12,6 @@ import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.service.ClusterOperations;
-import io.tidemark.node.service.ClusterOperations.Commit;
-import io.tidemark.node.service.ClusterOperations.DrainChange;
-import io.tidemark.node.service.ClusterOperations.Transfer;
 import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -24,7 +21,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
