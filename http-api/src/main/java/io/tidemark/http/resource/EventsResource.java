@@ -129,7 +129,11 @@ final class EventsResource {
       @QueryValue @Nullable String after,
       @QueryValue @Nullable String wait,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(Events.PAGE_MAX) int limit,
-      @QueryValue @Schema(allowableValues = {OLDEST, NEWEST}) @Nullable String order,
+      @QueryValue
+          @Schema(
+              type = "string",
+              allowableValues = {OLDEST, NEWEST})
+          @Nullable String order,
       @QueryValue @Nullable String before,
       @QueryValue @Nullable String action,
       @QueryValue @Nullable String object,
