@@ -14,10 +14,18 @@ const RETRY_MILLIS = 2000;
 /** @type {View | undefined} */
 let view;
 let shownPath = '';
+let lostFocusId = '';
 
-/** @param {unknown} screen */
+/**
+ * A field that disappears while its page reloads gets the focus back when it returns.
+ * @param {unknown} screen
+ */
 function draw(screen) {
+  const focusId = document.activeElement === document.body ? lostFocusId : (document.activeElement?.id ?? '');
   render(screen, document.body);
+  const focused = focusId ? document.getElementById(focusId) : null;
+  if (document.activeElement === document.body) focused?.focus();
+  lostFocusId = focused ? '' : focusId;
 }
 
 async function start() {

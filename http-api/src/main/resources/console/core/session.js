@@ -40,9 +40,14 @@ export function currentTenant() {
  * @param {string} [namespace] if omitted, any namespace will do
  */
 export function can(permission, namespace) {
-  const granted = session.caller?.permissions.find((each) => each.permission === permission);
-  if (!granted) return false;
-  return namespace === undefined || granted.namespaces.some((each) => matches(each, namespace));
+  const patterns = grantedPatterns(permission);
+  if (!patterns) return false;
+  return namespace === undefined || patterns.some((each) => matches(each, namespace));
+}
+
+/** @param {Permission} permission */
+export function grantedPatterns(permission) {
+  return session.caller?.permissions.find((each) => each.permission === permission)?.namespaces;
 }
 
 /**

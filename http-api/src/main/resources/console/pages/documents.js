@@ -170,7 +170,13 @@ export function cancelButton(namespace, { id, ref, transaction, state }, reload)
       fields: [{ name: 'reason', label: 'Reason', required: true, hint: 'Auditors see it in the gap report.' }],
       confirm: 'Cancel document',
       destructive: true,
-      request: ({ reason }) => ({ method: 'POST', path: target, body: { reason } }),
+      request: ({ reason }) => {
+        // Browsers remove these from a path, even if they are encoded.
+        if (!transaction && (ref === '.' || ref === '..')) {
+          throw new ApiError(422, { title: "A browser can't send this ref", detail: 'Run: tidemark documents cancel' });
+        }
+        return { method: 'POST', path: target, body: { reason } };
+      },
     });
     if (cancelled) toast(`Cancelled ${id}.`);
     reload();

@@ -136,7 +136,13 @@ async function rotate(key) {
     title: `Rotate key ${key.id}?`,
     text: 'The key gets a new secret. Applications must switch to it before the old one expires.',
     fields: [
-      { name: 'overlap', label: 'The old secret works for', value: '24h', required: true, hint: '0s ends it at once.' },
+      {
+        name: 'overlap',
+        label: 'The old secret works for',
+        value: '24h',
+        required: true,
+        hint: 'For a leaked key: 1s',
+      },
     ],
     confirm: 'Rotate key',
     destructive: true,

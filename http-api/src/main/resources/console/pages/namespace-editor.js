@@ -8,8 +8,9 @@ import { html, nothing } from 'lit-html';
 import { repeat } from 'lit-html/directives/repeat.js';
 import { ApiError, call, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
+import { can, grantedPatterns } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
-import { field, onSubmit, valuesOf } from '../ui/form.js';
+import { field, onSubmit } from '../ui/form.js';
 import { card, empty, failure, loaded } from '../ui/parts.js';
 import { previewedIds } from './namespace.js';
 import { applicableFields, NEW_VALUES, patchOf, ruleOf, valuesOfRule } from './rule-fields.js';
@@ -79,7 +80,7 @@ class Editor {
           <details><summary>More settings</summary>${this.#fields(fields.filter((each) => each.advanced))}</details>
           ${failure(this.#saveError)}
           <div class="actions">
-            <button type="submit" class="primary" ?disabled=${this.#saving}>${this.stored ? 'Save changes' : 'Create namespace'}</button>
+            <button type="submit" class="primary" ?disabled=${this.#saving || !this.#allowed()}>${this.stored ? 'Save changes' : 'Create namespace'}</button>
             <a class="button" href=${href(this.stored ? path`/namespaces/${this.stored.name}` : '/namespaces')}>Back</a>
           </div>
         </form>
@@ -108,7 +109,15 @@ class Editor {
     });
   }
 
+  /** A key for some namespaces would be refused, and audited, for each other name that is typed. */
+  #allowed() {
+    return can('manage', this.values.name ?? '');
+  }
+
   #previewed() {
+    if (!this.#allowed()) {
+      return empty('No preview', `Your key can manage only these names: ${grantedPatterns('manage')?.join(', ')}`);
+    }
     if (this.#previewError) return empty('No preview', this.#previewError.message);
     return this.#preview ? previewedIds(this.#preview) : nothing;
   }
@@ -117,7 +126,7 @@ class Editor {
   #onInput = (event) => {
     const { name, value } = /** @type {HTMLInputElement} */ (event.target);
     this.shown = { ...this.shown, [name]: value };
-    this.values = { ...this.values, ...valuesOf(event) };
+    this.values = { ...this.values, [name]: value.trim() };
     this.#saveError = undefined;
     this.#changed();
     this.view.redraw();
@@ -132,6 +141,7 @@ class Editor {
     };
     this.view.requests = [request, this.#saveRequest()];
     this.#previewing.abort();
+    if (!this.#allowed()) return;
     this.#previewing = new AbortController();
     const signal = AbortSignal.any([this.view.signal, this.#previewing.signal]);
     this.view.later(TYPING_PAUSE_MILLIS, () => this.#loadPreview(request, signal), signal);

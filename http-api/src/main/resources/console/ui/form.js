@@ -90,7 +90,8 @@ export function onSubmit(listener) {
   };
 }
 
-let typing = 0;
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let typing;
 
 /**
  * Shows filters. Choices apply at once, searches while typing, and the others on Enter.
