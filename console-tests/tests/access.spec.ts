@@ -1,0 +1,104 @@
+import type { Page } from '@playwright/test';
+import type { CallerIdentity, Tenant } from '#api';
+import { api, send, unique } from './support/cluster';
+import {
+  answer,
+  button,
+  dialog,
+  expect,
+  fact,
+  field,
+  heading,
+  link,
+  menu,
+  open,
+  rows,
+  settled,
+  test,
+} from './support/console';
+
+async function takeSecret(page: Page) {
+  await expect(dialog(page)).toContainText('shown only this once');
+  const secret = await dialog(page).locator('pre').innerText();
+  await answer(page, 'Close');
+  return secret;
+}
+
+const statusWith = async (key: string) => (await send('GET /v1/caller', undefined, key)).status;
+
+test('a key is shown once, and can be rotated and revoked', async ({ page }) => {
+  const description = unique('Billing');
+  await open(page, '/keys?tenant=outlet');
+  await button(page, 'New key').click();
+  await field(page, 'Role').selectOption('reader');
+  await answer(page, 'Create key', { Description: description, Namespaces: 'orders, shop.*', 'Expires in': 'soon' });
+  await expect(dialog(page).getByRole('alert')).toContainText('expires_in');
+  await answer(page, 'Create key', { 'Expires in': '90d' });
+  const first = await takeSecret(page);
+
+  const row = rows(page, 'API keys', description);
+  await expect(row).toContainText('in 3 months');
+  expect(await page.content()).not.toContain(first);
+  expect(await api<CallerIdentity>('GET /v1/caller', undefined, first)).toMatchObject({
+    tenant: 'outlet',
+    permissions: [{ permission: 'read', namespaces: ['orders', 'shop.*'] }],
+  });
+
+  await row.getByRole('button', { name: 'Rotate' }).click();
+  await answer(page, 'Rotate key', { 'The old secret works for': '1s' });
+  const second = await takeSecret(page);
+  expect(await statusWith(second)).toBe(200);
+  await expect.poll(() => statusWith(first)).toBe(401);
+
+  await row.getByRole('button', { name: 'Revoke' }).click();
+  expect(await statusWith(second)).toBe(200);
+  await answer(page, 'Revoke key');
+  await expect.poll(() => statusWith(second)).toBe(401);
+  await settled(page);
+  await expect(row).toHaveCount(0);
+});
+
+test('a tenant is created, given quotas and deleted', async ({ page }) => {
+  const name = unique('branch');
+  await open(page, '/keys');
+  await link(page, 'Tenants').click();
+  await button(page, 'New tenant').click();
+  await answer(page, 'Create tenant', { Name: 'outlet' });
+  await expect(dialog(page).getByRole('alert')).toContainText('The name is taken');
+  await answer(page, 'Create tenant', { Name: name, 'IDs per day': '1.5' });
+  await expect(dialog(page).getByRole('alert')).toContainText('IDs per day is not valid');
+  await answer(page, 'Create tenant', { 'IDs per day': '20,000' });
+  await expect(rows(page, 'Tenants', name)).toContainText('20,000');
+
+  await button(page, `Quotas of ${name}`).click();
+  await answer(page, 'Save quotas', { Namespaces: '777' });
+  await expect(rows(page, 'Tenants', name)).toContainText(/20,000\s*777/);
+  expect(Number((await api<Tenant>(`GET /v1/tenants/${name}`)).limits.namespaces)).toBe(777);
+
+  await button(page, `Delete ${name}`).click();
+  await answer(page, 'Delete tenant');
+  await expect(rows(page, 'Tenants', name)).toHaveCount(0);
+  expect((await send(`GET /v1/tenants/${name}`)).status).toBe(404);
+});
+
+test('root enters a tenant, stays in it from page to page, and leaves it', async ({ page }) => {
+  await open(page, '/tenants');
+  await link(page, 'outlet').click();
+  await expect(page.getByRole('banner')).toContainText('Tenant outlet');
+  for (const section of await menu(page).getByRole('link').all()) {
+    await section.click();
+    await settled(page);
+    await expect(page).toHaveURL(/tenant=outlet/);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+  }
+
+  await link(menu(page), 'Audit log').click();
+  await link(rows(page, 'Events', 'namespace.created'), 'orders').click();
+  await expect(fact(page, 'Template')).toHaveText('OUT-{seq:6}');
+  await link(menu(page), 'Namespaces').click();
+  await expect(rows(page, 'Namespaces').getByRole('link')).toHaveText(['orders']);
+
+  await link(page, 'Leave tenant').click();
+  await expect(heading(page)).toHaveText('Overview');
+  await expect(page.getByRole('banner')).toContainText('Tenant default');
+});

@@ -1,0 +1,141 @@
+import type { Namespace } from '#api';
+import { api, issue, newSequence, send, unique } from './support/cluster';
+import { answer, button, card, dialog, expect, fact, field, heading, link, open, rows, test } from './support/console';
+
+test('the list is searched while typing, and paged by the server', async ({ page }) => {
+  const prefix = unique('paged');
+  const names = Array.from({ length: 52 }, (_, index) => `${prefix}-${index + 10}`);
+  await Promise.all(names.map((name) => api(`PUT /v1/namespaces/${name}`, { kind: 'uuid4' })));
+  const shown = rows(page, 'Namespaces').getByRole('link');
+
+  await open(page, '/namespaces');
+  const filter = field(page, 'Name contains');
+  await filter.pressSequentially(prefix);
+  await expect(page).toHaveURL(`/console/namespaces?search=${prefix}`);
+  await expect(shown).toHaveText(names.slice(0, 50));
+  await expect(filter).toBeFocused();
+
+  await link(page, 'Next').click();
+  await expect(shown).toHaveText(names.slice(50));
+  await expect(link(page, 'Next')).toHaveCount(0);
+  await button(page, 'Previous').click();
+  await expect(shown).toHaveText(names.slice(0, 50));
+
+  await filter.fill('no-such-name');
+  await expect(page.getByRole('main')).toContainText('No namespace has no-such-name in its name');
+  await Promise.all(names.map((name) => api(`DELETE /v1/namespaces/${name}`)));
+});
+
+test('a new namespace has a live preview with warnings and field errors', async ({ page }) => {
+  const name = unique('credit-notes');
+  await open(page, '/namespaces');
+  await link(page, 'New namespace').click();
+  const preview = card(page, 'Preview');
+  const template = field(page, 'Template');
+  await field(page, 'Name').fill(name);
+
+  await template.fill('CN-{nope}');
+  await expect(template).toHaveAccessibleDescription(/\{nope\} is unknown/);
+  await expect(template).toHaveAttribute('aria-invalid', 'true');
+
+  await template.fill('INV-{date:yyyy}-{seq:6}');
+  await field(page, 'Restart counting').selectOption('yearly');
+  await expect(preview).toContainText('namespace invoices can print the same IDs');
+
+  await template.fill(`${name}/{date:yyyy}/{seq:3}`);
+  await field(page, 'Mode').selectOption('gapless');
+  await expect(preview.getByRole('listitem').first()).toHaveText(new RegExp(`^${name}/\\d{4}/001$`));
+  await expect(preview).not.toContainText('Warning');
+  const promised = await preview.getByRole('listitem').first().innerText();
+
+  await button(page, 'Create namespace').click();
+  await expect(heading(page)).toHaveText(name);
+  await expect(fact(page, 'Kind')).toHaveText('sequence · gapless · yearly');
+  expect(await issue(name, 'first')).toBe(promised);
+});
+
+test('every kind that the form offers can be previewed and created', async ({ page }) => {
+  await open(page, '/namespaces');
+  await link(page, 'New namespace').click();
+  const options = field(page, 'Kind').getByRole('option');
+  await expect(options).not.toHaveCount(0);
+  for (const kind of await options.allInnerTexts()) {
+    const name = unique(kind);
+    await field(page, 'Name').fill(name);
+    await field(page, 'Kind').selectOption(kind);
+    await button(page, 'Create namespace').click();
+    await expect(heading(page)).toHaveText(name);
+    await expect(fact(page, 'Kind')).toContainText(kind);
+    await expect(card(page, 'Preview').getByRole('listitem')).toHaveCount(10);
+    await page.goBack();
+  }
+});
+
+test('a new namespace never replaces an existing one', async ({ page }) => {
+  const name = await newSequence('taken');
+  await open(page, '/new-namespace');
+  await field(page, 'Name').fill(name);
+  await button(page, 'Create namespace').click();
+  await expect(page.getByRole('alert')).toContainText('The name is taken');
+  expect(await api(`GET /v1/namespaces/${name}`)).toMatchObject({ generation: 1, mode: 'gapless' });
+});
+
+test('an edit sends only what was changed, and frozen fields are locked', async ({ page }) => {
+  const rule = { description: ' Kept as it is ', range_size_min: '7', labels: { team: 'a', old: 'b' } };
+  const name = await newSequence('edited', rule);
+  await issue(name, 'freezes');
+  await open(page, `/namespaces/${name}`);
+  await link(page, 'Edit').click();
+  await expect(field(page, 'Restart counting')).toBeDisabled();
+
+  await page.getByText('More settings').click();
+  await field(page, 'Last value').fill('5000');
+  await field(page, 'Labels').fill('team = billing');
+  await expect(card(page, 'Preview').getByRole('listitem').first()).toHaveText(`${name}-0002`);
+  const patch = page.waitForRequest((request) => request.method() === 'PATCH');
+  await button(page, 'Save changes').click();
+
+  expect((await patch).postDataJSON()).toEqual({ max: '5000', labels: { team: 'billing', old: null } });
+  await expect(fact(page, 'Maximum')).toHaveText('5,000');
+  await expect(fact(page, 'Labels')).toHaveText('team=billing');
+});
+
+test("an edit doesn't overwrite someone else's", async ({ page }) => {
+  const name = await newSequence('contested');
+  await open(page, `/namespaces/${name}/edit`);
+  await field(page, 'Description').fill('Mine');
+  await api(`PATCH /v1/namespaces/${name}`, { description: 'Theirs' });
+  await button(page, 'Save changes').click();
+
+  await expect(page.getByRole('alert')).toContainText('Changed by someone else');
+  await expect(field(page, 'Description')).toHaveValue('Mine');
+  expect((await api<Namespace>(`GET /v1/namespaces/${name}`)).description).toBe('Theirs');
+});
+
+test('setting a retention asks first', async ({ page }) => {
+  const name = await newSequence('retained');
+  await open(page, `/namespaces/${name}/edit`);
+  await page.getByText('More settings').click();
+  await field(page, 'Keep documents for').fill('3650d');
+  await button(page, 'Save changes').click();
+  await expect(dialog(page)).toContainText('Documents older than 3650d are deleted');
+  await answer(page, 'Change retention');
+  await expect(fact(page, 'Documents kept')).toHaveText('3650d');
+});
+
+test('deleting asks first', async ({ page }) => {
+  const name = await newSequence('deleted');
+  await open(page, `/namespaces/${name}`);
+  await button(page, 'Delete').click();
+  await answer(page, 'Back');
+  await expect(dialog(page)).toHaveCount(0);
+  expect((await send(`GET /v1/namespaces/${name}`)).status).toBe(200);
+
+  await button(page, 'Delete').click();
+  await answer(page, 'Delete namespace');
+  await expect(heading(page)).toHaveText('Namespaces');
+  expect((await send(`GET /v1/namespaces/${name}`)).status).toBe(404);
+
+  await page.goBack();
+  await expect(page.getByRole('alert')).toContainText(name);
+});

@@ -1,0 +1,55 @@
+import { api, invoiceYear, rootKey, send, unique } from './support/cluster';
+import { card, expect, fact, heading, link, open, rows, search, test } from './support/console';
+
+test.beforeEach(({ page }) => open(page, '/search'));
+
+test('an ID shows its kind and its time', async ({ page }) => {
+  const { id } = await api<{ id: string }>('POST /generate', { format: 'uuid7' });
+  const created = new Date(Number.parseInt(id.replace('-', '').slice(0, 12), 16));
+  await search(page, ` ${id} `);
+  await expect(fact(card(page, /uuid7/), 'Time in the ID')).toHaveText(
+    created.toISOString().slice(0, 19).replace('T', ' '),
+  );
+});
+
+test('an invoice is found by its number and by its ref, with its state, issuer and events', async ({ page }) => {
+  const invoice = `INV-${await invoiceYear()}-000224`;
+  for (const text of [invoice, '224', 'order-9004']) {
+    await search(page, text);
+    const found = card(page, invoice);
+    await expect(found).toContainText('Cancelled');
+    await expect(fact(found, 'Ref')).toHaveText('order-9004');
+    await expect(fact(found, 'Issued by')).toContainText('key:');
+    await expect(rows(page, 'Events', 'document.cancelled')).toHaveCount(1);
+  }
+  await link(card(page, invoice), 'invoices').click();
+  await expect(heading(page)).toHaveText('invoices');
+});
+
+test('a transaction is found by its id, and links to its page', async ({ page }) => {
+  await search(page, 'order-9020');
+  const found = card(page, 'Transaction order-9020');
+  await expect(fact(found, 'Reason')).toHaveText('Card declined');
+  await link(found, 'order-9020').click();
+  await expect(heading(page)).toHaveText('Transaction order-9020');
+});
+
+test('a request id shows the request and what it changed', async ({ page }) => {
+  const name = unique('traced');
+  const response = await send(`PUT /v1/namespaces/${name}`, { kind: 'uuid4' });
+  const requestId = response.headers.get('X-Request-Id') ?? '';
+  await search(page, requestId);
+  await expect(fact(card(page, requestId), 'Request')).toHaveText(`PUT /v1/namespaces/${name}`);
+  await expect(rows(page, 'Events', 'namespace.created')).toContainText(name);
+});
+
+test('text that names nothing says so', async ({ page }) => {
+  await search(page, 'no such thing!');
+  await expect(page.getByRole('main')).toContainText('No match');
+});
+
+test('a pasted key stays out of the URL', async ({ page }) => {
+  await search(page, rootKey);
+  await expect(page.getByRole('status')).toContainText("so it wasn't sent");
+  await expect(page).toHaveURL('/console/search');
+});

@@ -1,0 +1,76 @@
+import { api, newKey, rootKey } from './support/cluster';
+import { button, expect, field, heading, link, menu, open, rows, signIn, test } from './support/console';
+
+test('a wrong key is refused with a reason, and the right one then works', async ({ page }) => {
+  await page.goto('/console');
+  await signIn(page, 'Schlüssel');
+  await expect(page.getByRole('alert')).toContainText('Paste the whole API key');
+
+  await signIn(page, rootKey.slice(0, -3));
+  await expect(page.getByRole('alert')).toContainText(/Request \w+-\w+/);
+  expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+
+  await signIn(page, rootKey);
+  await expect(heading(page)).toHaveText('Overview');
+});
+
+test('a key may be pasted with spaces, quotes or its header, and signing out forgets it', async ({ page }) => {
+  const { id, secret } = await newKey('reader');
+  await page.goto('/console');
+  for (const pasted of [`  ${secret} `, `"${secret}"`, `Bearer ${secret}`, `'Authorization: Bearer ${secret}'`]) {
+    await signIn(page, pasted);
+    await expect(page.getByRole('banner')).toContainText(`key:${id}`);
+    expect(await page.evaluate(() => JSON.stringify([localStorage, document.cookie, location]))).not.toContain(secret);
+
+    await button(page, 'Sign out').click();
+    await expect(heading(page)).toHaveText('Sign in to Tidemark');
+    expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
+  }
+  await page.goBack();
+  await expect(heading(page)).toHaveText('Sign in to Tidemark');
+});
+
+test('a token signs in with the rights of its key', async ({ page }) => {
+  const { secret } = await newKey('reader');
+  const { token } = await api<{ token: string }>('POST /v1/tokens', { expires_in: '1h' }, secret);
+  await open(page, '/namespaces?search=invoices', token);
+  await expect(rows(page, 'Namespaces')).toContainText(['invoices']);
+  await expect(menu(page).getByRole('link')).toHaveText(['Namespaces', 'Documents', 'Transactions']);
+});
+
+test('a shared URL survives signing in and reloading', async ({ page }) => {
+  await open(page, '/documents/invoices?state=cancelled');
+  await expect(field(page, 'State')).toHaveValue('cancelled');
+  await page.reload();
+  await expect(rows(page, 'Documents', 'order-9004')).toContainText('Cancelled');
+  await expect(rows(page, 'Documents', 'Issued')).toHaveCount(0);
+});
+
+test('revoking the key of an open console hides its data and asks for another key', async ({ page }) => {
+  const { id, secret } = await newKey('monitor');
+  await open(page, '/overview', secret);
+  await api(`DELETE /v1/keys/${id}`);
+
+  await expect(heading(page)).toHaveText('Sign in to Tidemark');
+  await expect(page.getByRole('alert')).toBeVisible();
+  await expect(page.getByRole('table')).toHaveCount(0);
+  await signIn(page, rootKey);
+  await expect(rows(page, 'Members')).toHaveCount(3);
+});
+
+test('a browser that opens / or /logs reaches the console', async ({ page }) => {
+  await page.goto('/');
+  await expect(page).toHaveURL('/console');
+
+  await page.goto('/logs?path=generate');
+  await signIn(page, rootKey);
+  await expect(heading(page)).toHaveText('Recent requests');
+  await expect(field(page, 'Path contains')).toHaveValue('generate');
+});
+
+test('an unknown address says so and keeps the menu', async ({ page }) => {
+  await open(page, '/no/such/page');
+  await expect(heading(page)).toHaveText('Page not found');
+  await link(menu(page), 'Namespaces').click();
+  await expect(heading(page)).toHaveText('Namespaces');
+});

@@ -1,0 +1,76 @@
+import type { CompensationPage } from '#api';
+import { api, newSequence, openTransaction } from './support/cluster';
+import { answer, button, card, expect, fact, field, link, open, rows, test } from './support/console';
+
+test('the list shows open transactions, and others by state', async ({ page }) => {
+  await open(page, '/transactions');
+  await expect(rows(page, 'Transactions', 'order-9030')).toContainText('1 of invoices');
+  await expect(link(page, 'order-9020')).toHaveCount(0);
+
+  await field(page, 'State').selectOption('voided');
+  await expect(rows(page, 'Transactions', 'order-9020')).toContainText('Voided');
+  await page.goBack();
+  await expect(field(page, 'State')).toHaveValue('open');
+  await expect(link(page, 'order-9030')).toBeVisible();
+});
+
+test('voiding a transaction runs its compensations, the last step first', async ({ page }) => {
+  const namespace = await newSequence('voided');
+  const id = await openTransaction(namespace, ['payment', 'stock']);
+  await open(page, `/transactions?namespace=${namespace}`);
+  await link(page, id).click();
+  const timeline = card(page, 'Timeline').getByRole('listitem');
+  await expect(timeline).toContainText(['Opened', /step 1\s+Registered/, /step 2\s+Registered/, 'Expires']);
+  await expect(rows(page, 'Numbers')).toContainText([`${namespace}-0001`]);
+
+  await button(page, 'Void transaction').click();
+  await answer(page, 'Void transaction', { Reason: 'Out of stock' });
+  await expect(timeline).toContainText(['Opened', /Voided\s+Out of stock/, /step 2\s+Done/, /step 1\s+Done/]);
+  await expect(button(page, 'Void transaction')).toHaveCount(0);
+  await link(page, 'Events').click();
+  await expect(rows(page, 'Events', 'transaction.voided')).toHaveCount(1);
+});
+
+test('a committed transaction can be cancelled from its document', async ({ page }) => {
+  const namespace = await newSequence('committed');
+  const id = await openTransaction(namespace);
+  await api(`POST /v1/transactions/${id}/commit`, {});
+  await open(page, `/documents/${namespace}`);
+  await button(page, `Cancel ${namespace}-0001`).click();
+  await answer(page, 'Cancel document', { Reason: 'Refunded' });
+  await link(rows(page, 'Documents', 'Cancelled'), id).click();
+  await expect(fact(page, 'Reason')).toHaveText('Refunded');
+});
+
+test('a dead letter can be retried and dismissed', async ({ page }) => {
+  const id = await openTransaction(await newSequence('undone'), ['payment', 'courier']);
+  await api(`POST /v1/transactions/${id}/void`, { reason: 'No courier' });
+  const steps = async () => (await api<CompensationPage>(`GET /v1/compensations?transaction=${id}`)).compensations;
+  await expect.poll(async () => (await steps())[1].last_status).toBe(503);
+
+  await open(page, '/transactions');
+  await link(page, 'Compensations').click();
+  await expect(page.getByRole('main')).toContainText('No dead letters');
+
+  // A compensation dies only after a day of failures, so the list presents this failing one as dead.
+  const letter = { ...(await steps())[1], state: 'dead', next_attempt_at: null };
+  await page.route('/v1/compensations?state=dead*', (route) =>
+    route.fulfill({ json: { compensations: [letter], next_page_token: null } }),
+  );
+  await page.reload();
+  const row = rows(page, 'Compensations', id);
+  await expect(row).toContainText('status 503');
+
+  await button(row, 'Retry').click();
+  const retry = page.waitForResponse(`/v1/compensations/${letter.id}/retry`);
+  await answer(page, 'Retry now');
+  expect((await retry).status()).toBe(200);
+
+  await button(row, 'Dismiss').click();
+  await answer(page, 'Dismiss compensation', { Reason: 'Phoned the courier' });
+  await link(row, id).click();
+  await expect(card(page, 'Timeline').getByRole('listitem')).toContainText([
+    /step 2\s+Dismissed[\s\S]*Phoned the courier/,
+    /step 1\s+Done/,
+  ]);
+});

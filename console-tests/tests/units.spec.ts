@@ -1,0 +1,90 @@
+// Calls modules of the console directly. They need no browser.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from '@playwright/test';
+import type { Namespace, Traffic } from '#api';
+import type * as Rates from '../../http-api/src/main/resources/console/core/rates.js';
+import type * as RuleFields from '../../http-api/src/main/resources/console/pages/rule-fields.js';
+
+/** By its path, a file without a package.json above it would be loaded as CommonJS. */
+function load(module: string) {
+  const source = readFileSync(new URL(`../../http-api/src/main/resources/console/${module}`, import.meta.url));
+  return import(`data:text/javascript;base64,${source.toString('base64')}`);
+}
+
+const { sampleBetween }: typeof Rates = await load('core/rates.js');
+const { patchOf, valuesOfRule }: typeof RuleFields = await load('pages/rule-fields.js');
+
+/** A node's IDs, and its requests that took up to 1 ms, up to 10 ms, and any time. */
+type Counters = [ids: number, fast: number, slow: number, all: number];
+
+function reading(seconds: number, nodes: Record<string, Counters>): Traffic {
+  const time = new Date(seconds * 1000).toISOString();
+  return {
+    time,
+    nodes: Object.entries(nodes).map(([name, [ids, ...counts]]) => ({
+      name,
+      role: 'voter',
+      incarnation: null,
+      time,
+      ids,
+      requests: counts[2],
+      latency_buckets: [1000, 10_000, null].map((bound, index) => ({ le_micros: bound, count: counts[index] })),
+    })),
+  };
+}
+
+test('rates add up the nodes, and percentiles are interpolated within a bucket', () => {
+  const before = reading(10, { n1: [100, 5, 5, 5], n2: [0, 0, 0, 0] });
+  const after = reading(12, { n1: [300, 55, 55, 55], n2: [100, 0, 50, 50] });
+  expect(sampleBetween(before, after)).toEqual({ seconds: 12, idsPerSecond: 150, medianMillis: 1, p99Millis: 9.82 });
+});
+
+test('a node that is new or was restarted is left out', () => {
+  const before = reading(10, { n1: [900, 9, 9, 9], n2: [0, 0, 0, 0] });
+  const after = reading(12, { n1: [4, 1, 1, 1], n2: [20, 2, 2, 2], n3: [5000, 7, 7, 7] });
+  expect(sampleBetween(before, after).idsPerSecond).toBe(10);
+  expect(sampleBetween(before, reading(12, { n1: [4, 1, 1, 1] })).idsPerSecond).toBeNull();
+});
+
+test('without requests the rate is 0, and there is no latency', () => {
+  const idle = sampleBetween(reading(10, { n1: [7, 1, 1, 1] }), reading(12, { n1: [7, 1, 1, 1] }));
+  expect(idle).toMatchObject({ idsPerSecond: 0, medianMillis: null, p99Millis: null });
+});
+
+test('requests in the overflow bucket count as the highest bound', () => {
+  const stalled = sampleBetween(reading(10, { n1: [0, 0, 0, 0] }), reading(12, { n1: [8, 0, 0, 8] }));
+  expect(stalled).toMatchObject({ medianMillis: 10, p99Millis: 10 });
+});
+
+const STORED = {
+  name: 'invoices',
+  kind: 'sequence',
+  mode: 'gapless',
+  template: 'INV-{date:yyyy}-{seq:6}',
+  reset: 'yearly',
+  zone: 'Europe/Lisbon',
+  late: '5d',
+  max: '9223372036854775807',
+  range_size_min: '7',
+  description: 'Invoices',
+  labels: { team: 'finance', query: 'a=b' },
+} as unknown as Namespace;
+
+const patchAfter = (changes: Record<string, string>) => patchOf({ ...valuesOfRule(STORED), ...changes }, STORED);
+
+test('an untouched form patches nothing', () => {
+  expect(patchAfter({})).toEqual({});
+});
+
+test('a field that is emptied or no longer applies is removed', () => {
+  expect(patchAfter({ max: '' })).toEqual({ max: null });
+  expect(patchAfter({ reset: 'none' })).toEqual({ reset: 'none', late: null });
+});
+
+test('labels are added and removed one by one', () => {
+  expect(patchAfter({ labels: 'query=a=b\n\n owner = ana ' })).toEqual({
+    labels: { team: null, query: 'a=b', owner: 'ana' },
+  });
+  expect(patchAfter({ labels: '' })).toEqual({ labels: { team: null, query: null } });
+});
