@@ -12,7 +12,7 @@ import { table } from '../ui/table.js';
 const GAP_PERCENT_MIN = 0.4;
 
 /** @type {Record<string, Tone>} */
-const TONES = { cancelled: 'bad', open: 'info', external: 'neutral' };
+const TONES = { cancelled: 'bad', open: 'info', external: 'neutral', not_imported: 'neutral' };
 
 /** @param {Gap} gap */
 const toneOf = (gap) => TONES[gap.cause] ?? 'warning';

@@ -49,7 +49,7 @@ export function trafficCharts(view) {
     const now = traffic.error ? undefined : samples.at(-1);
     /** @param {string} value */
     const figure = (value) => html`<span class="figure">${traffic.error ? 'Unavailable' : value}</span>`;
-    const p99 = html`<span class="muted">p99</span>${figure(millis(now?.p99Millis))}`;
+    const p99 = figure(`p99 ${millis(now?.p99Millis)}`);
     return html`
       <div class="columns">
         ${card('IDs per second', rate.element, figure(compact(now?.idsPerSecond)))}

@@ -2,6 +2,7 @@
 import uPlot from 'uplot';
 
 const HEIGHT = 180;
+const TICK_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300];
 const COLOURS = ['#0d9488', '#d97706'];
 const GRID = { stroke: 'rgb(128 140 155 / 18%)', width: 1 };
 const CLOCK = new Intl.DateTimeFormat('sv', { timeStyle: 'medium' });
@@ -27,11 +28,18 @@ export function timeChart({ name, series, format, signal }) {
     {
       width: 0,
       height: HEIGHT,
-      padding: [12, 24, 0, 0],
+      padding: [12, 24, 6, 0],
       cursor: { y: false, drag: { x: false } },
       scales: { y: { range: (_, _min, max) => [0, (max || 1) * 1.15] } },
       axes: [
-        { ...axis, space: 90, size: 28, grid: { show: false }, values: (_, ticks) => ticks.map(clock) },
+        {
+          ...axis,
+          space: 90,
+          incrs: TICK_SECONDS,
+          size: 28,
+          grid: { show: false },
+          values: (_, ticks) => ticks.map(clock),
+        },
         { ...axis, size: 60, values: (_, ticks) => ticks.map(format) },
       ],
       series: [
