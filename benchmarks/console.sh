@@ -24,7 +24,7 @@ lists() {
   local count=${documents[0]} many=$((namespaces_max < 100000 ? namespaces_max : 100000)) name path
   require_states "$count"
   start_state "$count"
-  [ "$(put_namespaces 1 "$many" | sort -u)" = 201 ] || die "not all namespaces were created"
+  [ "$(leader=1 put_namespaces 1 "$many" | sort -u)" = 201 ] || die "not all namespaces were created"
   number_of 1 wanted >/dev/null
   while IFS='|' read -r name path; do
     fact lists "$count documents, $many namespaces" "$name, ms" "$(median_ms "$path")"
