@@ -79,7 +79,7 @@ public final class ExchangeClient implements AutoCloseable {
     }
     transport.expect(node, address);
     ManagedChannel channel = channels.computeIfAbsent(address, this::connect);
-    if (isBroken(channel)) {
+    if (channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE) {
       // gRPC would wait up to two minutes; a peer that has just come back must be seen at once.
       channel.resetConnectBackoff();
     }
@@ -95,11 +95,11 @@ public final class ExchangeClient implements AutoCloseable {
    * Connects again if the last attempt failed. Otherwise the first request to a peer that has come
    * back fails, because it only starts the new connection.
    *
-   * @return completes when the connection is no longer broken, or the time is up; never fails
+   * @return completes when it is connected, or the time is up; never fails
    */
   public CompletableFuture<Void> reconnect(HostPort address, long millisMax) {
     ManagedChannel channel = channels.get(address);
-    if (channel == null || !isBroken(channel)) {
+    if (channel == null || isConnected(channel)) {
       return CompletableFuture.completedFuture(null);
     }
     channel.resetConnectBackoff();
@@ -111,7 +111,7 @@ public final class ExchangeClient implements AutoCloseable {
 
   /** Polls, because gRPC can't remove a state listener, and they would pile up for a dead peer. */
   private static void completeOnceRepaired(ManagedChannel channel, CompletableFuture<Void> done) {
-    if (!isBroken(channel)) {
+    if (isConnected(channel)) {
       done.complete(null);
     } else if (!done.isDone()) {
       CompletableFuture.delayedExecutor(
@@ -120,8 +120,9 @@ public final class ExchangeClient implements AutoCloseable {
     }
   }
 
-  private static boolean isBroken(ManagedChannel channel) {
-    return channel.getState(true) == ConnectivityState.TRANSIENT_FAILURE;
+  /** Only READY is reliable: gRPC fails requests shortly before it reports a failed connection. */
+  private static boolean isConnected(ManagedChannel channel) {
+    return channel.getState(true) == ConnectivityState.READY;
   }
 
   @Override
