@@ -22,6 +22,7 @@ public final class MasterKeyFile implements MasterKeys {
   private final Path archive;
   private final List<MasterKey> current = new ArrayList<>();
   private final List<MasterKey> archived = new ArrayList<>();
+  private int joins;
 
   MasterKeyFile(Path directory) {
     this.file = directory.resolve("master.keys");
@@ -35,6 +36,31 @@ public final class MasterKeyFile implements MasterKeys {
     current.addFirst(key);
     write(archive, archived);
     write(file, current);
+  }
+
+  /** Adds a primary key unless a node is joining, and returns whether it did. */
+  public synchronized boolean tryAddPrimary() {
+    if (joins == 0) {
+      addPrimary();
+    }
+    return joins == 0;
+  }
+
+  /**
+   * Starts and adds a node while no key is added. Only members read the file again, so the cluster
+   * would rightly refuse a node that started before a rotation.
+   */
+  public void whileJoining(Runnable join) {
+    countJoins(1);
+    try {
+      join.run();
+    } finally {
+      countJoins(-1);
+    }
+  }
+
+  private synchronized void countJoins(int change) {
+    joins += change;
   }
 
   /** Takes all keys but the primary away from the nodes, and returns how many. */

@@ -215,8 +215,12 @@ public final class Nemesis {
     node.wipe();
     OperatorCommand rejoin =
         OperatorCommand.start(db, "member", "rejoin", node.name(), "--yes", "--wait", "100s");
-    db.startJoining(node);
-    rejoin.requireSuccess();
+    db.masterKeys()
+        .whileJoining(
+            () -> {
+              db.startJoining(node);
+              rejoin.requireSuccess();
+            });
     note("rejoined", JSON.createObjectNode().put("node", node.name()));
   }
 

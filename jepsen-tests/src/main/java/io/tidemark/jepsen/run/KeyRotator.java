@@ -90,8 +90,8 @@ final class KeyRotator {
       if (finishing && completed.containsAll(KeyChanges.ROTATIONS)) {
         return true;
       }
-      if (masterIsNext) {
-        keys.addPrimary();
+      if (masterIsNext && !keys.tryAddPrimary()) {
+        return false;
       }
       rotate(node.client(), masterIsNext ? KeyChanges.MASTER : KeyChanges.DATA);
     }
