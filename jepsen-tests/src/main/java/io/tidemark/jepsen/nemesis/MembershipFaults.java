@@ -28,13 +28,17 @@ final class MembershipFaults {
     OperatorCommand add =
         OperatorCommand.start(
             db, "member", "add", spare.name(), spare.raftAddress(), "--wait", "100s");
-    db.startJoining(spare);
-    if (leaderDies) {
-      Db.pause(Duration.ofMillis(random.nextLong(4_000)));
-      leader.kill();
-      db.start(leader);
-    }
-    add.requireSuccess();
+    db.masterKeys()
+        .whileJoining(
+            () -> {
+              db.startJoining(spare);
+              if (leaderDies) {
+                Db.pause(Duration.ofMillis(random.nextLong(4_000)));
+                leader.kill();
+                db.start(leader);
+              }
+              add.requireSuccess();
+            });
     return Injection.of(
         leaderDies ? List.of(spare, leader) : List.of(spare),
         Duration.ofSeconds(2),
