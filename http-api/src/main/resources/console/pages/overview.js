@@ -53,7 +53,7 @@ function nodes(cluster) {
     [
       'Node',
       (member) =>
-        html`<strong>${member.name}</strong>${member.name === cluster.self ? html` <span class="muted">this one</span>` : nothing}`,
+        html`<strong>${member.name}</strong>${member.name === cluster.self ? html` <span class="muted">reporting</span>` : nothing}`,
     ],
     ['Zone', (member) => member.zone ?? NONE],
     ['Role', (member) => (member.raft_role === 'leader' ? badge('leader', 'info') : (member.raft_role ?? member.role))],
