@@ -69,8 +69,9 @@ test('a dead letter can be retried and dismissed', async ({ page }) => {
   await button(row, 'Dismiss').click();
   await answer(page, 'Dismiss compensation', { Reason: 'Phoned the courier' });
   await link(row, id).click();
+  // Step 1 is released. It stays pending for two minutes if the dismissal met a call in progress.
   await expect(card(page, 'Timeline').getByRole('listitem')).toContainText([
     /step 2\s+Dismissed[\s\S]*Phoned the courier/,
-    /step 1\s+Done/,
+    /step 1\s+(Pending|Done)/,
   ]);
 });
