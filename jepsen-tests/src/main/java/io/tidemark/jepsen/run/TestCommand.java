@@ -184,6 +184,12 @@ public final class TestCommand implements Callable<Integer> {
    */
   static List<Fault> faults(
       List<String> names, String workload, int nodes, int issuers, Encryption encryption) {
+    // A rotation would lock out the workload's joining node, which has read the former key.
+    if (encryption != Encryption.OFF && Workloads.of(workload).spares() > 0) {
+      throw new IllegalArgumentException(
+          "the workload %s is incompatible with --encryption; use the fault member-add-remove"
+              .formatted(workload));
+    }
     if (names.equals(List.of("none"))) {
       return List.of();
     }

@@ -92,6 +92,9 @@ final class ReleaseTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> TestCommand.faults(List.of("wipe-two"), Workloads.ALL, 3, 0, Encryption.OFF));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> TestCommand.faults(List.of("mix"), "membership", 3, 0, Encryption.FOUNDED));
     assertEquals(
         1,
         TestCommand.faults(List.of("majorities-ring"), Workloads.ALL, 5, 0, Encryption.OFF).size());
