@@ -247,7 +247,7 @@ final class AccessControlServiceTest {
 
   @Test
   void rolesThatOlderMembersCannotDecodeNeverReachTheLog() {
-    FeatureLevels.set(node, FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.ACCESS);
     var applied = stored().read(view -> view.cluster().applied());
     for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
       Problem refused = problem(create(root, new Grants(List.of(new Grant(role)))));
@@ -258,7 +258,7 @@ final class AccessControlServiceTest {
 
   @Test
   void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
-    FeatureLevels.set(node, FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.ACCESS);
     granted(service.putTenant(root, ACME, TenantLimits.NONE));
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));

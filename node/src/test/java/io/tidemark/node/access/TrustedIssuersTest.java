@@ -87,7 +87,7 @@ final class TrustedIssuersTest {
 
   /** Stores an entry as an earlier version did, without validation. */
   private void putAtLevel5(String name, TenantId tenant, TokenIssuer trusted) {
-    FeatureLevels.set(cluster.node, FeatureLevel.ACCESS);
+    cluster.node.setFeatureLevel(FeatureLevel.ACCESS);
     cluster
         .node
         .proposer
@@ -96,7 +96,7 @@ final class TrustedIssuersTest {
                 new IssuerName(name), trusted, PublishedKeys.in(jwks(1))),
             new RequestContext(cluster.rootContext().caller().in(tenant), "r"))
         .join();
-    FeatureLevels.set(cluster.node, FeatureLevel.REGISTRY);
+    cluster.node.setFeatureLevel(FeatureLevel.REGISTRY);
   }
 
   private Caller caller(String subject, int keyNumber) throws JOSEException {
@@ -132,7 +132,7 @@ final class TrustedIssuersTest {
   void anOverlapIsRefusedBeforeAndAfterTheUpgrade() {
     granted(put("a", Role.ADMIN, "ops/*", jwks(1)));
     for (int level : List.of(FeatureLevel.ACCESS, FeatureLevel.REGISTRY)) {
-      FeatureLevels.set(cluster.node, level);
+      cluster.node.setFeatureLevel(level);
       Problem refused = problem(put("b", Role.READER, "ops/ann", jwks(1)));
       assertEquals(Problem.Code.RULE_INVALID, refused.code());
       assertContains("overlap with those of a", refused.detail());
@@ -200,13 +200,13 @@ final class TrustedIssuersTest {
             cluster.node.proposer,
             cluster.node.ticker);
     refresh.poll();
-    FeatureLevels.set(cluster.node, FeatureLevel.ACCESS);
+    cluster.node.setFeatureLevel(FeatureLevel.ACCESS);
     cluster.passMillis(600_000);
     refresh.poll();
     await().until(() -> stored.issuers().getFirst().keys().size() == 16);
     assertContains("upgrade every member", warningsOfFirst());
 
-    FeatureLevels.set(cluster.node, FeatureLevel.REGISTRY);
+    cluster.node.setFeatureLevel(FeatureLevel.REGISTRY);
     cluster.passMillis(600_000);
     refresh.poll();
     await().until(() -> stored.issuers().getFirst().keys().size() == 26);

@@ -23,7 +23,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.registry.Position;
 import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -93,33 +92,7 @@ final class DocumentServiceTest {
       new GapService(state, quorumRead, node.sight, node.context.printing());
 
   DocumentServiceTest() {
-    setFeatureLevel(FeatureLevel.REGISTRY);
-  }
-
-  private void setFeatureLevel(int level) {
-    node.log
-        .store()
-        .write(
-            tables -> {
-              ClusterRecord c = tables.cluster();
-              tables.putCluster(
-                  new ClusterRecord(
-                      c.clusterId(),
-                      c.epoch(),
-                      level,
-                      c.applied(),
-                      c.replicatedTimeMillis(),
-                      c.nextIncarnation(),
-                      c.nextNamespaceNumber(),
-                      c.rows(),
-                      c.rowsMax(),
-                      c.members(),
-                      c.clockMillis(),
-                      c.current(),
-                      c.secret(),
-                      c.lineage()));
-              return level;
-            });
+    node.setFeatureLevel(FeatureLevel.REGISTRY);
   }
 
   private static <T> T granted(Supplier<Result<T>> call) {
@@ -377,7 +350,7 @@ final class DocumentServiceTest {
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
         refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, Optional.of("x"))));
-    setFeatureLevel(FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.ACCESS);
     assertEquals(Code.UNKNOWN_FEATURE, refused(() -> service.cancel(CONTEXT, NAME, "r1", "")));
     assertEquals(
         Code.UNKNOWN_FEATURE, refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, none)));

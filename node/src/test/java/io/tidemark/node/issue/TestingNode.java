@@ -14,6 +14,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
@@ -194,6 +195,29 @@ public final class TestingNode {
   /** Creates or changes a sequence. */
   public NamespaceRecord put(String name, SequenceRule rule) {
     return put(name, NamespaceRule.of(rule));
+  }
+
+  /** Puts the cluster at a feature level, as before or after an upgrade. */
+  public void setFeatureLevel(int level) {
+    ClusterRecord c = log.store().read(view -> view.cluster());
+    ClusterRecord changed =
+        new ClusterRecord(
+            c.clusterId(),
+            c.epoch(),
+            level,
+            c.applied(),
+            c.replicatedTimeMillis(),
+            c.nextIncarnation(),
+            c.nextNamespaceNumber(),
+            c.rows(),
+            c.rowsMax(),
+            c.members(),
+            c.clockMillis(),
+            c.current(),
+            c.secret(),
+            c.lineage(),
+            c.floor());
+    log.store().writeOnly(tables -> tables.putCluster(changed));
   }
 
   /** The namespace as applied, or null if it does not exist. */

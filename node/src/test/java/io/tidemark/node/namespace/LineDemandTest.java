@@ -17,7 +17,6 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -56,29 +55,7 @@ final class LineDemandTest {
   private int refs;
 
   LineDemandTest() {
-    node.log
-        .store()
-        .write(
-            tables -> {
-              ClusterRecord c = tables.cluster();
-              tables.putCluster(
-                  new ClusterRecord(
-                      c.clusterId(),
-                      c.epoch(),
-                      FeatureLevel.REGISTRY,
-                      c.applied(),
-                      c.replicatedTimeMillis(),
-                      c.nextIncarnation(),
-                      c.nextNamespaceNumber(),
-                      c.rows(),
-                      c.rowsMax(),
-                      c.members(),
-                      c.clockMillis(),
-                      c.current(),
-                      c.secret(),
-                      c.lineage()));
-              return c;
-            });
+    node.setFeatureLevel(FeatureLevel.REGISTRY);
   }
 
   private void apply(Command command) {

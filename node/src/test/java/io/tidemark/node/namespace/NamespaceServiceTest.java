@@ -143,28 +143,7 @@ final class NamespaceServiceTest {
 
   @Test
   void aRuleThatAnOlderMemberCouldNotReadIsRefusedBeforeItReachesTheLog() {
-    node.log
-        .store()
-        .writeOnly(
-            tables -> {
-              ClusterRecord c = tables.cluster();
-              tables.putCluster(
-                  new ClusterRecord(
-                      c.clusterId(),
-                      c.epoch(),
-                      1,
-                      c.applied(),
-                      c.replicatedTimeMillis(),
-                      c.nextIncarnation(),
-                      c.nextNamespaceNumber(),
-                      c.rows(),
-                      c.rowsMax(),
-                      c.members(),
-                      c.clockMillis(),
-                      c.current(),
-                      c.secret(),
-                      c.lineage()));
-            });
+    node.setFeatureLevel(1);
     Result<Change> result = put(NamespaceRule.of(Kind.KSUID), Precondition.none());
     assertEquals(Problem.Code.UNKNOWN_FEATURE, problem(result).code());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -261,36 +260,10 @@ final class TransactionServiceTest {
     assertEquals(Optional.empty(), second.nextPageToken());
   }
 
-  private void setFeatureLevel(int level) {
-    node.log
-        .store()
-        .write(
-            tables -> {
-              ClusterRecord c = tables.cluster();
-              tables.putCluster(
-                  new ClusterRecord(
-                      c.clusterId(),
-                      c.epoch(),
-                      level,
-                      c.applied(),
-                      c.replicatedTimeMillis(),
-                      c.nextIncarnation(),
-                      c.nextNamespaceNumber(),
-                      c.rows(),
-                      c.rowsMax(),
-                      c.members(),
-                      c.clockMillis(),
-                      c.current(),
-                      c.secret(),
-                      c.lineage()));
-              return level;
-            });
-  }
-
   @ParameterizedTest
   @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
   void anAttemptIsCheckedAtEveryLevelButLoggedOnlyWhenAllMembersUnderstandIt(int level) {
-    setFeatureLevel(level);
+    node.setFeatureLevel(level);
     long attempt = reserve("a", true).attempt();
     long stale = attempt - 1;
     assertEquals(

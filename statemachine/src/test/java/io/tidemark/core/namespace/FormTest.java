@@ -9,7 +9,6 @@ import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -287,25 +286,7 @@ final class FormTest {
 
   @Test
   void aClusterAtLevel1RefusesARuleOfLevel2AndNoOther() {
-    ClusterRecord c = cluster.cluster();
-    cluster.corrupt(
-        tables ->
-            tables.putCluster(
-                new ClusterRecord(
-                    c.clusterId(),
-                    c.epoch(),
-                    1,
-                    c.applied(),
-                    c.replicatedTimeMillis(),
-                    c.nextIncarnation(),
-                    c.nextNamespaceNumber(),
-                    c.rows(),
-                    c.rowsMax(),
-                    c.members(),
-                    c.clockMillis(),
-                    c.current(),
-                    c.secret(),
-                    c.lineage())));
+    cluster.changeFeatureLevel(1);
     TestCluster.assertRejected(RejectionReason.UNKNOWN_FEATURE, putAtLevel1(Kind.KSUID));
     assertInstanceOf(NamespaceOutcome.NamespacePut.class, putAtLevel1(Kind.ULID));
   }
