@@ -10,6 +10,8 @@ import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
+import io.tidemark.core.fault.Fault;
+import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -26,6 +28,8 @@ import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.member.TestPorts;
+import io.tidemark.node.restore.RestorePlan;
+import io.tidemark.node.restore.RestoredDirectory;
 import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
@@ -38,7 +42,10 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.tls.TestingAuthority;
+import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.SnapshotSource;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +89,7 @@ final class IssuerNodeTest {
   private final AtomicLong skippedNanos = new AtomicLong();
   private final Set<String> issued = new HashSet<>();
   private NodeConfig config;
+  private PeerTls issuerTls;
   private Node voter;
   private IssuerNode first;
   private IssuerNode second;
@@ -102,9 +110,9 @@ final class IssuerNodeTest {
                 NodeLimits.DEFAULT),
             "peerTls",
             authority.issued(PeerTlsMode.REQUIRED, N1));
-    PeerTls tls = authority.issuedForIssuers();
-    first = startIssuer(I1, tls);
-    second = startIssuer(I2, tls);
+    issuerTls = authority.issuedForIssuers();
+    first = startIssuer(I1);
+    second = startIssuer(I2);
     startVoter();
     awaitHealthy(first, second);
   }
@@ -117,7 +125,7 @@ final class IssuerNodeTest {
     awaitHealthy(voter);
   }
 
-  private IssuerNode startIssuer(NodeName name, PeerTls tls) {
+  private IssuerNode startIssuer(NodeName name) {
     IssuerNode issuer =
         new IssuerNode(
             new IssuerConfig(
@@ -127,7 +135,7 @@ final class IssuerNodeTest {
                 config.peers(),
                 "",
                 NodeLimits.DEFAULT,
-                tls,
+                issuerTls,
                 null,
                 new TreeSet<>(),
                 true,
@@ -159,6 +167,39 @@ final class IssuerNodeTest {
     assertTrue(second.drain());
     assertEquals(List.of(I1, N1), put(admin, "last", NamespaceRule.of(Kind.ULID)).inForceOn());
     assertEquals(List.of(), faults.causes());
+  }
+
+  @Test
+  void anIssuerThatOutlivesARestoreHaltsAndItsSuccessorRepeatsNoId() throws Exception {
+    put(ANYONE, "orders", NamespaceRule.of(SequenceRule.DEFAULT));
+    Path backup = root.resolve("backup");
+    try (InputStream content = valueOf(services().backups().backup(ANYONE, false)).content()) {
+      Files.copy(content, backup);
+    }
+    take(first, ANYONE, SEQUENCE); // From a range that the backup lacks.
+    assertTrue(second.drain());
+    restoreVoter(backup);
+    take(voter, ANYONE, SEQUENCE);
+
+    skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(IssuerRecord.HOLD_MILLIS_MAX));
+    assertEquals(Problem.Code.NO_QUORUM, codeOf(issue(first, ANYONE, SEQUENCE)));
+    Awaitility.await().atMost(WAIT_MAX).until(() -> !faults.causes().isEmpty());
+    assertEquals(Set.of(Fault.Cause.REMOVED), Set.copyOf(faults.causes()));
+
+    second = startIssuer(I2);
+    awaitHealthy(second);
+    take(second, ANYONE, SEQUENCE);
+  }
+
+  /** Replaces the voter with one of a new cluster, at the same address. */
+  private void restoreVoter(Path backup) throws Exception {
+    voter.drain();
+    config = NodeConfigs.with(config, "dataDir", root.resolve("restored"));
+    RestorePlan plan =
+        RestorePlan.byValues(
+            SnapshotFile.inspect(backup), config.peers(), 1_000_000, System.currentTimeMillis(), 0);
+    RestoredDirectory.write(SnapshotSource.of(backup), plan, config.dataDir(), N1, null);
+    startVoter();
   }
 
   private void idsAreUniqueAcrossNodes() {
