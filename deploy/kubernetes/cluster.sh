@@ -17,7 +17,7 @@ init_pid() {
 # Runs a command without the caller's environment, whose proxy settings, for example, would break it.
 isolated() {
   env -i --chdir="$PWD" PATH="$PATH" HOME="$state/home" KUBECONFIG="$state/kubeconfig" LANG=C.UTF-8 \
-    TIDEMARK_KUBERNETES_CACHE="$cache" TIDEMARK_KUBERNETES_STATE="$state" "$@"
+    TEST_KUBERNETES_CACHE="$cache" TEST_KUBERNETES_STATE="$state" "$@"
 }
 
 # Runs a command where it can reach the API server, the pods and the Services. It ends with the cluster.

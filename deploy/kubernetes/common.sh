@@ -3,9 +3,9 @@
 
 parts=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 checkout=${parts%/deploy/kubernetes}
-cache=${TIDEMARK_KUBERNETES_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/tidemark/kubernetes}
+cache=${TEST_KUBERNETES_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/tidemark/kubernetes}
 # Everything that a running cluster writes. Keep the path short: it contains Unix sockets.
-state=${TIDEMARK_KUBERNETES_STATE:-/var/tmp/tidemark-kubernetes}
+state=${TEST_KUBERNETES_STATE:-/var/tmp/tidemark-kubernetes}
 
 nodes=(1 2 3)  # Node N is in zoneN and has the address 10.200.0.1N. Its pods are in 10.244.N.0/24.
 hub=10.200.0.1 # The control plane, and the bridge between the nodes.
