@@ -92,8 +92,8 @@ public final class ExchangeClient implements AutoCloseable {
   }
 
   /**
-   * Connects again if the last attempt failed. Otherwise the first request to a peer that has come
-   * back fails, because it only starts the new connection.
+   * Connects at once, unless the peer is connected. Without this, the first request to a peer that
+   * has come back fails, because it only starts the new connection.
    *
    * @return completes when it is connected, or the time is up; never fails
    */
