@@ -85,7 +85,7 @@ final class PeriodicChecks {
   }
 
   private void checkMigration(RaftMember member) {
-    if (!migrated && member.read(view -> view.cluster().featureLevel()) >= FeatureLevel.LATEST) {
+    if (!migrated && member.read(view -> view.cluster().featureLevel()) >= FeatureLevel.REGISTRY) {
       migrated = !member.files().hasLogicalSnapshot();
     }
   }

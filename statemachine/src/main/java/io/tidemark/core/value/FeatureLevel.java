@@ -24,8 +24,14 @@ public final class FeatureLevel {
   /** Enables the rules of the registry. Entries logged below it replay as they were decided. */
   public static final int REGISTRY = 6;
 
+  /**
+   * Enables the checks that keep a rule consistent with what its namespace has stored: former
+   * templates, series and acknowledged skips.
+   */
+  public static final int CONSISTENT_RULES = 7;
+
   /** The highest level that this version supports. */
-  public static final int LATEST = REGISTRY;
+  public static final int LATEST = 7;
 
   private FeatureLevel() {}
 }
