@@ -183,6 +183,12 @@ public final class MarkService implements Marks {
                     return live(view, context.tenant(), name);
                   });
           LastId last = LastId.parse(namespace, id);
+          if (state.read(view -> wouldBeForgotten(view, namespace, last))) {
+            throw LastId.invalid(
+                id,
+                "is before the rule's start, which feature level 6 can't record; remove start from"
+                    + " the rule and try again, or finish the upgrade");
+          }
           Command command =
               new LineCommand.SkipValues(
                   name,
@@ -201,6 +207,13 @@ public final class MarkService implements Marks {
                       ? inForce(position, new Moved(raised.from(), last.lineEnd()))
                       : null);
         });
+  }
+
+  /** Returns whether the cluster would acknowledge the ID, and leave {@code start} changeable. */
+  private static boolean wouldBeForgotten(View view, NamespaceRecord namespace, LastId last) {
+    return view.cluster().featureLevel() < FeatureLevel.CONSISTENT_RULES
+        && !namespace.isFrozen()
+        && last.mark() <= namespace.sequenceAt(namespace.templateVersion()).start();
   }
 
   @Override

@@ -47,7 +47,7 @@ final class RuleWarnings {
     List<String> warnings = new ArrayList<>();
     if (sequence.reset() != Reset.NONE && sequence.start() != SequenceRule.DEFAULT.start()) {
       warnings.add(
-          "with reset, every period starts at %d, not only the current one; to go on after the last ID of another system, leave start out and run: %s"
+          "with reset, every period starts at %d, not only the current one; to go on after the last ID of another system, remove start first, because it can't change afterwards, and run: %s"
               .formatted(sequence.start(), continueCommand(name)));
     }
     NamespaceRecord stored =

@@ -17,6 +17,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -82,15 +83,25 @@ public final class TestingNode {
 
   /** Creates the only voter of a new cluster. */
   public TestingNode() {
-    this(new TestingTicker());
+    this(new TestingTicker(), FeatureLevel.LATEST);
   }
 
-  private TestingNode(TestingTicker ticker) {
-    this("n1", new FakeLog(ticker, "n1"), ticker, new TestingClock());
+  /** Creates the only voter of a new cluster that stays at a feature level. */
+  public static TestingNode atLevel(int level) {
+    return new TestingNode(new TestingTicker(), level);
+  }
+
+  private TestingNode(TestingTicker ticker, int level) {
+    this("n1", new FakeLog(ticker, "n1"), ticker, new TestingClock(), level);
   }
 
   /** A node that registers with the cluster of the log. */
   public TestingNode(String name, FakeLog log, TestingTicker ticker, TestingClock clock) {
+    this(name, log, ticker, clock, FeatureLevel.LATEST);
+  }
+
+  private TestingNode(
+      String name, FakeLog log, TestingTicker ticker, TestingClock clock, int level) {
     this.log = log;
     this.ticker = ticker;
     this.clock = clock;
@@ -99,7 +110,7 @@ public final class TestingNode {
     Outcome outcome =
         outcomeOf(
             new IncarnationCommand.RegisterIncarnation(
-                "process of " + name, new ClusterSecret("5e".repeat(ClusterSecret.BYTES))));
+                "process of " + name, new ClusterSecret("5e".repeat(ClusterSecret.BYTES)), level));
     if (!(outcome
         instanceof IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _))) {
       throw new AssertionError("not registered: " + outcome);

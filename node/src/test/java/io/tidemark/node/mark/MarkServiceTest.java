@@ -16,6 +16,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -100,6 +101,18 @@ final class MarkServiceTest {
     assertEquals(Code.MARK_NOT_RAISED, problem(continueAfter(year + "-0300")).code());
     String detail = problem(continueAfter(year + "-0300")).detail();
     assertTrue(detail.contains("already past that ID"), detail);
+  }
+
+  @Test
+  void level6RefusesAnIdThatItWouldForget() {
+    TestingNode older = TestingNode.atLevel(FeatureLevel.REGISTRY);
+    older.put("invoices", new SequenceRule(SequenceMode.GAPLESS, 348, 1, 9_999, 100, 100));
+    MarkService service = TestingMarks.of(older, new FakePeers());
+    String detail = problem(service.continueAfter(CONTEXT, NAME, "347", "")).detail();
+    assertTrue(detail.contains("remove start"), detail);
+    assertEquals(
+        new Moved(348, new LineEnd(null, null, "348", 349)),
+        value(service.continueAfter(CONTEXT, NAME, "348", "")));
   }
 
   @Test

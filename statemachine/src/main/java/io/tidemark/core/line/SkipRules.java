@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import java.util.List;
 import java.util.Objects;
@@ -93,6 +94,11 @@ public final class SkipRules {
     if (command.cause() == GapRecord.Cause.RAISED
         ? isRetry
         : to == from || (isRetry && to < from)) {
+      if (stored == null && transition.featureLevel() >= FeatureLevel.CONSISTENT_RULES) {
+        // Only the rule's start covers the skipped values, so it must not change any more.
+        LineRules.begin(transition, key, line, rule);
+        NamespaceRules.markReserved(transition, namespace);
+      }
       return new LineOutcome.HighWaterMarkRaised(from, from);
     }
     if (to <= from) {

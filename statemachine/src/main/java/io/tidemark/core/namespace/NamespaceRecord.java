@@ -1,6 +1,7 @@
 package io.tidemark.core.namespace;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -89,6 +90,10 @@ public record NamespaceRecord(
   /**
    * Returns the rule that prints the IDs of a template version.
    *
+   * <p>Below {@link FeatureLevel#CONSISTENT_RULES}, an unused namespace could keep a former
+   * template and then change its periods. Such a template has printed nothing and may no longer be
+   * valid, so the next version stands in for it.
+   *
    * @throws IllegalArgumentException if this is not a sequence, or has no such version
    */
   public SequenceRule sequenceAt(int version) {
@@ -97,9 +102,13 @@ public record NamespaceRecord(
       throw new IllegalArgumentException(
           "namespace %s has no template of version %d".formatted(name, version));
     }
-    return version == templateVersion()
-        ? sequence
-        : sequence.withTemplate(formerTemplates.get(version), sequence.reset(), sequence.zone());
+    for (String template : formerTemplates.subList(version, templateVersion())) {
+      SequenceRule former = sequence.withTemplate(template, sequence.reset(), sequence.zone());
+      if (former.hasValidTemplate()) {
+        return former;
+      }
+    }
+    return sequence;
   }
 
   /** Returns whether this is a sequence in mode {@code gapless}. */

@@ -102,6 +102,11 @@ public final class NamespaceRules {
       }
     }
     if (stored != null
+        && !stored.isFrozen()
+        && transition.featureLevel() >= FeatureLevel.CONSISTENT_RULES) {
+      formerTemplates = List.of(); // They have printed nothing, and the rest may still change.
+    }
+    if (stored != null
         && promised > 0
         && promised > capacity.leftUnder(transition, stored, command.rule())) {
       String detail =

@@ -232,9 +232,14 @@ public record SequenceRule(
     return plain ? 1 : NamespaceRule.TEMPLATES_LEVEL;
   }
 
+  /** Returns whether there is a template, and it is valid for the rule's periods. */
+  boolean hasValidTemplate() {
+    return templateUses(_ -> true);
+  }
+
   private boolean templateUses(Predicate<Template> syntax) {
     try {
-      return template != null && syntax.test(Template.compile(template, recurrence()));
+      return template != null && syntax.test(TEMPLATES.compile(template, recurrence()));
     } catch (MalformedTemplateException e) {
       return false; // Every version rejects it.
     }

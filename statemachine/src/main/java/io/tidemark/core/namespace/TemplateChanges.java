@@ -1,11 +1,10 @@
 package io.tidemark.core.namespace;
 
-import io.tidemark.core.fault.BrokenInvariantException;
-import io.tidemark.template.MalformedTemplateException;
 import io.tidemark.template.Template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether the template of a used sequence may change. The counters continue, so a change is
@@ -30,20 +29,12 @@ final class TemplateChanges {
     if (stored.sequenceAt(stored.templateVersion()).template() == null) {
       return false; // Its callers, including Redis clients, rely on getting plain numbers.
     }
-    List<String> formers = withCurrent(stored);
-    try {
-      Template template = Template.compile(textOf(sequence), sequence.recurrence());
-      for (String former : formers) {
-        if (!former.equals(template.text())
-            && !template.canFollow(Template.compile(former, sequence.recurrence()))) {
-          return false;
-        }
-      }
-    } catch (MalformedTemplateException e) {
-      throw new BrokenInvariantException(
-          "a stored template of %s is not valid: %s".formatted(stored.name(), e.getMessage()));
-    }
-    return formers.size() <= CHANGES_MAX;
+    Template template = templateOf(sequence);
+    return stored.templateVersion() < CHANGES_MAX
+        && IntStream.rangeClosed(0, stored.templateVersion())
+            .mapToObj(version -> templateOf(stored.sequenceAt(version)))
+            .allMatch(
+                former -> former.text().equals(template.text()) || template.canFollow(former));
   }
 
   /** Returns the former templates of a sequence, followed by its current one. */
@@ -51,6 +42,11 @@ final class TemplateChanges {
     List<String> templates = new ArrayList<>(stored.formerTemplates());
     templates.add(textOf(stored.sequenceAt(stored.templateVersion())));
     return templates;
+  }
+
+  private static Template templateOf(SequenceRule rule) {
+    return Objects.requireNonNull(
+        rule.withTemplate(textOf(rule), rule.reset(), rule.zone()).compiled());
   }
 
   private static String textOf(SequenceRule rule) {

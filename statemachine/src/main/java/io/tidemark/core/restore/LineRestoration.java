@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -142,8 +141,11 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
         .table(SeriesRecord.TABLE)
         .scanAll(
             (key, series) -> {
-              owners.put(
-                  series.number(), Objects.requireNonNull(owners.get(key.namespaceNumber())));
+              // Below level 7, a series without a line could outlast a change of kind.
+              NamespaceRecord namespace = owners.get(key.namespaceNumber());
+              if (namespace != null) {
+                owners.put(series.number(), namespace);
+              }
               return true;
             });
     return owners;

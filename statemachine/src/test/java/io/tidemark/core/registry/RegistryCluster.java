@@ -64,7 +64,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A one-node cluster at the latest feature level, which can be backed up and restored. */
+/** A one-node cluster, which can be backed up and restored. */
 final class RegistryCluster {
 
   static final long DAY = 86_400_000L;
@@ -122,12 +122,17 @@ final class RegistryCluster {
   }
 
   RegistryCluster(Path directory) {
-    backup = directory.resolve("backup");
-    store.writeOnly(tables -> ReplicatedState.begin(tables, TestCluster.ID));
-    start();
+    this(directory, FeatureLevel.LATEST);
   }
 
-  private void start() {
+  /** Forms a cluster that stays at a level until it is upgraded or restored. */
+  RegistryCluster(Path directory, int level) {
+    backup = directory.resolve("backup");
+    store.writeOnly(tables -> ReplicatedState.begin(tables, TestCluster.ID));
+    start(level);
+  }
+
+  private void start(int level) {
     store.writeOnly(
         tables ->
             ReplicatedState.changeMembers(
@@ -135,7 +140,7 @@ final class RegistryCluster {
     incarnation = IncarnationNumber.NONE;
     Command register =
         new IncarnationCommand.RegisterIncarnation(
-            "p" + index, ClusterSecret.of(new byte[ClusterSecret.BYTES]), FeatureLevel.LATEST);
+            "p" + index, ClusterSecret.of(new byte[ClusterSecret.BYTES]), level);
     incarnation = granted(IncarnationOutcome.IncarnationRegistered.class, register).number();
   }
 
@@ -206,7 +211,7 @@ final class RegistryCluster {
             .withEarly(earlyMillisMax)
             .withNamespaceBounds(bounds, Stream.of(holds).map(RegistryCluster::pattern).toList());
     store.writeOnly(restoration::applyTo);
-    start();
+    start(FeatureLevel.LATEST);
   }
 
   static NamespacePattern pattern(String text) {
