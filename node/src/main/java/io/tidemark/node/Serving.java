@@ -69,6 +69,7 @@ import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.transaction.GapService;
 import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.replica.Trial;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -185,7 +186,9 @@ public final class Serving {
             printing);
     IssuingService issuing = issuance.service();
     LeaderTracker leaderTracker = issuance.leaderTracker();
-    ClientCommands commands = new ClientCommands(proposer, leaderTracker);
+    ClientCommands commands =
+        new ClientCommands(
+            proposer, leaderTracker, entry -> state.read(view -> Trial.apply(view, entry)));
     NamespaceService namespaces =
         new NamespaceService(
             commands, log, peers, state, scans, limits, leaderTracker, wall, printing);

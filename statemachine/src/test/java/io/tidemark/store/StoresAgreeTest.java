@@ -44,6 +44,7 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.encoding.ReplyEncoding;
+import io.tidemark.replica.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,6 +86,9 @@ final class StoresAgreeTest {
         Entry travelled = EntryEncoding.decode(EntryEncoding.encode(entry));
         List<Reply> replies =
             memory.write(tables -> ReplicatedState.apply(tables, position, entry));
+        if (i % 10 == 0) {
+          assertEquals(memory.read(StateHash::of), live.read(view -> tried(view, position, entry)));
+        }
         assertEquals(
             replies, live.write(tables -> ReplicatedState.apply(tables, position, travelled)));
         assertEquals(replies, ReplyEncoding.decode(ReplyEncoding.encode(replies)));
@@ -97,6 +101,12 @@ final class StoresAgreeTest {
     } finally {
       delete(directory);
     }
+  }
+
+  private static String tried(View view, LogPosition position, Entry entry) {
+    ScratchTables scratch = new ScratchTables(view);
+    ReplicatedState.apply(scratch, position, entry);
+    return StateHash.of(scratch);
   }
 
   @ParameterizedTest
@@ -129,7 +139,10 @@ final class StoresAgreeTest {
 
   private static List<Reply> applyToBoth(
       HybridStore one, HybridStore other, LogPosition position, Entry entry) {
+    List<Reply> tried = one.read(view -> Trial.apply(view, entry));
+    assertEquals(tried, other.read(view -> Trial.apply(view, entry)));
     List<Reply> replies = one.write(tables -> ReplicatedState.apply(tables, position, entry));
+    assertEquals(replies, tried);
     assertEquals(replies, other.write(tables -> ReplicatedState.apply(tables, position, entry)));
     assertEquals(one.historyTotals(), other.historyTotals());
     return replies;

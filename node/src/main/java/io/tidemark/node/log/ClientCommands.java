@@ -1,8 +1,15 @@
 package io.tidemark.node.log;
 
+import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.lease.LeaseCommand;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
@@ -10,11 +17,15 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Proposes commands on behalf of clients and converts the outcomes to results. Blocks; thread-safe.
+ *
+ * <p>An entry that throws when it is applied halts every node. So all but the frequent commands are
+ * first tried on this node's state, and a bug fails only its own request.
  */
 public final class ClientCommands {
 
@@ -36,11 +47,22 @@ public final class ClientCommands {
 
   private final Proposer proposer;
   private final LeaderTracker leaderTracker;
+  private final Consumer<Entry> trial;
 
-  /** Creates an instance that fails fast while no leader is known. */
+  /** Creates an instance for a node without a copy of the state, which can't try commands. */
   public ClientCommands(Proposer proposer, LeaderTracker leaderTracker) {
+    this(proposer, leaderTracker, _ -> {});
+  }
+
+  /**
+   * Creates an instance that fails fast while no leader is known.
+   *
+   * @param trial applies an entry to this node's state, and discards the result
+   */
+  public ClientCommands(Proposer proposer, LeaderTracker leaderTracker, Consumer<Entry> trial) {
     this.proposer = proposer;
     this.leaderTracker = leaderTracker;
+    this.trial = trial;
   }
 
   /**
@@ -69,7 +91,7 @@ public final class ClientCommands {
   /** Proposes a command without retrying. */
   public <T> Result<T> proposeWithoutRetry(
       RequestContext context, Command command, OutcomeMapper<T> mapper) {
-    return execute(command, mapper, () -> proposer.propose(command, context).join());
+    return execute(context, command, mapper, () -> proposer.propose(command, context).join());
   }
 
   /**
@@ -78,7 +100,7 @@ public final class ClientCommands {
    */
   public <T> Result<T> untilDecided(
       RequestContext context, Command command, OutcomeMapper<T> mapper) {
-    return execute(command, mapper, () -> decided(context, command, true));
+    return execute(context, command, mapper, () -> decided(context, command, true));
   }
 
   /**
@@ -87,14 +109,20 @@ public final class ClientCommands {
    */
   public <T> Result<T> untilProposed(
       RequestContext context, Command command, OutcomeMapper<T> mapper) {
-    return execute(command, mapper, () -> decided(context, command, false));
+    return execute(context, command, mapper, () -> decided(context, command, false));
   }
 
   private <T> Result<T> execute(
-      Command command, OutcomeMapper<T> mapper, Supplier<Proposal> proposing) {
+      RequestContext context,
+      Command command,
+      OutcomeMapper<T> mapper,
+      Supplier<Proposal> proposing) {
     Problem unready = unready();
     if (unready != null) {
       return Result.failure(unready);
+    }
+    if (!isFrequent(command)) {
+      tryLocally(context, command);
     }
     Proposal proposal =
         leaderTracker.isLost()
@@ -117,6 +145,37 @@ public final class ClientCommands {
       case Proposal.Unknown(String detail) ->
           Result.failure(Problem.unknown(Problem.Code.NO_QUORUM, detail, true));
     };
+  }
+
+  /** Returns whether applications send the command too often to apply it twice. */
+  private static boolean isFrequent(Command command) {
+    return switch (command) {
+      case IdempotentCommand.Execute execute -> isFrequent(execute.command());
+      case LineCommand.ReserveRange _,
+          IdempotentCommand.BindRef _,
+          IdempotentCommand.BindId _,
+          IdempotentCommand.KeepIds _,
+          TransactionCommand.Reserve _,
+          TransactionCommand.Commit _,
+          CompensationCommand.Register _,
+          CompensationCommand.BeginCall _,
+          CompensationCommand.EndCall _,
+          AccessCommand.TakeQuota _,
+          LeaseCommand _ ->
+          true;
+      default -> false;
+    };
+  }
+
+  private void tryLocally(RequestContext context, Command command) {
+    try {
+      trial.accept(proposer.entryOf(command, context));
+    } catch (RuntimeException | StackOverflowError e) {
+      throw new IllegalStateException(
+          "%s failed on this node's state, so it was not proposed and has changed nothing"
+              .formatted(command.getClass().getSimpleName()),
+          e);
+    }
   }
 
   /**

@@ -147,6 +147,12 @@ public final class Proposer {
     return pending.result;
   }
 
+  /** Returns the entry that would carry only this command. Proposes nothing. */
+  Entry entryOf(Command command, RequestContext context) {
+    Pending pending = new Pending(command, nextNonce(), context);
+    return new Entry(List.of(envelope(pending, incarnation, wall.millis())));
+  }
+
   /** Proposes a command without ever blocking the caller, which submitting to the log may do. */
   public CompletableFuture<Proposal> proposeAsync(Command command, RequestContext context) {
     Pending pending = new Pending(command, nextNonce(), context);

@@ -1,0 +1,66 @@
+package io.tidemark.node.log;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.replica.Trial;
+import io.tidemark.snapshot.StateHash;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class ClientCommandsTest {
+
+  private final TestingNode node = new TestingNode();
+  private final ClientCommands commands =
+      new ClientCommands(
+          node.proposer,
+          node.sight,
+          entry -> node.log.store().read(view -> Trial.apply(view, entry)));
+
+  private Result<Boolean> raise(String namespace, long to) {
+    Command raise =
+        new LineCommand.RaiseHighWaterMark(
+            new NamespaceName(namespace), PeriodLabel.NONE, to, TimeWindow.EMPTY);
+    return commands.untilDecided(RequestContext.ofNode(), raise, (_, _) -> true);
+  }
+
+  private void loseAllMarks() {
+    node.log
+        .store()
+        .writeOnly(
+            tables -> {
+              List<LineKey> keys = new ArrayList<>();
+              tables.table(LineRecord.TABLE).scanAll((key, _) -> keys.add(key));
+              keys.forEach(tables.table(LineRecord.TABLE)::delete);
+            });
+  }
+
+  @Test
+  void aCommandThatThrowsFailsItsRequestAndNeverReachesTheLog() {
+    node.put("broken", SequenceRule.DEFAULT);
+    node.put("healthy", SequenceRule.DEFAULT);
+    assertEquals(Result.of(true), raise("broken", 100));
+    loseAllMarks();
+    var before = node.log.store().read(StateHash::of);
+
+    Exception thrown = assertThrows(IllegalStateException.class, () -> raise("broken", 200));
+
+    assertInstanceOf(BrokenInvariantException.class, thrown.getCause());
+    assertEquals(before, node.log.store().read(StateHash::of));
+    assertEquals(Result.of(true), raise("healthy", 200));
+  }
+}
