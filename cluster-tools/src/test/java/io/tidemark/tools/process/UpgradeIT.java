@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -52,6 +53,9 @@ final class UpgradeIT {
   private final RealNode n1 = cluster.node(0);
   private final RealNode n2 = cluster.node(1);
   private final RealNode n3 = cluster.node(2);
+
+  /** The feature level of the previous release. */
+  private int level;
 
   @Test
   void documentsSurviveAnUpgradeARollbackAndARestore() throws Exception {
@@ -123,7 +127,12 @@ final class UpgradeIT {
     assumeTrue(
         !n1.get("/v1/namespaces/default/gaps").code().equals("path_not_found"),
         "the previous release has no documents");
-    Awaitility.await("feature level 5")
+    // The release of level 5 doesn't report its level.
+    level =
+        n1.get(UPGRADE).ok()
+            ? ok(n1.get(UPGRADE)).path("target_level").asInt()
+            : FeatureLevel.ACCESS;
+    Awaitility.await("feature level " + level)
         .atMost(RealCluster.PATIENCE)
         .until(
             () -> n1.put("/v1/namespaces/" + DocumentHistory.NAMESPACE, DocumentHistory.RULE).ok());
@@ -132,11 +141,11 @@ final class UpgradeIT {
   private void upgradeAndHold() {
     restart(n3, this::useThisVersion);
     String halfway = cluster.run("upgrade", "status");
-    assertTrue(halfway.contains("n1 supports only feature level 5"), halfway);
+    assertTrue(halfway.contains("n1 supports only feature level " + level), halfway);
     restart(n2, this::useThisVersion);
     restart(n1, this::useThisVersion);
     JsonNode status = ok(n1.get(UPGRADE));
-    assertEquals(5, status.path("feature_level").asInt());
+    assertEquals(level, status.path("feature_level").asInt());
     assertTrue(status.path("rollback_possible").asBoolean());
     assertEquals(0, status.path("obstacles").size(), status::toString);
     history.write(n1, "held");
@@ -149,24 +158,30 @@ final class UpgradeIT {
     assertFinishIsRefused("n2 is not reachable");
     restart(n2, this::usePreviousVersion);
     restart(n3, this::usePreviousVersion);
-    assertFinishIsRefused("n2 supports only feature level 5");
+    assertFinishIsRefused("n2 supports only feature level " + level);
     history.write(n2, "rolled-back");
     history.verify(n2);
     history.verify(n3);
     restart(n2, this::useThisVersion);
     // One manual voter is enough to hold the level.
     restart(n3, node -> node.launchBy(RealProcess.launcher()));
-    assertEquals(5, ok(n3.get(UPGRADE)).path("feature_level").asInt());
+    assertEquals(level, ok(n3.get(UPGRADE)).path("feature_level").asInt());
   }
 
   private void finishAndKillDuringTheMigration() throws IOException {
     cluster.nodes().forEach(this::takeSnapshot);
     ok(n1.call("POST", "/v1/cluster/transfer-leader", Map.of(), "{\"to\":\"n1\"}"));
     CompletableFuture<Void> killed =
-        CompletableFuture.runAsync(() -> killInSnapshot(n3), Thread.ofPlatform()::start);
+        level < FeatureLevel.REGISTRY
+            ? CompletableFuture.runAsync(() -> killInSnapshot(n3), Thread.ofPlatform()::start)
+            : CompletableFuture.completedFuture(null);
     String finished = cluster.run("upgrade", "finish", "--yes");
-    assertTrue(finished.contains("rose from 5 to 6"), finished);
+    assertTrue(
+        finished.contains("rose from %d to %d".formatted(level, FeatureLevel.LATEST)), finished);
     killed.join();
+    if (level >= FeatureLevel.REGISTRY) {
+      stop(n3); // It has nothing to migrate.
+    }
 
     usePreviousVersion(n3);
     cluster.start(n3);
@@ -183,7 +198,7 @@ final class UpgradeIT {
     }
     n3.awaitReady(RealCluster.PATIENCE);
     awaitMigrated(n3);
-    assertEquals(6, ok(finish(n3)).path("previous_level").asInt());
+    assertEquals(FeatureLevel.LATEST, ok(finish(n3)).path("previous_level").asInt());
     String events = n1.get("/v1/events?limit=1000").body();
     assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
   }
@@ -209,7 +224,7 @@ final class UpgradeIT {
     useThisVersion(node);
     restored.start(node);
     node.awaitReady(RealCluster.PATIENCE);
-    assertEquals(5, ok(finish(node)).path("previous_level").asInt());
+    assertEquals(level, ok(finish(node)).path("previous_level").asInt());
     awaitMigrated(node);
     DocumentHistory.verifyDocuments(node, documents);
   }
