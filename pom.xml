@@ -547,6 +547,7 @@
               <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
               <!-- A javac lives for seconds: the C2 compiler would cost more time than it saves. -->
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms768m</arg>
               <arg>-J-Xmn384m</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
             </compilerArgs>
