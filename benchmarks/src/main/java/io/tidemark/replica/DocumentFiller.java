@@ -21,6 +21,8 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.replica.disk.DurabilityMarkerFile;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
@@ -38,6 +40,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,7 +55,8 @@ import java.util.stream.LongStream;
  * so it can be interrupted at any time.
  *
  * <p>Arguments: the data directory, a gapless namespace in it, a directory for the results, and
- * ascending numbers of documents. Each result is a data directory, named after its number.
+ * ascending numbers of documents. Each result is a data directory, named after its number. If the
+ * cluster is encrypted, the directory for the results holds its key in the file {@code master.key}.
  */
 public final class DocumentFiller {
 
@@ -101,8 +105,11 @@ public final class DocumentFiller {
         .link(
             SnapshotFile.claimedManifest(snapshot).orElseThrow(),
             HybridStore.historyIn(home.live()));
-    try (HybridStore store = HybridStore.openCheckpoint(home.live(), MAP_BYTES, null)) {
-      SnapshotFile.loadOntoCheckpoint(SnapshotSource.of(snapshot), store);
+    SnapshotSource source =
+        SnapshotSource.of(snapshot).withKeys(keysIn(Path.of(arguments[2], "master.key")));
+    try (HybridStore store =
+        HybridStore.openCheckpoint(home.live(), MAP_BYTES, SnapshotFile.keyOf(source))) {
+      SnapshotFile.loadOntoCheckpoint(source, store);
       DocumentFiller filler =
           new DocumentFiller(home, snapshots, store, new NamespaceName(arguments[1]));
       for (int i = 3; i < arguments.length; i++) {
@@ -116,6 +123,19 @@ public final class DocumentFiller {
       }
     }
     DurableFiles.deleteTree(home.live());
+  }
+
+  /** Reads a file that {@code tidemark encryption keygen} wrote, if it exists. */
+  private static MasterKeys keysIn(Path file) throws IOException {
+    if (!Files.exists(file)) {
+      return MasterKeys.NONE;
+    }
+    List<MasterKey> keys =
+        Files.readAllLines(file).stream()
+            .filter(line -> !line.startsWith("#"))
+            .map(line -> MasterKey.of(HexFormat.of().parseHex(line)))
+            .toList();
+    return () -> keys;
   }
 
   private void fillTo(long target) throws IOException {
@@ -192,7 +212,8 @@ public final class DocumentFiller {
     apply(List.of(new IncarnationCommand.ReportClock()));
     Path file = home.outgoing().resolve("snapshot");
     LogPosition position =
-        SnapshotWriter.write(store, null, file, snapshots.checkpoints()).applied();
+        SnapshotWriter.write(store, HybridStore.keyOf(store), file, snapshots.checkpoints())
+            .applied();
     snapshots.publish(file, position);
     DurabilityMarkerFile.open(home.durabilityMarker()).update(last -> last.withSnapshot(position));
     snapshots.deleteUnusedCheckpointFiles();
