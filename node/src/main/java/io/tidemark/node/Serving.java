@@ -193,6 +193,7 @@ public final class Serving {
         new NamespaceService(
             commands, log, peers, state, scans, limits, leaderTracker, wall, printing);
     QuorumRead quorumRead = issuance.quorumRead();
+    this.disk = new DiskWatch(peers, state, limits.diskReserveBytes());
     BackupService backups =
         new BackupService(
             state,
@@ -200,6 +201,7 @@ public final class Serving {
             quorumRead,
             leaderTracker,
             config.dataDir().resolve(BACKUP_WORK),
+            disk::reserveBytes,
             new BackupRecorder(commands, nanos));
 
     this.access =
@@ -233,7 +235,6 @@ public final class Serving {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
-    this.disk = new DiskWatch(peers, state, limits.diskReserveBytes());
     TransactionService transactions =
         new TransactionService(
             commands,

@@ -13,7 +13,12 @@ public final class EncryptingOutput extends OutputStream {
   private final OutputStream out;
   private final Chunks chunks;
   private final byte[] plain = new byte[Chunks.PLAIN_BYTES];
+  private final long plainBytesMin;
   private int filled;
+
+  /** How many bytes of the current chunk a flush has already written. */
+  private int flushed;
+
   private long chunkIndex;
   private boolean closed;
 
@@ -22,6 +27,16 @@ public final class EncryptingOutput extends OutputStream {
    * @param key must not encrypt any other stream
    */
   public EncryptingOutput(OutputStream out, SecretKeySpec key) {
+    this(out, key, 0);
+  }
+
+  /**
+   * Creates a stream that can {@link #flush} an incomplete chunk.
+   *
+   * @param plainBytesMin a lower bound on the bytes that are written before the stream is closed
+   */
+  public EncryptingOutput(OutputStream out, SecretKeySpec key, long plainBytesMin) {
+    this.plainBytesMin = plainBytesMin;
     this.chunks = new Chunks(key);
     this.out = out;
   }
@@ -47,9 +62,32 @@ public final class EncryptingOutput extends OutputStream {
     }
   }
 
+  /**
+   * Writes the start of the current chunk, unless it may be the last one, whose nonce differs. GCM
+   * encrypts in counter mode, so these are the same bytes that the complete chunk starts with. The
+   * tag of the incomplete chunk must never be written: two tags for one nonce allow forgeries.
+   */
+  @Override
+  public void flush() throws IOException {
+    if (closed) {
+      return;
+    }
+    if (flushed < filled && (chunkIndex + 1) * plain.length < plainBytesMin) {
+      out.write(chunks.seal(plain, filled, chunkIndex, false), flushed, filled - flushed);
+      flushed = filled;
+    }
+    out.flush();
+  }
+
   private void seal(boolean last) throws IOException {
-    out.write(chunks.seal(plain, filled, chunkIndex++, last));
+    if (last && flushed > 0) {
+      throw new IOException(
+          "the stream ends before its announced %d bytes".formatted(plainBytesMin));
+    }
+    byte[] sealed = chunks.seal(plain, filled, chunkIndex++, last);
+    out.write(sealed, flushed, sealed.length - flushed);
     filled = 0;
+    flushed = 0;
   }
 
   @Override

@@ -136,6 +136,11 @@ final class PinnedBackup implements LogicalBackup {
   }
 
   @Override
+  public long temporaryBytes() {
+    return export.temporaryBytes();
+  }
+
+  @Override
   public SnapshotSummary writeTo(OutputStream out) throws IOException {
     try {
       return export.writeTo(out);

@@ -26,10 +26,16 @@ public interface LogicalBackup extends Closeable {
   /** Returns exactly how many bytes {@link #writeTo} writes. */
   long sizeBytes();
 
+  /** Returns the most disk space that {@link #writeTo} uses for temporary files. */
+  long temporaryBytes();
+
   /**
    * Writes the bytes that {@link SnapshotFile#write} produces for this state, with bounded memory,
    * and leaves the stream open. The final checksum is only written after every row was verified, so
    * the output of a failed call is never a valid backup.
+   *
+   * <p>An encrypted history must be sorted first. Meanwhile nothing is written, but the stream is
+   * flushed regularly, and a flush that fails ends the call.
    *
    * @throws BrokenSnapshotException if the stored state is corrupt
    */

@@ -45,6 +45,14 @@ final class RowOutput {
     return tableRows;
   }
 
+  void flush() {
+    try {
+      out.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   void writeRow(int tag, byte[] key, byte[] record) {
     try {
       out.writeByte(tag);

@@ -14,11 +14,14 @@ public final class SnapshotExport implements LogicalBackup {
   private final SnapshotSource source;
   private final SnapshotHeader header;
   private final long sizeBytes;
+  private final long temporaryBytes;
 
-  private SnapshotExport(SnapshotSource source, SnapshotHeader header, long sizeBytes) {
+  private SnapshotExport(
+      SnapshotSource source, SnapshotHeader header, long sizeBytes, long temporaryBytes) {
     this.source = source;
     this.header = header;
     this.sizeBytes = sizeBytes;
+    this.temporaryBytes = temporaryBytes;
   }
 
   /**
@@ -32,7 +35,7 @@ public final class SnapshotExport implements LogicalBackup {
     SnapshotHeader header = SnapshotInput.header(source);
     String manifest = header.manifest();
     if (manifest == null) {
-      return new SnapshotExport(source, header, source.sizeBytes());
+      return new SnapshotExport(source, header, source.sizeBytes(), 0);
     }
     try (SnapshotHistory history =
         SnapshotHistory.open(
@@ -45,7 +48,8 @@ public final class SnapshotExport implements LogicalBackup {
           header.logical().toBytes().length
               + rowBytes
               + history.sizeBytes(Schema.CURRENT)
-              + Sha256.BYTES);
+              + Sha256.BYTES,
+          history.sortBytes(Schema.CURRENT));
     }
   }
 
@@ -65,12 +69,28 @@ public final class SnapshotExport implements LogicalBackup {
   }
 
   @Override
+  public long temporaryBytes() {
+    return temporaryBytes;
+  }
+
+  @Override
   public SnapshotSummary writeTo(OutputStream out) throws IOException {
     return SnapshotOutput.write(header.logical(), null, this::copyRows, out, Schema.CURRENT);
   }
 
   private long copyRows(RowOutput out) throws IOException {
-    SnapshotInput.Rows copy = (section, key, record) -> out.writeRow(section.tag(), key, record);
+    SnapshotInput.Rows copy =
+        new SnapshotInput.Rows() {
+          @Override
+          public void add(Section<?, ?> section, byte[] key, byte[] record) {
+            out.writeRow(section.tag(), key, record);
+          }
+
+          @Override
+          public void sorting() {
+            out.flush();
+          }
+        };
     try {
       return out.finish(
           SnapshotInput.read(source, SnapshotInput.Extent.WITH_SORTED_HISTORY, copy, Schema.CURRENT)

@@ -120,6 +120,14 @@ final class SnapshotHistory implements AutoCloseable {
         .sum();
   }
 
+  /** Returns the most disk space that reading the tables in order needs, one after another. */
+  long sortBytes(Schema schema) {
+    return schema.tables().stream()
+        .mapToLong(table -> reader.sortBytes(table.id()))
+        .max()
+        .orElse(0);
+  }
+
   /** Passes on the history rows of a table, and returns their number. */
   long read(Section<?, ?> section, SnapshotInput.Rows rows, boolean sorted) throws IOException {
     TableId<?, ?> table = section.encoding().id();
@@ -131,7 +139,7 @@ final class SnapshotHistory implements AutoCloseable {
         };
     try {
       if (sorted) {
-        reader.forEachInOrder(table, work, visitor);
+        reader.forEachInOrder(table, work, rows::sorting, visitor);
       } else {
         reader.forEach(table, visitor);
       }

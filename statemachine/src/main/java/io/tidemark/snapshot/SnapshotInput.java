@@ -33,6 +33,9 @@ final class SnapshotInput {
 
     void add(Section<?, ?> section, byte[] key, byte[] record);
 
+    /** Is called regularly while a sort delays the next row. */
+    default void sorting() {}
+
     /** Returns the name of the step in {@link Progress}. */
     default String step() {
       return "checking the rows";

@@ -57,18 +57,36 @@ public final class CheckpointReader implements AutoCloseable {
     }
   }
 
+  /** Returns the most disk space that {@link #forEachInOrder} needs for a table. */
+  public long sortBytes(TableId<?, ?> table) {
+    return needsSort(table) ? RowSorter.diskBytes(totals().of(table)) : 0;
+  }
+
+  private boolean needsSort(TableId<?, ?> table) {
+    RowCipher cipher = database.cipherOf(table.tag());
+    return cipher != null && !cipher.keepsOrder();
+  }
+
   /**
    * Like {@link #forEach}, always in key order.
    *
-   * @param work a directory for temporary files, as large as the table if its keys are hidden
+   * @param work a directory for temporary files, with room for {@link #sortBytes}
+   * @param heartbeat is called regularly while a sort delays the first row; it may throw to give up
+   * @throws StoreFailedException also if there is too little room
    */
-  public void forEachInOrder(TableId<?, ?> table, Path work, BiConsumer<byte[], byte[]> visitor) {
-    RowCipher cipher = database.cipherOf(table.tag());
-    if (cipher == null || cipher.keepsOrder()) {
+  public void forEachInOrder(
+      TableId<?, ?> table, Path work, Runnable heartbeat, BiConsumer<byte[], byte[]> visitor) {
+    if (!needsSort(table)) {
       forEach(table, visitor);
       return;
     }
-    try (RowSorter sorter = new RowSorter(work)) {
+    long usableBytes = work.toFile().getUsableSpace();
+    if (usableBytes < sortBytes(table)) {
+      throw new StoreFailedException(
+          "sorting table %s needs %d MiB in %s, but only %d MiB are free; free some disk space"
+              .formatted(table, Math.ceilDiv(sortBytes(table), 1 << 20), work, usableBytes >> 20));
+    }
+    try (RowSorter sorter = new RowSorter(work, heartbeat)) {
       forEach(table, (key, record) -> sorter.add(new Row(key, record)));
       sorter.drain(
           (key, record) -> {

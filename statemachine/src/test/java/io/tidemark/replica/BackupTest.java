@@ -180,6 +180,33 @@ class BackupTest {
     assertThrows(MissingKeyException.class, () -> SnapshotFile.inspect(snapshot()));
   }
 
+  @Test
+  void anEncryptedBackupFlushesWhileItSortsAndEndsIfThatFails() throws IOException {
+    entryKey = DataKey.generate(MASTER).wrapped();
+    fill(FeatureLevel.REGISTRY);
+    List<Integer> flushedAt = new ArrayList<>();
+    OutputStream client =
+        new ByteArrayOutputStream() {
+          @Override
+          public void flush() throws IOException {
+            boolean waiting = flushedAt.contains(size());
+            flushedAt.add(size());
+            if (waiting) {
+              throw new IOException("the client disconnected");
+            }
+          }
+        };
+
+    try (LogicalBackup backup = PinnedBackup.open(replica, work, latch)) {
+      IOException failure = assertThrows(IOException.class, () -> backup.writeTo(client));
+      assertEquals("the client disconnected", failure.getMessage());
+    }
+    // A download lives on these bytes until the sort has ended.
+    assertTrue(flushedAt.getLast() >= 300, flushedAt.toString());
+    assertEquals(List.of(), DurableFiles.list(work));
+    assertArrayEquals(backup(), backup());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
   void anEncryptedRestoreHasTheSameRowsAsAClearOne(int level) throws IOException {

@@ -26,6 +26,9 @@ final class RowSorterTest {
   private static final String MARKER = "order-";
   private static final int ROWS = 3_000;
   private static final long RUN_BYTES = 100_000;
+  private static final int MERGED_RUNS_MAX = 5;
+
+  private int heartbeats;
 
   @TempDir private Path work = Path.of("");
 
@@ -71,11 +74,47 @@ final class RowSorterTest {
     assertEquals(List.of(), files());
   }
 
+  @Test
+  void manyFilesAreMergedInStagesWithAHeartbeat() throws IOException {
+    try (RowSorter sorter = filled(RUN_BYTES / 10)) {
+      assertTrue(files().size() > MERGED_RUNS_MAX * MERGED_RUNS_MAX);
+      assertEquals(3, heartbeats);
+      List<Integer> found = new ArrayList<>();
+      sorter.drain(
+          (key, _) -> {
+            if (found.isEmpty()) {
+              assertEquals(MERGED_RUNS_MAX, work.toFile().list().length);
+              assertTrue(heartbeats >= 6, "heartbeats: " + heartbeats);
+            }
+            return found.add(ByteBuffer.wrap(key).getInt());
+          });
+      assertEquals(IntStream.range(0, ROWS).boxed().toList(), found);
+      assertEquals(List.of(), files());
+    }
+  }
+
+  @Test
+  void theEstimateCoversTheFiles() throws IOException {
+    TableTotals table = TableTotals.EMPTY;
+    byte[] record = new byte[10_000];
+    try (RowSorter sorter = new RowSorter(work)) {
+      while (files().isEmpty()) {
+        assertEquals(0, RowSorter.diskBytes(table));
+        byte[] key = ByteBuffer.allocate(Long.BYTES).putLong(table.rows()).array();
+        sorter.add(new Row(key, record));
+        table = table.plus(HistoryTables.key(1, key), record);
+      }
+      long sizeBytes = Files.size(files().getFirst());
+      assertTrue(RowSorter.diskBytes(table) >= sizeBytes);
+      assertTrue(RowSorter.diskBytes(table) < sizeBytes * 1.01);
+    }
+  }
+
   private RowSorter filled(long runBytesMax) {
     List<Row> rows =
         new ArrayList<>(IntStream.range(0, ROWS).mapToObj(RowSorterTest::row).toList());
     Collections.shuffle(rows, new Random(1));
-    RowSorter sorter = new RowSorter(work, runBytesMax);
+    RowSorter sorter = new RowSorter(work, runBytesMax, MERGED_RUNS_MAX, () -> heartbeats++);
     rows.forEach(sorter::add);
     return sorter;
   }

@@ -6,24 +6,43 @@ import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a backup from the thread that produces it to the one that sends it, through a bounded
  * buffer. The reader sees the end only after {@link #finish}, so a failure never looks like a
  * complete stream. Thread-safe.
+ *
+ * <p>The producer writes nothing while it sorts, which can take longer than clients and proxies
+ * wait, and a backup has no room for padding. So the pipe holds back the latest bytes, and releases
+ * them one at a time while the producer shows by flushing that it is still at work.
  */
 final class BackupPipe extends InputStream {
 
   static final int BUFFER_BYTES = 256 << 10;
 
+  static final int HELD_BYTES_MAX = 4 << 10;
+
+  /** Divided by the number of held bytes, this is the pause before the next one is released. */
+  private static final Duration HORIZON = Duration.ofHours(1);
+
+  /** Below the two minutes after which the server and the CLI close a silent connection. */
+  static final Duration PAUSE_MAX = Duration.ofSeconds(90);
+
   private final Duration stallMax;
+  private final LongSupplier nanos;
 
   /** A ring, whose content is {@link #filled} bytes from {@link #start} on. */
   private final byte[] buffer = new byte[BUFFER_BYTES];
 
   private int start;
   private int filled;
+  private long lastReadNanos;
+
+  /** Whether the reader may take one of the held bytes. */
+  private boolean released;
+
   private boolean finished;
   private @Nullable IOException failure;
 
@@ -31,7 +50,16 @@ final class BackupPipe extends InputStream {
    * @param stallMax how long a write waits for the reader before it fails
    */
   BackupPipe(Duration stallMax) {
+    this(stallMax, System::nanoTime);
+  }
+
+  /**
+   * @param nanos times the release of held bytes
+   */
+  BackupPipe(Duration stallMax, LongSupplier nanos) {
     this.stallMax = stallMax;
+    this.nanos = nanos;
+    this.lastReadNanos = nanos.getAsLong() - PAUSE_MAX.toNanos();
   }
 
   /** Returns the writing end. */
@@ -48,7 +76,27 @@ final class BackupPipe extends InputStream {
           done += put(bytes, offset + done, length - done);
         }
       }
+
+      @Override
+      public void flush() throws IOException {
+        releaseIfDue();
+      }
     };
+  }
+
+  private synchronized void releaseIfDue() throws IOException {
+    requireNoFailure();
+    if (filled > 0
+        && nanos.getAsLong() - lastReadNanos
+            >= Math.min(HORIZON.toNanos() / filled, PAUSE_MAX.toNanos())) {
+      released = true;
+      notifyAll();
+    }
+  }
+
+  @Override
+  public synchronized int available() {
+    return finished ? filled : Math.max(filled - HELD_BYTES_MAX, released ? 1 : 0);
   }
 
   private synchronized int put(byte[] bytes, int offset, int length) throws IOException {
@@ -91,17 +139,21 @@ final class BackupPipe extends InputStream {
 
   @Override
   public synchronized int read(byte[] bytes, int offset, int length) throws IOException {
-    while (length > 0 && failure == null && !finished && filled == 0) {
+    while (length > 0 && failure == null && !finished && available() == 0) {
       await(Long.MAX_VALUE);
     }
     requireNoFailure();
     if (length > 0 && filled == 0) {
       return -1;
     }
-    int count = Math.min(length, Math.min(filled, BUFFER_BYTES - start));
+    int count = Math.min(length, Math.min(available(), BUFFER_BYTES - start));
     System.arraycopy(buffer, start, bytes, offset, count);
     start = (start + count) % BUFFER_BYTES;
     filled -= count;
+    if (count > 0) {
+      released = false;
+      lastReadNanos = nanos.getAsLong();
+    }
     notifyAll();
     return count;
   }

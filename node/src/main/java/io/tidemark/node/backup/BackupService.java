@@ -16,6 +16,7 @@ import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
+import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +35,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates backups of the replicated state. They are converted from a snapshot while they are sent,
- * so they need neither disk space nor a transaction on the live store. Backups of an encrypted
- * cluster are encrypted with its master key, unless the caller asks for something else.
+ * so they need no transaction on the live store. Backups of an encrypted cluster need disk space
+ * for a sort, and are encrypted with its master key, unless the caller asks for something else.
  */
 public final class BackupService implements Backups {
 
@@ -51,9 +53,13 @@ public final class BackupService implements Backups {
   private final QuorumRead read;
   private final LeaderTracker leaderTracker;
   private final Path work;
+  private final LongUnaryOperator reserveBytes;
   private final Listener onDownload;
   private final Semaphore permits = new Semaphore(DOWNLOADS_MAX);
   private boolean cleared;
+
+  /** The disk space that the backups in progress may use. Guarded by {@code this}. */
+  private long claimedBytes;
 
   /** Observes downloads. */
   @FunctionalInterface
@@ -68,6 +74,7 @@ public final class BackupService implements Backups {
 
   /**
    * @param work the directory for temporary files; its contents are deleted
+   * @param reserveBytes returns the disk reserve for the size of a disk
    */
   public BackupService(
       StateReader state,
@@ -75,12 +82,14 @@ public final class BackupService implements Backups {
       QuorumRead read,
       LeaderTracker leaderTracker,
       Path work,
+      LongUnaryOperator reserveBytes,
       Listener onDownload) {
     this.state = state;
     this.source = source;
     this.read = read;
     this.leaderTracker = leaderTracker;
     this.work = work;
+    this.reserveBytes = reserveBytes;
     this.onDownload = onDownload;
   }
 
@@ -126,8 +135,8 @@ public final class BackupService implements Backups {
     return master == null ? null : BackupKey.of(master);
   }
 
-  private static Sealing sealing(@Nullable BackupKey key) {
-    return key == null ? Sealing.NONE : EncryptedBackup.to(key);
+  private static Sealing sealing(LogicalBackup backup, @Nullable BackupKey key) {
+    return key == null ? Sealing.NONE : EncryptedBackup.to(key, backup.sizeBytes());
   }
 
   private Backup startSending(LogicalBackup backup, @Nullable BackupKey key, BackupPipe pipe) {
@@ -138,7 +147,7 @@ public final class BackupService implements Backups {
     Thread.ofPlatform()
         .daemon()
         .name("tidemark-download")
-        .start(() -> send(backup, sealing(key), pipe));
+        .start(() -> send(backup, sealing(backup, key), pipe));
     return download;
   }
 
@@ -165,7 +174,7 @@ public final class BackupService implements Backups {
     permits.release();
     try {
       if (backup != null) {
-        backup.close();
+        close(backup);
       }
     } catch (IOException e) {
       LOG.warn("the snapshot of a backup can't be closed", e);
@@ -185,9 +194,11 @@ public final class BackupService implements Backups {
     if (problem != null) {
       return Result.failure(problem);
     }
-    try (LogicalBackup backup = open()) {
+    LogicalBackup backup = open();
+    try (Closeable _ = () -> close(backup)) {
       BackupKey key = configured == null ? masterKeyOf(backup) : configured;
-      SnapshotFile.write(backup, file, (path, out) -> sealing(key).over(path, interruptible(out)));
+      SnapshotFile.write(
+          backup, file, (path, out) -> sealing(backup, key).over(path, interruptible(out)));
       return Result.of(key == null ? SnapshotSource.of(file) : new EncryptedBackup(file, key));
     }
   }
@@ -196,12 +207,22 @@ public final class BackupService implements Backups {
     return new FilterOutputStream(target) {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
-        if (Thread.currentThread().isInterrupted()) {
-          throw new InterruptedIOException("the node is stopping");
-        }
+        requireNoInterrupt();
         out.write(bytes, offset, length);
       }
+
+      @Override
+      public void flush() throws IOException {
+        requireNoInterrupt();
+        out.flush();
+      }
     };
+  }
+
+  private static void requireNoInterrupt() throws InterruptedIOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("the node is stopping");
+    }
   }
 
   /** Returns why this node can't create a backup now, or null if it can. */
@@ -218,7 +239,40 @@ public final class BackupService implements Backups {
 
   private LogicalBackup open() throws IOException {
     clear();
-    return source.open(work);
+    LogicalBackup backup = source.open(work);
+    boolean claimed = false;
+    try {
+      claim(backup.temporaryBytes());
+      claimed = true;
+      return backup;
+    } finally {
+      if (!claimed) {
+        backup.close();
+      }
+    }
+  }
+
+  /** Leaves the disk reserve alone, because the cluster refuses new documents without it. */
+  private synchronized void claim(long bytes) throws IOException {
+    if (bytes == 0) {
+      return;
+    }
+    long reserve = reserveBytes.applyAsLong(work.toFile().getTotalSpace());
+    long spare = Math.max(0, work.toFile().getUsableSpace() - reserve - claimedBytes);
+    if (spare < bytes) {
+      throw new IOException(
+          ("sorting the encrypted history needs %d MiB in %s, but only %d MiB are free beyond the"
+                  + " disk reserve and other backups, so free some disk space")
+              .formatted(Math.ceilDiv(bytes, 1 << 20), work, spare >> 20));
+    }
+    claimedBytes += bytes;
+  }
+
+  private void close(LogicalBackup backup) throws IOException {
+    synchronized (this) {
+      claimedBytes -= backup.temporaryBytes();
+    }
+    backup.close();
   }
 
   /** Deletes the leftovers of an earlier process, before the first backup. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
@@ -23,6 +24,7 @@ import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -48,6 +50,9 @@ final class BackupServiceTest {
   private final byte[] bytes = new byte[3 * BackupPipe.BUFFER_BYTES + 17];
   private final AtomicInteger open = new AtomicInteger();
   private volatile boolean broken;
+  private volatile boolean sorting;
+  private long temporaryBytes;
+  private long reserveBytes;
   private final List<Boolean> reported = new ArrayList<>();
   private @Nullable MasterKey master;
   private BackupService service;
@@ -70,6 +75,7 @@ final class BackupServiceTest {
             read,
             node.sight,
             work,
+            _ -> reserveBytes,
             (_, decrypted) -> reported.add(decrypted));
   }
 
@@ -152,6 +158,61 @@ final class BackupServiceTest {
     assertEquals(Optional.of(configured.id()), EncryptedBackup.claimedMasterKey(file));
   }
 
+  @Test
+  void aClientReceivesBytesDuringASortAndEndsItByDisconnecting() throws IOException {
+    master = MasterKey.generate();
+    sorting = true;
+    try (InputStream content = download(PATIENT)) {
+      assertEquals(1, content.read(new byte[100]));
+    }
+    await().until(() -> open.get() == 0);
+  }
+
+  @Test
+  void anInterruptEndsTheSortOfAScheduledBackup() {
+    master = MasterKey.generate();
+    sorting = true;
+    Thread writer =
+        Thread.ofPlatform()
+            .unstarted(
+                () -> {
+                  try {
+                    var _ = service.write(work.resolve("scheduled"), null);
+                  } catch (IOException | UncheckedIOException _) {
+                    broken = true;
+                  }
+                });
+    writer.start();
+    await().until(() -> work.resolve("scheduled.tmp").toFile().length() > 100);
+    writer.interrupt();
+    await().until(() -> broken && open.get() == 0);
+  }
+
+  @Test
+  void aSortThatWouldUseTheDiskReserveIsRefused() throws IOException {
+    reserveBytes = work.toFile().getTotalSpace();
+    download(PATIENT).close(); // It needs no sort.
+
+    temporaryBytes = 3 << 20;
+    Problem refusal = TestingNode.problem(service.backup(RequestContext.ofNode(), false));
+    assertEquals(Problem.Code.BACKUP_FAILED, refusal.code());
+    assertTrue(refusal.toString().contains("needs 3 MiB"), refusal.toString());
+    assertThrows(IOException.class, () -> service.write(work.resolve("scheduled"), null));
+    await().until(() -> open.get() == 0);
+  }
+
+  @Test
+  void twoSortsDoNotCountOnTheSameDiskSpace() throws IOException {
+    temporaryBytes = work.toFile().getUsableSpace() / 10 * 7;
+    try (InputStream _ = download(PATIENT)) {
+      assertEquals(
+          Problem.Code.BACKUP_FAILED,
+          TestingNode.problem(service.backup(RequestContext.ofNode(), false)).code());
+    }
+    await().until(() -> open.get() == 0);
+    download(PATIENT).close();
+  }
+
   private InputStream download(Duration stallMax) {
     return backup(false, stallMax).content();
   }
@@ -188,8 +249,18 @@ final class BackupServiceTest {
     }
 
     @Override
+    public long temporaryBytes() {
+      return temporaryBytes;
+    }
+
+    @Override
     public SnapshotSummary writeTo(OutputStream out) throws IOException {
-      out.write(bytes);
+      out.write(bytes, 0, 100);
+      while (sorting) {
+        out.flush();
+        Thread.yield();
+      }
+      out.write(bytes, 100, bytes.length - 100);
       if (broken) {
         throw new IOException("the disk failed");
       }

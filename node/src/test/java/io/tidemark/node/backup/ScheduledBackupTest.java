@@ -71,6 +71,7 @@ final class ScheduledBackupTest {
             new QuorumRead(node.log, node.sight),
             node.sight,
             directory.resolve("work"),
+            _ -> 0,
             (_, _) -> {}),
         files(),
         node.clock,

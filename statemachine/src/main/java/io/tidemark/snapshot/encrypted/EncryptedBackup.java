@@ -46,10 +46,15 @@ public record EncryptedBackup(Path file, BackupKey key) implements SnapshotSourc
 
   /** Encrypts a snapshot while it is written. */
   public static Sealing to(BackupKey key) {
+    return to(key, 0);
+  }
+
+  /** Like {@link #to(BackupKey)}. Knowing the size lets a flush pass on an incomplete chunk. */
+  public static Sealing to(BackupKey key, long snapshotBytes) {
     return (file, out) -> {
       BackupHeader header = key.begin(new SecureRandom());
       out.write(header.bytes());
-      return new EncryptingOutput(out, key.contentKey(file, header));
+      return new EncryptingOutput(out, key.contentKey(file, header), snapshotBytes);
     };
   }
 
