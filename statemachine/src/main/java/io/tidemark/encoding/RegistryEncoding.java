@@ -15,6 +15,7 @@ import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.PromisedRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.namespace.UnusedSequences;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.registry.Position;
 import io.tidemark.core.registry.RegistryCommand;
@@ -77,6 +78,14 @@ final class RegistryEncoding {
           TableEncoding::readNameKey,
           writing(1, (out, resumed) -> out.list(resumed.epochs(), CborWriter::number)),
           reading(in -> new ResumeRecord(in.list(CborReader::number))));
+
+  static final TableEncoding<NamespaceKey, Long> UNUSED =
+      new TableEncoding<>(
+          UnusedSequences.TABLE,
+          TableEncoding::writeNameKey,
+          TableEncoding::readNameKey,
+          writing(1, CborWriter::number),
+          reading(CborReader::number));
 
   static final TableEncoding<RangeKey, DocumentLink> IN_ORDER =
       new TableEncoding<>(

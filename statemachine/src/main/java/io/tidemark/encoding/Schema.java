@@ -62,7 +62,8 @@ public final class Schema {
               RegistryEncoding.SWEPT,
               EncryptionEncoding.ENCRYPTION,
               IssuerEncoding.ISSUERS,
-              IssuerEncoding.PACE));
+              IssuerEncoding.PACE,
+              RegistryEncoding.UNUSED));
 
   private static final int ABSENT = -1;
 

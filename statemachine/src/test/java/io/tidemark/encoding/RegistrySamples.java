@@ -161,6 +161,7 @@ final class RegistrySamples {
             RegistryEncoding.BY_ID,
             new IdKey(Samples.TENANT, HASH, 11),
             DocumentLink.toTransaction(Samples.ORDERS, "t-1", 2)),
+        new Row<>(RegistryEncoding.UNUSED, NAMESPACE, 3L),
         new Row<>(RegistryEncoding.SERIALS, NAMESPACE, 41L),
         new Row<>(
             RegistryEncoding.SWEEPS,

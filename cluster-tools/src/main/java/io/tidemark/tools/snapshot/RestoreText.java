@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.KeyText;
 import io.tidemark.core.access.RootKey;
-import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.restore.RestoreForecast;
@@ -54,6 +53,7 @@ final class RestoreText {
     ObjectNode raised = json.putObject("raised_namespaces");
     forecast.raised().forEach((name, values) -> raised.put(name, values.toString()));
     forecast.held().forEach(json.putArray("held")::add);
+    forecast.unused().forEach(json.putArray("unused")::add);
     forecast.warnings().forEach(json.putArray("warnings")::add);
     json.put("incarnations_passed", Long.toString(plan.incarnationsMax()));
     json.put("restored_at", plan.restoredAt().toString());
@@ -84,6 +84,7 @@ final class RestoreText {
             (name, values) ->
                 lines.add("RAISED             %s by %d values".formatted(name, values)));
     forecast.held().forEach(name -> lines.add("HELD               " + name));
+    forecast.unused().forEach(name -> lines.add("UNUSED             " + name));
     lines.add("SNOWFLAKES FROM    " + plan.snowflakesFrom());
     lines.add("STATE SHA-256      %s, the same on every node".formatted(state.checksum()));
     if (newRootKey != null) {
@@ -100,6 +101,15 @@ final class RestoreText {
       lines.add("  tidemark documents import NAME FILE");
       lines.add("  tidemark namespace resume NAME");
     }
+    if (!forecast.unused().isEmpty()) {
+      lines.add("");
+      lines.add(
+          "An unused sequence had issued nothing by the backup, so its rule could still change.");
+      lines.add(
+          "If it got another kind, template, start, step, reset or year_starts, delete it before");
+      lines.add(
+          "clients connect, and create a namespace whose IDs differ from those of both rules.");
+    }
     if (plan.valuesMax() > 0) {
       lines.add("");
       lines.add(
@@ -112,7 +122,7 @@ final class RestoreText {
       lines.add("Periods that begin after %s start at their start.".formatted(plan.periodsFrom()));
       if (plan.earlyMillisMax() > 0) {
         lines.add(
-            "In a namespace that the backup lacks, only those after %s do: it may have had 'early'."
+            "In a namespace that the backup lacks or has unused, only those after %s do: it may have had 'early'."
                 .formatted(plan.newNamespacePeriodsFrom()));
         lines.add("If none had, empty the directory and restore again with --early-at-most 0.");
       }
@@ -161,7 +171,7 @@ final class RestoreText {
         .forEach(
             bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
     plan.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
-    if (plan.earlyMillisMax() != Restoration.earlyMillisAllowed(plan.backup().cluster())) {
+    if (plan.earlyMillisMax() != RestorePlan.EARLY_MILLIS_DEFAULT) {
       options.append(" --early-at-most ").append(Duration.ofMillis(plan.earlyMillisMax()).toDays());
     }
     return options.toString();

@@ -157,9 +157,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       names = "--early-at-most",
       paramLabel = "DAYS",
       description =
-          "The longest 'early' of any namespace created after the backup; 0 if none had one"
-              + " (default: 400, or 0 for a backup below feature level 6). Namespaces that the"
-              + " backup lacks skip values in the periods of that many days.")
+          "The longest 'early' of any namespace created or first used after the backup; 0 if"
+              + " none had one (default: 400). Namespaces that the backup lacks or has unused skip"
+              + " values in the periods of that many days.")
   private @Nullable Long earlyDaysMax;
 
   @Option(

@@ -203,7 +203,7 @@ final class UpgradeIT {
     assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
   }
 
-  /** The restored cluster stays at the level of its backup until that upgrade is finished too. */
+  /** The restore raises the level of the backup, to record its bound on {@code early}. */
   private void restore(Path backup, Map<String, String> documents) {
     RealNode node = restored.node(0);
     restored.run(
@@ -224,7 +224,7 @@ final class UpgradeIT {
     useThisVersion(node);
     restored.start(node);
     node.awaitReady(RealCluster.PATIENCE);
-    assertEquals(level, ok(finish(node)).path("previous_level").asInt());
+    assertTrue(ok(finish(node)).path("previous_level").asInt() >= Math.max(level, 6));
     awaitMigrated(node);
     DocumentHistory.verifyDocuments(node, documents);
   }

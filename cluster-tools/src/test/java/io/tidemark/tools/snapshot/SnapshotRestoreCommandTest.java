@@ -26,6 +26,7 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
@@ -69,6 +70,10 @@ final class SnapshotRestoreCommandTest {
 
   /** Returns the backup of a cluster that has either a root key or no keys at all. */
   private Path backup(boolean closed) {
+    return backup(closed, FeatureLevel.LATEST);
+  }
+
+  private Path backup(boolean closed, int level) {
     Path file = home.resolve("backup-" + closed);
     try (MemoryStore store = new MemoryStore()) {
       store.writeOnly(
@@ -81,7 +86,7 @@ final class SnapshotRestoreCommandTest {
           store,
           1,
           new IncarnationCommand.RegisterIncarnation(
-              "process", ClusterSecret.of(new byte[ClusterSecret.BYTES])));
+              "process", ClusterSecret.of(new byte[ClusterSecret.BYTES]), level));
       if (closed) {
         apply(store, 2, new AccessCommand.BootstrapAccess(OLD_KEY.id(), OLD_KEY.hash()));
       }
@@ -341,6 +346,20 @@ final class SnapshotRestoreCommandTest {
     assertEquals(2, restore(backup, "--early-at-most", "401").exit());
     assertEquals(2, restore(backup, "--early-at-most", "-1").exit());
     assertEquals(Duration.ofDays(400), assumedEarly(json(restore(backup))));
+  }
+
+  @Test
+  void aBackupFromBeforeEarlyHasTheSameDefaultBecauseItsClusterMayHaveBeenUpgraded()
+      throws Exception {
+    Path backup = backup(false, FeatureLevel.ACCESS);
+    assertEquals(Duration.ofDays(400), assumedEarly(json(restore(backup))));
+  }
+
+  @Test
+  void theOutputNamesTheSequencesWhoseRuleCouldStillChange() throws Exception {
+    assertEquals(
+        "[\"credits\",\"invoices\",\"orders\"]",
+        json(restore(backup(false))).path("unused").toString());
   }
 
   private static Duration assumedEarly(JsonNode restored) {

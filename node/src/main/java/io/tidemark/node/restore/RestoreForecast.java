@@ -24,9 +24,11 @@ import java.util.function.Consumer;
  *
  * @param held the namespaces that will be on hold, including those that an earlier restore held
  * @param raised how many values each namespace with its own bound skips
+ * @param unused the sequences whose rule could still change after the backup
  * @param warnings likely mistakes, each with a remedy
  */
-public record RestoreForecast(List<String> held, Map<String, Long> raised, List<String> warnings) {
+public record RestoreForecast(
+    List<String> held, Map<String, Long> raised, List<String> unused, List<String> warnings) {
 
   /** The tables of the backup that a forecast needs. */
   public static final Set<TableId<?, ?>> TABLES =
@@ -58,13 +60,18 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
     List<NamespaceRecord> sequences = sequences(tables);
     List<String> held = new ArrayList<>();
     Map<String, Long> raised = new LinkedHashMap<>();
+    List<String> unused = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
-    for (NamespaceRecord namespace : sequences) {
+    for (NamespaceRecord stored : sequences) {
+      NamespaceRecord namespace = stored.restored();
       NamespaceKey key = namespace.key();
       String name =
           key.tenant().equals(TenantId.DEFAULT)
               ? key.name().value()
               : key.tenant().value() + "/" + key.name().value();
+      if (!stored.isFrozen()) {
+        unused.add(name);
+      }
       if (RestoreHistory.isHeld(tables, namespace)) {
         held.add(name);
         continue;
@@ -91,10 +98,13 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
             bound -> warnIfUnmatched("--raise-namespace", bound.pattern(), sequences, warnings));
     plan.holds().forEach(hold -> warnIfUnmatched("--hold", hold, sequences, warnings));
     return new RestoreForecast(
-        List.copyOf(held), Collections.unmodifiableMap(raised), List.copyOf(warnings));
+        List.copyOf(held),
+        Collections.unmodifiableMap(raised),
+        List.copyOf(unused),
+        List.copyOf(warnings));
   }
 
-  /** Returns the sequences that are not deleted, as the restore leaves them. */
+  /** Returns the sequences that are not deleted. */
   private static List<NamespaceRecord> sequences(Tables tables) {
     List<NamespaceRecord> sequences = new ArrayList<>();
     tables
@@ -103,7 +113,7 @@ public record RestoreForecast(List<String> held, Map<String, Long> raised, List<
             (_, namespace) ->
                 namespace.deleted()
                     || namespace.rule().sequence() == null
-                    || sequences.add(namespace.restored()));
+                    || sequences.add(namespace));
     return sequences;
   }
 

@@ -3,6 +3,7 @@ package io.tidemark.node.restore;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.Sha256;
@@ -57,6 +58,12 @@ public record RestorePlan(
   /** The default bound on clock error. */
   public static final long CLOCK_ERROR_MILLIS_DEFAULT = 60_000;
 
+  /**
+   * The default bound on {@code early}: the longest that a rule can have. It also applies to a
+   * backup below feature level 6, whose cluster may have been upgraded since.
+   */
+  public static final long EARLY_MILLIS_DEFAULT = SequenceRule.LATE_MILLIS_MAX;
+
   public RestorePlan {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
     bounds = bounds.stream().distinct().sorted(Comparator.comparing(RestorePlan::text)).toList();
@@ -110,7 +117,7 @@ public record RestorePlan(
         null,
         List.of(),
         List.of(),
-        Restoration.earlyMillisAllowed(backup.cluster()));
+        EARLY_MILLIS_DEFAULT);
   }
 
   /** Returns a copy with a different bound on incarnations. */
@@ -186,7 +193,7 @@ public record RestorePlan(
   public String clusterId() {
     MessageDigest digest = Sha256.begin();
     String text =
-        "tidemark restore 2\n%s\n%s\n%d\n%d\n%d\n%d\n"
+        "tidemark restore 3\n%s\n%s\n%d\n%d\n%d\n%d\n"
                 .formatted(
                     backup.summary().checksum(),
                     peers,

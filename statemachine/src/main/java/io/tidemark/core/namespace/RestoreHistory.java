@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The restores of a cluster, from the first one that had a bound on {@code early}, or bounds or
- * holds for single namespaces. It keeps them, because they also cover namespaces that no backup
+ * The restores of a cluster, from the first one that had a bound on {@code early}, or treated
+ * single namespaces separately. It keeps them, because they also cover namespaces that no backup
  * contained.
  *
  * <ol>
@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  *       instead.
  *   <li>A namespace that a backup lacks may have had a longer {@code early} than it has now, so it
  *       skips values in every period that the restore's bound on {@code early} could have opened.
+ *   <li>So does a sequence that is {@linkplain UnusedSequences unused} in a backup, and it may also
+ *       have had any time zone.
  * </ol>
  *
  * @param base the cluster's floor before these restores
@@ -43,7 +45,8 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
    * @param values the bound for namespaces that no other bound matches
    * @param floorMillis as in {@link EpochFloor#timeMillis}
    * @param nextNamespaceNumber the backup has exactly the namespaces with lower numbers
-   * @param earlyMillisMax the longest {@code early} of a namespace that the backup lacks
+   * @param earlyMillisMax the longest {@code early} of a namespace that the backup lacks, or has
+   *     unused
    */
   public record Restore(
       long epoch,
@@ -104,10 +107,12 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
     }
     long first = LineStarts.firstValueOf(base, rule, label, period);
     for (Restore restore : restores) {
+      boolean unused = UnusedSequences.includes(view, namespace, restore.epoch());
+      boolean absent = namespace.number() >= restore.nextNamespaceNumber();
+      // A floor that isn't exact allows for every time zone.
       EpochFloor floor =
-          new EpochFloor(skippedBy(restore, view, namespace), restore.floorMillis(), true);
-      long lostEarlyMillis =
-          namespace.number() < restore.nextNamespaceNumber() ? 0 : restore.earlyMillisMax();
+          new EpochFloor(skippedBy(restore, view, namespace), restore.floorMillis(), !unused);
+      long lostEarlyMillis = unused || absent ? restore.earlyMillisMax() : 0;
       first = rule.skip(first, LineStarts.skipped(floor, lostEarlyMillis, rule, label, period));
     }
     return first;

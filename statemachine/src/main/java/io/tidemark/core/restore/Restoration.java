@@ -6,7 +6,7 @@ import io.tidemark.core.event.EventRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
-import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.UnusedSequences;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.EventHead;
@@ -18,6 +18,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.window.WindowCommand;
 import java.time.Instant;
 import java.util.Collections;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A line that is missing from the backup skips as many values: see {@link EpochFloor}. All
  *       {@code neverIssued} assertions are cleared.
  *   <li>Every sequence in the backup is frozen, even an unused one, because the original cluster
- *       may have used it since.
+ *       may have used it since, also under another rule: see {@link UnusedSequences}.
  *   <li>Incarnation and namespace numbers continue after all that may have been assigned.
  *   <li>No snowflake gets a timestamp that may have been in a window of the original cluster.
  *   <li>All keys are deleted ({@link AccessRestoration}), and open transactions wait for a manual
@@ -57,7 +58,8 @@ import org.jspecify.annotations.Nullable;
  * @param rootKey the new cluster's only key; null for none
  * @param bounds replace {@code valuesMax} for the namespaces that they match
  * @param holds the gapless sequences that skip nothing, and issue nothing until they are resumed
- * @param earlyMillisMax the longest {@code early} of a namespace that was created after the backup
+ * @param earlyMillisMax the longest {@code early} of a namespace that was created, or first used,
+ *     after the backup
  */
 public record Restoration(
     String clusterId,
@@ -156,11 +158,6 @@ public record Restoration(
         millisMax);
   }
 
-  /** Returns the longest {@code early} that a rule can have at the backup's feature level. */
-  public static long earlyMillisAllowed(ClusterRecord backup) {
-    return backup.featureLevel() >= FeatureLevel.REGISTRY ? SequenceRule.LATE_MILLIS_MAX : 0;
-  }
-
   /** Returns the backup's history of restores, followed by this one. */
   public RestoreHistory history(View backup) {
     ClusterRecord cluster = backup.cluster();
@@ -237,8 +234,11 @@ public record Restoration(
     EncryptionRules.clear(tables);
     EpochFloor floor = backup.floor().raised(valuesMax, floorMillis(backup));
     RestoreHistory history = history(tables);
+    List<NamespaceKey> unused = UnusedSequences.in(tables);
+    unused.forEach(key -> tables.table(UnusedSequences.TABLE).put(key, backup.epoch() + 1));
     boolean byNamespace =
         earlyMillisMax > 0
+            || !unused.isEmpty()
             || !bounds.isEmpty()
             || !holds.isEmpty()
             || history.restores().size() > 1;
@@ -248,7 +248,10 @@ public record Restoration(
     long begun = new LineRestoration(tables, history, recordedMillis(tables)).apply();
     int level =
         Math.max(backup.featureLevel(), byNamespace ? FeatureLevel.REGISTRY : FeatureLevel.FLOOR);
-    ClusterRecord restored = restored(backup, floor, backup.rows() + begun, level);
+    if (!unused.isEmpty()) {
+      level = Math.max(level, FeatureLevel.UNUSED_SEQUENCES);
+    }
+    ClusterRecord restored = restored(backup, floor, backup.rows() + unused.size() + begun, level);
     Transition transition = new Transition(restored, tables);
     EventRules.restored(transition, backup, restoredMillis);
     transition.finish(restored.applied());

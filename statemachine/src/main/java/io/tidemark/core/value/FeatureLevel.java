@@ -30,6 +30,9 @@ public final class FeatureLevel {
    */
   public static final int CONSISTENT_RULES = 7;
 
+  /** Enables the record of the sequences that were unused in a restored backup. */
+  public static final int UNUSED_SEQUENCES = 7;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 7;
 

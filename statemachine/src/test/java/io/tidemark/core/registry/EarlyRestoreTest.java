@@ -36,6 +36,7 @@ class EarlyRestoreTest {
     cluster = new RegistryCluster(directory);
     cluster.pass(345 * DAY); // To 2027-12-26.
     cluster.create("kept", yearly(0));
+    cluster.number(new Line("kept", "", 2027), "old");
     cluster.backUp();
     cluster.create("lost", yearly(10));
     assertEquals(1, cluster.number(LOST, "a"));
@@ -66,7 +67,7 @@ class EarlyRestoreTest {
   }
 
   @Test
-  void namespacesInTheBackupOrDeclaredNeverIssuedSkipNothing() {
+  void namespacesUsedInTheBackupOrDeclaredNeverIssuedSkipNothing() {
     cluster.restore(100, List.of());
     Line fresh = new Line("fresh", "", 2028);
     cluster.granted(
