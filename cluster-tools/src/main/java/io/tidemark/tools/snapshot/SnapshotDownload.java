@@ -121,6 +121,7 @@ final class SnapshotDownload {
     Path temporary =
         target.resolveSibling(
             ".%s.%d.part".formatted(target.getFileName(), ProcessHandle.current().pid()));
+    temporary.toFile().deleteOnExit(); // A signal skips every finally block.
     boolean whole = false;
     try {
       try (InputStream in = connection.getInputStream();
