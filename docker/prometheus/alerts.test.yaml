@@ -134,6 +134,30 @@ tests:
         eval_time: 3m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkQuorumAtRisk", alertstate="firing", severity="critical"}', value: 1}]
 
+  - name: one of five voters is no longer a target
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x120'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x120'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '5x120'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x120'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x120'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n2"}', values: '5x120'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x120'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x120'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n3"}', values: '5x120'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n4"}', values: '1x120'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n4"}', values: '1x120'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n4"}', values: '5x120'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n5"}', values: '1x8 stale'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n5"}', values: '1x8 stale'}
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n5"}', values: '5x8 stale'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 7m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 8m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkVoterMissing", alertstate="firing", severity="warning"}', value: 1}]
+
   - name: a member that applies nothing
     interval: 15s
     input_series:

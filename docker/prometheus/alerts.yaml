@@ -30,6 +30,15 @@ groups:
           summary: "only {{ $value }} voters follow a leader: one more failure stops all reservations"
           action: "Restart the nodes that are down; tidemark cluster status shows which nodes."
 
+      - alert: TidemarkVoterMissing
+        # A pod that is pending is no target, so TidemarkNodeDown doesn't fire for it.
+        expr: max(tidemark_raft_voters{job="tidemark"}) - sum(tidemark_raft_voter{job="tidemark"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} of the voters report no metrics"
+          action: "tidemark cluster status shows which; start them, or add them to the scrape targets."
+
       - alert: TidemarkWrongPeer
         # DNS can be stale for a moment while a pod restarts.
         expr: rate(tidemark_peer_mismatches_total{job="tidemark"}[1m]) > 0
