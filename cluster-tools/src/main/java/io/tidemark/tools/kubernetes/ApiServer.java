@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ApiServer {
   private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
   private static final Duration REQUEST_TIME_MAX = Duration.ofSeconds(15);
+  private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final int CONFLICT = 409;
 
@@ -27,6 +28,15 @@ final class ApiServer {
   private final URI server;
   private final Path account;
   private final String namespace;
+
+  /** The service account's Role doesn't allow a request. */
+  static final class ForbiddenException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    ForbiddenException(String message) {
+      super(message + "; use the chart of this image's version");
+    }
+  }
 
   /** Uses the files {@code token} and {@code namespace} in the directory {@code account}. */
   ApiServer(HttpClient http, URI server, Path account) throws IOException {
@@ -108,9 +118,12 @@ final class ApiServer {
           "the Kubernetes API at %s does not respond: %s".formatted(server, e), e);
     }
     if (response.statusCode() / 100 != 2 && response.statusCode() != tolerated) {
-      throw new IOException(
+      String message =
           "Kubernetes refused %s %s with status %d: %s"
-              .formatted(method, path, response.statusCode(), response.body().strip()));
+              .formatted(method, path, response.statusCode(), response.body().strip());
+      throw response.statusCode() == FORBIDDEN
+          ? new ForbiddenException(message)
+          : new IOException(message);
     }
     return response;
   }

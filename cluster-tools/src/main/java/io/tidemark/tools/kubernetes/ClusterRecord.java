@@ -2,6 +2,7 @@ package io.tidemark.tools.kubernetes;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,8 @@ import java.util.Optional;
  *   <li>The cluster id, once set, never changes.
  *   <li>The number of voters changes only after the cluster id is set.
  *   <li>No pod whose ordinal is {@link #membersMax} or more is a member.
+ *   <li>While a restore is unfinished, there are no {@link #PEERS}, and Kubernetes starts no voter
+ *       without them. That holds even if a hook is skipped.
  * </ol>
  */
 record ClusterRecord(Release release, ObjectNode object) {
@@ -26,6 +29,12 @@ record ClusterRecord(Release release, ObjectNode object) {
 
   /** The backup that the cluster is restored from. */
   static final String RESTORED_FROM = "restored-from";
+
+  /** What becomes {@link #PEERS} when the restore is finished. */
+  static final String PEERS_AFTER_RESTORE = "peers-after-restore";
+
+  /** Set once the unfinished restore has found its volume empty: any data there is its own. */
+  static final String RESTORE_BEGUN = "restore-begun";
 
   static final int FOUNDERS_MAX = 3;
 
@@ -53,6 +62,24 @@ record ClusterRecord(Release release, ObjectNode object) {
     ObjectNode copy = object.deepCopy();
     copy.withObjectProperty("data").put(key, value.toString());
     return new ClusterRecord(release, copy);
+  }
+
+  ClusterRecord without(String... keys) {
+    ObjectNode copy = object.deepCopy();
+    copy.withObjectProperty("data").remove(List.of(keys));
+    return new ClusterRecord(release, copy);
+  }
+
+  /** Returns whether a restore was ordered, and has not finished. */
+  boolean isRestoring() {
+    return !hasCluster() && !get(RESTORED_FROM).isEmpty();
+  }
+
+  /** Returns the record of a finished restore, with which the voters can start. */
+  ClusterRecord restoredAs(String clusterId) {
+    return with(CLUSTER_ID, clusterId)
+        .with(PEERS, get(PEERS_AFTER_RESTORE))
+        .without(PEERS_AFTER_RESTORE, RESTORE_BEGUN);
   }
 
   boolean hasCluster() {

@@ -63,6 +63,11 @@ final class Operator {
     Member member = findMember();
     String id = member.clusterId();
     ClusterRecord record = ClusterRecord.read(release);
+    if (record.isRestoring()) {
+      throw new IOException(
+          "the restore of %s has not finished, so cluster %s is not its result; uninstall, delete ConfigMap %3$s-cluster and the claims data-%3$s-N, and restore again"
+              .formatted(record.get(ClusterRecord.RESTORED_FROM), id, release.name()));
+    }
     if (!record.hasCluster()) {
       record.with(ClusterRecord.CLUSTER_ID, id).save();
       record = ClusterRecord.read(release);
@@ -77,6 +82,7 @@ final class Operator {
     for (String role : roles) {
       supplyKey(role, member);
     }
+    new ClusterIdCopy(release).update(id);
   }
 
   /** Returns whether a round has found the voters' cluster id in the record, or put it there. */

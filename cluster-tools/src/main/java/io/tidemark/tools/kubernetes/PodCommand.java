@@ -6,6 +6,7 @@ import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -35,19 +36,59 @@ abstract class PodCommand implements Callable<Integer> {
     CommandOutput.print(spec, text);
   }
 
-  /** Runs another command in this process, and returns its standard output. */
+  /**
+   * Runs another command in this process, and returns its standard output.
+   *
+   * @throws IOException if it fails, with the last line of its standard error that is no stack
+   *     frame
+   */
   final String capture(Object group, List<String> arguments) throws IOException {
     StringWriter out = new StringWriter();
+    StringWriter errors = new StringWriter();
     CommandLine command =
         new CommandLine(group)
             .setOut(new PrintWriter(out, true))
-            .setErr(spec.commandLine().getErr());
+            .setErr(new PrintWriter(new Tee(spec.commandLine().getErr(), errors), true));
     int code = command.execute(arguments.toArray(String[]::new));
     if (code != ExitCode.OK.code()) {
       throw new IOException(
-          "'tidemark %s %s' exited with %d"
-              .formatted(command.getCommandName(), arguments.getFirst(), code));
+          "'tidemark %s %s' exited with %d: %s"
+              .formatted(
+                  command.getCommandName(),
+                  arguments.getFirst(),
+                  code,
+                  errors
+                      .toString()
+                      .lines()
+                      .filter(line -> !line.startsWith("\t"))
+                      .reduce("", (_, line) -> line)));
     }
     return out.toString();
+  }
+
+  private static final class Tee extends Writer {
+    private final Writer log;
+    private final StringWriter copy;
+
+    Tee(Writer log, StringWriter copy) {
+      this.log = log;
+      this.copy = copy;
+    }
+
+    @Override
+    public void write(char[] text, int offset, int length) throws IOException {
+      log.write(text, offset, length);
+      copy.write(text, offset, length);
+    }
+
+    @Override
+    public void flush() throws IOException {
+      log.flush();
+    }
+
+    @Override
+    public void close() throws IOException {
+      flush();
+    }
   }
 }

@@ -27,61 +27,13 @@ final class Preparation {
   }
 
   /**
-   * Creates the cluster's record if it is missing.
+   * Creates or corrects the cluster's record.
    *
-   * @param backup the backup to restore, or an empty string. A restored cluster has one founder,
-   *     because a volume with the backup may be reachable from only one zone.
+   * @param backup the backup to restore, or an empty string
    */
   void record(int voters, String domain, String backup)
       throws IOException, InterruptedException, RefusedException {
-    Optional<ClusterRecord> found = ClusterRecord.find(release);
-    if (found.isPresent()) {
-      boolean restoring =
-          !found.get().hasCluster() && !found.get().get(ClusterRecord.RESTORED_FROM).isEmpty();
-      if ((restoring || !backup.isEmpty())
-          && !found.get().get(ClusterRecord.RESTORED_FROM).equals(backup)) {
-        throw leftOver("ConfigMap %s-cluster".formatted(release.name()));
-      }
-      return;
-    }
-    if (backup.isEmpty() && !hasVolumes() && release.secret("authority").isPresent()) {
-      throw new RefusedException(
-          "Secret %1$s-authority shows that a cluster ran here, but its volumes and ConfigMap are gone, and a new cluster would issue its IDs again; restore a backup, or delete the Secrets %1$s-authority, %1$s-voter-tls and %1$s-issuer-tls to start anew"
-              .formatted(release.name()));
-    }
-    int membersMax = voters;
-    for (int ordinal = 0; ordinal < Release.VOTERS_MAX; ordinal++) {
-      if (release.api().get(Release.CLAIMS, release.claim(ordinal)).isPresent()) {
-        if (!backup.isEmpty()) {
-          throw leftOver("claim " + release.claim(ordinal));
-        }
-        membersMax = Math.max(membersMax, ordinal + 1);
-      }
-    }
-    int founders = backup.isEmpty() ? Math.min(voters, ClusterRecord.FOUNDERS_MAX) : 1;
-    ClusterRecord record =
-        new ClusterRecord(release, release.newObject("ConfigMap", "cluster"))
-            .with(ClusterRecord.CLUSTER_ID, "")
-            .with(ClusterRecord.PEERS, release.peers(founders, domain))
-            .with(ClusterRecord.VOTERS, voters)
-            .with(ClusterRecord.MEMBERS_MAX, membersMax)
-            .with(ClusterRecord.RESTORED_FROM, backup);
-    release.api().create("configmaps", record.object());
-  }
-
-  private boolean hasVolumes() throws IOException, InterruptedException {
-    for (int ordinal = 0; ordinal < Release.VOTERS_MAX; ordinal++) {
-      if (claimId(release.claim(ordinal)).isPresent()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private RefusedException leftOver(String object) {
-    return new RefusedException(
-        "%s belongs to another cluster or restore, and a restore creates a new cluster; uninstall, delete ConfigMap %2$s-cluster and the claims data-%2$s-N, and install again"
-            .formatted(object, release.name()));
+    new Installation(release, voters, domain, backup).record(log);
   }
 
   void rootKey() throws IOException, InterruptedException, RefusedException {
@@ -98,7 +50,9 @@ final class Preparation {
     if (release.secret(suffix).isPresent()) {
       return;
     }
-    if (ClusterRecord.read(release).hasCluster() || hasVolumes()) {
+    ClusterRecord record = ClusterRecord.read(release);
+    // An unfinished restore starts over, with the keys that it then finds.
+    if (record.hasCluster() || (!record.isRestoring() && !release.ordinalsWithClaims().isEmpty())) {
       throw new RefusedException(
           "Secret %1$s-%2$s is missing, but the cluster has data, which a new %3$s key might not fit; create the Secret from your copy, or from a new key if the cluster never had one: kubectl create secret generic %1$s-%2$s --from-file=%3$s.key"
               .formatted(release.name(), suffix, kind));
@@ -113,7 +67,7 @@ final class Preparation {
     if (ClusterRecord.read(release).voters() != voters) {
       await(
           () -> ClusterRecord.read(release).hasCluster(),
-          "the cluster has not formed, so its number of voters can't change; keep the number, or uninstall and delete ConfigMap %s-cluster"
+          "the cluster has not formed, so its number of voters can't change; keep the number in ConfigMap %s-cluster until it has"
               .formatted(release.name()));
       ClusterRecord record = ClusterRecord.read(release);
       for (int ordinal = record.membersMax(); ordinal < voters; ordinal++) {

@@ -79,7 +79,10 @@ final class PrepareCommand extends PodCommand {
     if (voters < 1 || voters > Release.VOTERS_MAX || voters % 2 == 0) {
       throw new RefusedException("--voters %d: must be 1, 3 or 5".formatted(voters));
     }
-    Release release = options.connect();
+    prepare(options.connect());
+  }
+
+  void prepare(Release release) throws IOException, InterruptedException, RefusedException {
     Preparation preparation =
         new Preparation(release, Duration.ofSeconds(timeoutSeconds), this::print);
     preparation.record(voters, domain, backup);

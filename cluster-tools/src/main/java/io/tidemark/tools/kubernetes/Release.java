@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,6 +23,17 @@ record Release(ApiServer api, String name) {
 
   String claim(int ordinal) {
     return "data-" + voter(ordinal);
+  }
+
+  /** Returns the ordinals of the voters that have a claim, in ascending order. */
+  List<Integer> ordinalsWithClaims() throws IOException, InterruptedException {
+    List<Integer> ordinals = new ArrayList<>();
+    for (int ordinal = 0; ordinal < VOTERS_MAX; ordinal++) {
+      if (api.get(CLAIMS, claim(ordinal)).isPresent()) {
+        ordinals.add(ordinal);
+      }
+    }
+    return ordinals;
   }
 
   /** Returns the first voters as {@code NAME=HOST:PORT,...}. */

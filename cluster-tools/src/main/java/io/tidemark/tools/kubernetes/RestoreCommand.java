@@ -71,12 +71,30 @@ final class RestoreCommand extends PodCommand {
 
   void restore(Release release, Instant now)
       throws IOException, InterruptedException, RefusedException {
-    ClusterRecord record = ClusterRecord.read(release);
-    if (record.hasCluster()) {
-      print(
-          "cluster %s exists, so nothing is restored"
-              .formatted(record.get(ClusterRecord.CLUSTER_ID)));
-      return;
+    // Helm may start a retry while the pod of an attempt that timed out is still running.
+    try (FileChannel lock =
+            FileChannel.open(
+                dataDir.resolveSibling("restore.lock"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE);
+        var _ = lock.lock()) {
+      ClusterRecord record = ClusterRecord.read(release);
+      if (record.hasCluster()) {
+        print(
+            "cluster %s exists, so nothing is restored"
+                .formatted(record.get(ClusterRecord.CLUSTER_ID)));
+        return;
+      }
+      requireOrder(record, now);
+      write(begin(record));
+    }
+  }
+
+  private void requireOrder(ClusterRecord record, Instant now) throws RefusedException {
+    if (!record.isRestoring() || !record.get(ClusterRecord.PEERS).isEmpty()) {
+      throw new RefusedException(
+          "ConfigMap %s-cluster awaits no restore, so voters may be running; 'tidemark kubernetes prepare --restore' must run first"
+              .formatted(record.release().name()));
     }
     // The values may stay in Git, and be applied again when the namespace is lost years later.
     if (now.isAfter(notAfter) || now.plus(Duration.ofDays(1)).isBefore(notAfter)) {
@@ -84,30 +102,51 @@ final class RestoreCommand extends PodCommand {
           "restore.notAfter is %s, which is not within the next 24 hours; restoring a backup twice with one bound issues IDs again, so check the file and the bound, and set a new time"
               .formatted(notAfter));
     }
-    if (Files.exists(dataDir)) {
-      throw new RefusedException(
-          "claim %s has data, but no cluster id is recorded; uninstall, delete the claim and ConfigMap %s-cluster, and install again"
-              .formatted(release.claim(0), release.name()));
+  }
+
+  /**
+   * Discards what an earlier attempt wrote. No voter has run on it, and this attempt may have
+   * another backup, bound or key.
+   */
+  private ClusterRecord begin(ClusterRecord record)
+      throws IOException, InterruptedException, RefusedException {
+    Release release = record.release();
+    if (record.get(ClusterRecord.RESTORE_BEGUN).isEmpty()) {
+      if (Files.exists(dataDir)) {
+        throw new RefusedException(
+            "claim %s has data, but no cluster id is recorded; uninstall, delete the claim and ConfigMap %s-cluster, and install again"
+                .formatted(release.claim(0), release.name()));
+      }
+      record.with(ClusterRecord.RESTORE_BEGUN, true).save();
     }
-    // The voter must never find half a restore.
-    Path staging = dataDir.resolveSibling("restoring");
-    deleteTree(staging);
+    deleteTree(staging());
+    if (Files.exists(dataDir)) {
+      Files.move(dataDir, staging(), StandardCopyOption.ATOMIC_MOVE);
+      deleteTree(staging());
+    }
+    return ClusterRecord.read(release);
+  }
+
+  private void write(ClusterRecord record) throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of("restore", "--output=json"));
-    words.add("--data-dir=" + staging);
-    words.add("--name=" + release.voter(0));
-    words.add("--peers=" + record.get(ClusterRecord.PEERS));
+    words.add("--data-dir=" + staging());
+    words.add("--name=" + record.release().voter(0));
+    words.add("--peers=" + record.get(ClusterRecord.PEERS_AFTER_RESTORE));
     words.add("--root-key-hash=" + KeyFile.readRoot(rootKey).text());
     words.addAll(arguments);
     String report = capture(new SnapshotCommand(), words);
-    Files.move(staging, dataDir, StandardCopyOption.ATOMIC_MOVE);
+    Files.move(staging(), dataDir, StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel volume =
         FileChannel.open(dataDir.resolveSibling("."), StandardOpenOption.READ)) {
       volume.force(true);
     }
-    record
-        .with(ClusterRecord.CLUSTER_ID, ApiJson.MAPPER.readTree(report).path("cluster_id").asText())
-        .save();
+    record.restoredAs(ApiJson.MAPPER.readTree(report).path("cluster_id").asText()).save();
     print(report);
+  }
+
+  /** The voter must never find half a restore. */
+  private Path staging() {
+    return dataDir.resolveSibling("restoring");
   }
 
   private static void deleteTree(Path directory) throws IOException {

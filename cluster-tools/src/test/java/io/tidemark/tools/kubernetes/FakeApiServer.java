@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** An API server on loopback that stores objects and checks tokens and resource versions. */
@@ -25,6 +26,11 @@ final class FakeApiServer implements AutoCloseable {
   private final HttpClient http = HttpClient.newHttpClient();
   private final Path account;
   private int version;
+  private int writesUntilFailure = -1;
+  private boolean failureIsApplied;
+
+  /** Paths that the account may neither read nor change. */
+  final Set<String> forbidden = ConcurrentHashMap.newKeySet();
 
   FakeApiServer(Path account) throws IOException {
     this.account = account;
@@ -51,19 +57,37 @@ final class FakeApiServer implements AutoCloseable {
     return object;
   }
 
+  /**
+   * Lets some writes pass, and responds to the next with 500.
+   *
+   * @param writes how many pass
+   * @param applied whether the failed write takes effect, as if only its response were lost
+   */
+  synchronized void failAfter(int writes, boolean applied) {
+    writesUntilFailure = writes;
+    failureIsApplied = applied;
+  }
+
   private synchronized void handle(HttpExchange exchange) throws IOException {
     String path = exchange.getRequestURI().getPath().replace(NAMESPACE, "").replace("/api/v1/", "");
     boolean known =
         ("Bearer " + TOKEN).equals(exchange.getRequestHeaders().getFirst("Authorization"));
-    int status =
-        known
-            ? apply(
-                exchange.getRequestMethod(),
-                path,
-                ApiJson.MAPPER.readTree(exchange.getRequestBody()))
-            : 401;
+    boolean fails = !exchange.getRequestMethod().equals("GET") && writesUntilFailure-- == 0;
+    int status = known ? 403 : 401;
+    if (known && !forbidden.contains(path) && (!fails || failureIsApplied)) {
+      status =
+          apply(
+              exchange.getRequestMethod(),
+              path,
+              ApiJson.MAPPER.readTree(exchange.getRequestBody()));
+    }
+    if (fails) {
+      status = 500;
+    }
     byte[] body =
         (status == 200 ? String.valueOf(objects.get(path)) : "{}").getBytes(StandardCharsets.UTF_8);
+    // On a reused connection, Nagle's algorithm would delay each body by 40 ms.
+    exchange.getResponseHeaders().set("Connection", "close");
     exchange.sendResponseHeaders(status, body.length);
     exchange.getResponseBody().write(body);
     exchange.close();

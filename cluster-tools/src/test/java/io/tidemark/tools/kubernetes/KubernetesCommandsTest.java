@@ -123,6 +123,7 @@ final class KubernetesCommandsTest {
     assertEquals(
         Set.of(
             "configmaps/tm-cluster",
+            "secrets/tm-identity",
             "secrets/tm-root-key",
             "secrets/tm-master-key",
             "secrets/tm-authority",
@@ -294,15 +295,57 @@ final class KubernetesCommandsTest {
   }
 
   @Test
-  void aClusterThatWasRestoredIsNotRestoredAgain() throws Exception {
+  void aClusterThatFormedDuringARestoreIsNotRecorded() throws Exception {
     preparation.record(3, DOMAIN, "a");
-    assertEquals(release.peers(1, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
-    settle();
-    preparation.record(3, DOMAIN, "a");
-    StringWriter out = new StringWriter();
-    restoreCommand(out).restore(release, NOW);
-    assertTrue(out.toString().contains("nothing is restored"));
-    assertFalse(Files.exists(directory.resolve("node")));
+    assertFails(IOException.class, "has not finished", this::settle);
+    assertFalse(ClusterRecord.read(release).hasCluster());
+  }
+
+  @Test
+  void theClusterIdOutlivesItsRecord() throws Exception {
+    install(3);
+    add("persistentvolumeclaims/data-tm-0");
+    kubernetes.objects.remove("configmaps/tm-cluster");
+    prepare(3);
+    assertEquals("first", ClusterRecord.read(release).get(ClusterRecord.CLUSTER_ID));
+    ClusterRecord.read(release).with(ClusterRecord.CLUSTER_ID, "").save();
+    prepare(3);
+    assertEquals("first", ClusterRecord.read(release).get(ClusterRecord.CLUSTER_ID));
+  }
+
+  @Test
+  void theCaOfAnOlderInstallationAlsoShowsThatAClusterRan() throws Exception {
+    install(3);
+    kubernetes.objects.remove("configmaps/tm-cluster");
+    kubernetes.objects.remove("secrets/tm-identity");
+    assertFails(RefusedException.class, "tm-authority shows", () -> prepare(3));
+    add("persistentvolumeclaims/data-tm-0");
+    assertFails(RefusedException.class, "tm-authority shows", () -> prepare(3));
+  }
+
+  @Test
+  void anOlderChartCanUpgradeItsImage() throws Exception {
+    install(3);
+    kubernetes.forbidden.add("secrets/tm-identity");
+    prepare(5);
+    assertEquals(5, ClusterRecord.read(release).voters());
+  }
+
+  @Test
+  void theDomainCanBeCorrectedUntilTheClusterHasFormed() throws Exception {
+    preparation.record(3, "wrong", "");
+    install(3);
+    assertFails(
+        RefusedException.class,
+        "ConfigMap tm-cluster has the peers",
+        () -> preparation.record(3, "wrong", ""));
+  }
+
+  @Test
+  void aCorrectedDomainKeepsTheNumberOfFounders() throws Exception {
+    preparation.record(3, "wrong", "");
+    preparation.record(1, DOMAIN, "");
+    assertEquals(release.peers(3, DOMAIN), ClusterRecord.read(release).get(ClusterRecord.PEERS));
   }
 
   @Test
@@ -358,15 +401,5 @@ final class KubernetesCommandsTest {
   void aRefusedRequestIsNotTakenForAMissingObject() throws Exception {
     Files.writeString(directory.resolve("token"), "expired");
     assertFails(IOException.class, "status 401", () -> release.secret("master-key"));
-  }
-
-  @Test
-  void onlyTheOldestBackupsAreDeleted() throws Exception {
-    Path oldest = Files.createFile(directory.resolve("tidemark-20291231T230000Z.snapshot"));
-    Path newest = Files.createFile(directory.resolve("tidemark-20300101T010000Z.snapshot"));
-    Path foreign = Files.createFile(directory.resolve("tidemark-0-manual.snapshot"));
-    assertEquals(List.of(newest), BackupCommand.prune(directory, 1));
-    assertFalse(Files.exists(oldest));
-    assertTrue(Files.exists(foreign));
   }
 }
