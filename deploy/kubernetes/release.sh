@@ -18,6 +18,16 @@ change_release() { # OPTION...
   helm upgrade tidemark "$chart" --reuse-values --wait --timeout 8m "$@" >/dev/null
 }
 
+retry_release() { # OPTION...
+  helm upgrade --install tidemark "$chart" --wait --timeout 5m "$@" >/dev/null
+}
+
+expect_failed_hook() { # HOOK OPTION...
+  local output
+  if output=$(retry_release "${@:2}" 2>&1); then fail "the hook $1 should have failed"; fi
+  grep -q "tidemark-$1" <<<"$output" || fail "the hook $1 should have failed, but Helm reports: $output"
+}
+
 secret() { # NAME KEY
   kubectl get secret "$1" -o json | jq -r --arg key "$2" '.data[$key] | @base64d'
 }

@@ -232,14 +232,19 @@ scenario_restore() {
   run_cron_job tidemark-backup # It needs a new API key.
 }
 
+# A mistyped file fails the first attempt. Helm retries it as an upgrade.
 restore() { # FILE
+  local values=(-f "$state/home/values.yaml")
+  local order=(--set "restore.enabled=true,restore.raiseBy=10000000,restore.oldClusterStopped=true"
+    --set "restore.notAfter=$(date -u -d '1 hour' +%FT%TZ)")
   uninstall
   kubectl delete pvc -l "$voter" >/dev/null
   kubectl delete configmap tidemark-cluster >/dev/null
   kubectl delete secret tidemark-root-key >/dev/null
-  install_release -f "$state/home/values.yaml" \
-    --set "restore.enabled=true,restore.file=$1,restore.raiseBy=10000000,restore.oldClusterStopped=true" \
-    --set "restore.notAfter=$(date -u -d '1 hour' +%FT%TZ)"
+  expect_failed_hook prepare "${values[@]}"
+  expect_failed_hook restore "${values[@]}" "${order[@]}" --set restore.file=mistyped
+  expect_failed_hook prepare "${values[@]}"
+  retry_release "${values[@]}" "${order[@]}" --set "restore.file=$1"
   read_key
   tell_load key "$key"
   await_voters 3

@@ -1,8 +1,11 @@
 # See docs/operations/kubernetes.md.
 
+# Only for a parent chart's "condition". This chart ignores it.
+enabled: true
+
 image:
   repository: tidemark
-  # Default: the chart's appVersion.
+  # Default: the chart's appVersion. Quote it: YAML reads 0123456 and 1.0 as other numbers.
   tag: ""
   pullPolicy: IfNotPresent
   # Names of Secrets.
@@ -10,7 +13,7 @@ image:
 
 # Begins the names of all objects. Default: the release's name, plus "-tidemark" unless it contains that. Never change it.
 fullnameOverride: ""
-# The DNS domain of the Kubernetes cluster. Never change it.
+# The DNS domain of the Kubernetes cluster. It can't change once the voters have formed their cluster.
 clusterDomain: cluster.local
 
 # manual: "helm rollback" works until you run "tidemark upgrade finish". automatic: an upgrade finishes by itself.
@@ -22,7 +25,9 @@ javaOptions: ""
 # For the pods of voters and issuers.
 podAnnotations: {}
 podLabels: {}
-# For all pods. On OpenShift, set the three ids to null.
+# Leaves the three ids out of podSecurityContext, so that OpenShift assigns them.
+openShift: false
+# For all pods.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
@@ -45,7 +50,7 @@ voters:
     size: 10Gi
     # Default: the default StorageClass.
     className: ""
-  # How long a restarted voter must be ready before the next one restarts.
+  # How long a restarted voter must be ready before the next one restarts. Needs Kubernetes 1.34.
   minReadySeconds: 10
   # More variables, as in a container's "env"; see docs/reference/configuration.md.
   env: []
@@ -87,6 +92,9 @@ tools:
   priorityClassName: ""
   # How long an upgrade waits for members to be removed. Keep it below Helm's --timeout.
   timeoutSeconds: 240
+  # For the pods of the Jobs and the test, which must end: keep a service mesh's sidecar out of them.
+  jobLabels: {}
+  jobAnnotations: {}
 
 zones:
   # How a pod learns its zone.
@@ -117,6 +125,9 @@ peerTls:
     enabled: false
     # A CA that signs only for this cluster and supplies "ca.crt", such as {kind: Issuer, name: tidemark}.
     issuerRef: {}
+    # A ConfigMap whose "ca.crt" has all CAs to trust, the old and the new one during a rotation. Default: the CA of the
+    # first voter's certificate, which then must never change its key.
+    trustConfigMap: ""
   renewalSchedule: "17 3 * * *"
 
 https:
@@ -150,6 +161,8 @@ networkPolicy:
   enabled: true
   # Who else can reach the HTTP and Redis ports, as in a rule's "from". Default: everybody.
   clients: []
+  # More rules, as in a policy's "ingress", such as for the port of a service mesh.
+  extraIngress: []
 
 # Both objects need the Prometheus operator.
 metrics:
@@ -166,6 +179,7 @@ metrics:
 backup:
   enabled: false
   schedule: "0 */6 * * *"
+  # Fewer are kept if the volume is full.
   retain: 28
   timeoutSeconds: 3600
   # Default: the claim NAME-backups, which is created once and which an uninstall keeps.
@@ -174,7 +188,7 @@ backup:
     size: 20Gi
     className: ""
 
-# Creates a new cluster from a backup, on install. Read docs/operations/restore.md first.
+# Creates a new cluster from a backup. Read docs/operations/restore.md first.
 restore:
   enabled: false
   # The backup's path in the volume.

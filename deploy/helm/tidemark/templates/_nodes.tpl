@@ -105,6 +105,15 @@ lifecycle:
 {{- end }}
 {{- end }}
 
+{{/* With cert-manager: the projection of the CAs that a node trusts. Takes (list $ SECRET). */}}
+{{- define "tidemark.trustedAuthorities" -}}
+{{- with (first .).Values.peerTls.certManager.trustConfigMap -}}
+configMap: {name: {{ . | quote }}, items: [{key: ca.crt, path: authority.crt}]}
+{{- else -}}
+secret: {name: {{ last . }}, items: [{key: ca.crt, path: authority.crt}]}
+{{- end }}
+{{- end }}
+
 {{- define "tidemark.nodeVolumes" -}}
 - {name: tmp, emptyDir: {}}
 {{- if eq .Values.zones.source "node" }}

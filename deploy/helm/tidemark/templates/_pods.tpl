@@ -2,7 +2,9 @@
 {{- define "tidemark.pod" -}}
 {{- $ := first . -}}
 enableServiceLinks: false
-securityContext: {{ toJson $.Values.podSecurityContext }}
+{{- $context := $.Values.podSecurityContext }}
+{{- if $.Values.openShift }}{{ $context = omit $context "runAsUser" "runAsGroup" "fsGroup" }}{{ end }}
+securityContext: {{ toJson $context }}
 {{- with $.Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
@@ -16,10 +18,23 @@ imagePullSecrets:
 {{- end }}
 {{- end }}
 
+{{/* For the pod of a Job. Takes (list $ COMPONENT). */}}
+{{- define "tidemark.jobPodMetadata" -}}
+{{- $tools := (first .).Values.tools -}}
+labels:
+  {{- include "tidemark.selector" . | nindent 2 }}
+  {{- with $tools.jobLabels }}{{ toYaml . | nindent 2 }}{{ end }}
+{{- with $tools.jobAnnotations }}
+annotations: {{ toJson . }}
+{{- end }}
+{{- end }}
+
 {{/* What every container has. Takes (list $ VALUES). */}}
 {{- define "tidemark.container" -}}
 {{- $ := first . -}}
-image: "{{ $.Values.image.repository }}:{{ $.Values.image.tag | default $.Chart.AppVersion }}"
+{{- /* Helm reads a number in a values file as a float, and would print it with an exponent. */ -}}
+{{- $tag := $.Values.image.tag | default $.Chart.AppVersion -}}
+image: "{{ $.Values.image.repository }}:{{ kindIs "string" $tag | ternary $tag (int64 $tag) }}"
 imagePullPolicy: {{ $.Values.image.pullPolicy }}
 resources: {{ toJson (last .).resources }}
 terminationMessagePolicy: FallbackToLogsOnError

@@ -12,8 +12,7 @@ spec:
       # Otherwise a pod that never starts would block all later backups, without failing.
       activeDeadlineSeconds: {{ int .Values.backup.timeoutSeconds }}
       template:
-        metadata:
-          labels: {{- include "tidemark.selector" (list . "backup") | nindent 12 }}
+        metadata: {{- include "tidemark.jobPodMetadata" (list . "backup") | nindent 10 }}
         spec:
           {{- include "tidemark.pod" (list . .Values.tools) | nindent 10 }}
           automountServiceAccountToken: false
@@ -21,7 +20,7 @@ spec:
           containers:
             - name: backup
               {{- include "tidemark.tool" . | nindent 14 }}
-              args: [kubernetes, backup, /backups, --retain={{ .Values.backup.retain }}]
+              args: [kubernetes, backup, /backups, --retain={{ int .Values.backup.retain }}]
               env: {{- include "tidemark.clientEnv" (list . (include "tidemark.endpoints" .)) | nindent 16 }}
               volumeMounts:
                 - {name: tmp, mountPath: /tmp}

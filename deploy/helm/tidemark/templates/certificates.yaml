@@ -18,8 +18,7 @@ spec:
   jobTemplate:
     spec:
       template:
-        metadata:
-          labels: {{- include "tidemark.selector" (list . "renew") | nindent 12 }}
+        metadata: {{- include "tidemark.jobPodMetadata" (list . "renew") | nindent 10 }}
         spec:
           {{- include "tidemark.pod" (list . .Values.tools) | nindent 10 }}
           serviceAccountName: {{ $name }}-renew

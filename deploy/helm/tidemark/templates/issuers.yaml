@@ -40,6 +40,13 @@ spec:
       volumes:
         {{- include "tidemark.nodeVolumes" . | nindent 8 }}
         - name: peer
+          {{- if .Values.peerTls.certManager.enabled }}
+          projected:
+            defaultMode: 0440
+            sources:
+              - {{ include "tidemark.trustedAuthorities" (list . (printf "%s-issuer-tls" $name)) }}
+              - secret: {name: {{ $name }}-issuer-tls, items: [{key: tls.crt, path: issuer.crt}, {key: tls.key, path: issuer.key}]}
+          {{- else }}
           secret:
             defaultMode: 0440
             {{- if .Values.peerTls.existingSecret }}
@@ -47,9 +54,7 @@ spec:
             {{- else }}
             secretName: {{ $name }}-issuer-tls
             {{- end }}
-            {{- if .Values.peerTls.certManager.enabled }}
-            items: [{key: ca.crt, path: authority.crt}, {key: tls.crt, path: issuer.crt}, {key: tls.key, path: issuer.key}]
-            {{- end }}
+          {{- end }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget

@@ -33,5 +33,12 @@ metadata:
   {{- include "tidemark.metadata" (list . "" "metrics") | nindent 2 }}
     {{- with .Values.metrics.prometheusRule.labels }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- /* The file is a link to the rules of the Compose setup. */}}
-spec: {{- .Files.Get "files/alerts.yaml" | required "files/alerts.yaml is missing" | replace "job=\"tidemark\"" (printf "job=%q" .Values.metrics.job) | nindent 2 }}
+{{- $spec := .Files.Get "files/alerts.yaml" | required "files/alerts.yaml is missing" | replace "job=\"tidemark\"" (printf "job=%q" .Values.metrics.job) | fromYaml }}
+{{- /* Many rules aggregate all labels away, but an AlertmanagerConfig routes only the alerts of its own namespace. */}}
+{{- range $spec.groups }}
+{{- range .rules }}
+{{- $_ := set . "labels" (merge (dict "namespace" $.Release.Namespace "job" $.Values.metrics.job) .labels) }}
+{{- end }}
+{{- end }}
+spec: {{- toYaml $spec | nindent 2 }}
 {{- end }}

@@ -55,6 +55,7 @@ spec:
         - podSelector: {matchLabels: {{ toJson $own }}}
         {{- toYaml . | nindent 8 }}
       {{- end }}
+    {{- with .Values.networkPolicy.extraIngress }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- end }}
 {{- if .Values.ingress.enabled }}
 {{- $host := required "ingress.enabled needs ingress.host" .Values.ingress.host }}

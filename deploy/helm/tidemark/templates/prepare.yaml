@@ -4,7 +4,7 @@
 - {apiGroups: [""], resources: [secrets, configmaps{{ if or .Values.backup.enabled .Values.restore.enabled }}, persistentvolumeclaims{{ end }}], verbs: [create]}
 - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-cluster], verbs: [get, update]}
 - {apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-root-key, {{ $name }}-master-key, {{ $name }}-authority], verbs: [get]}
-- {apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-voter-tls, {{ $name }}-issuer-tls], verbs: [get, update]}
+- {apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-identity, {{ $name }}-voter-tls, {{ $name }}-issuer-tls], verbs: [get, update]}
 - {apiGroups: [""], resources: [persistentvolumeclaims], resourceNames: [data-{{ $name }}-0], verbs: [get]}
 # For what removed members left behind.
 - {apiGroups: [""], resources: [persistentvolumeclaims], resourceNames: [{{ range untilStep 1 5 1 }}data-{{ $name }}-{{ . }}, {{ end }}], verbs: [get, delete]}
@@ -34,8 +34,7 @@ spec:
   podFailurePolicy:
     rules: [{action: FailJob, onExitCodes: {operator: In, values: [6]}}]
   template:
-    metadata:
-      labels: {{- include "tidemark.selector" (list . "prepare") | nindent 8 }}
+    metadata: {{- include "tidemark.jobPodMetadata" (list . "prepare") | nindent 6 }}
     spec:
       {{- include "tidemark.pod" (list . .Values.tools) | nindent 6 }}
       serviceAccountName: {{ $name }}-prepare
@@ -49,7 +48,7 @@ spec:
             - --name={{ $name }}
             - --domain={{ include "tidemark.domain" . }}
             - --voters={{ .Values.voters.replicas }}
-            - --timeout={{ .Values.tools.timeoutSeconds }}
+            - --timeout={{ int .Values.tools.timeoutSeconds }}
             {{- if not .Values.rootKey.existingSecret }}
             - --root-key
             {{- end }}
@@ -65,9 +64,7 @@ spec:
             {{- if and .Values.backup.enabled (not .Values.backup.existingClaim) }}
             - {{ include "tidemark.claimArgument" (list . (include "tidemark.backupClaim" .) "backup" .Values.backup.storage) }}
             {{- end }}
-            {{- if and .Values.restore.enabled .Release.IsInstall }}
+            {{- if .Values.restore.enabled }}
             - {{ printf "--restore=%s" .Values.restore.file | quote }}
             - {{ include "tidemark.claimArgument" (list . (printf "data-%s-0" $name) "voter" .Values.voters.storage) }}
-            {{- else if .Values.restore.enabled }}
-            - {{ printf "--restore=%s" .Values.restore.file | quote }}
             {{- end }}

@@ -1,6 +1,7 @@
 {{- define "tidemark.reconcilerRules" }}
 {{- $name := include "tidemark.name" . }}
 - {apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}-cluster], verbs: [get, update]}
+- {apiGroups: [""], resources: [secrets], resourceNames: [{{ $name }}-identity], verbs: [get, update]}
 # To take a voter out of the client Service, by its label, before it is removed.
 - {apiGroups: [""], resources: [pods], resourceNames: [{{ range untilStep 1 5 1 }}{{ $name }}-{{ . }}, {{ end }}], verbs: [get, update]}
 {{- range include "tidemark.keyRoles" . | fromJsonArray }}

@@ -11,22 +11,18 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   {{- include "tidemark.metadata" (list . "-restore" "restore") | nindent 2 }}
-  annotations:
-    helm.sh/hook: pre-install
-    helm.sh/hook-weight: "10"
-    # Its pod must go, or it would keep the claims from being deleted.
-    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
+  {{- /* Not only on install: Helm retries a failed install as an upgrade. */}}
+  {{- include "tidemark.hook" 10 | nindent 2 }}
 spec:
   backoffLimit: 0
   activeDeadlineSeconds: {{ int $restore.timeoutSeconds }}
   template:
-    metadata:
-      labels: {{- include "tidemark.selector" (list . "restore") | nindent 8 }}
+    metadata: {{- include "tidemark.jobPodMetadata" (list . "restore") | nindent 6 }}
     spec:
       {{- include "tidemark.pod" (list . .Values.voters) | nindent 6 }}
       serviceAccountName: {{ $name }}-restore
       restartPolicy: Never
-      # Argo CD runs this Job on every sync. It then does nothing, but can mount the claim only beside its voter.
+      # Once the cluster exists, this Job does nothing, but it can mount the claim only beside its voter.
       affinity:
         podAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

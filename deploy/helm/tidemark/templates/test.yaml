@@ -2,9 +2,11 @@ apiVersion: v1
 kind: Pod
 metadata:
   {{- include "tidemark.metadata" (list . "-test" "test") | nindent 2 }}
+    {{- with .Values.tools.jobLabels }}{{ toYaml . | nindent 4 }}{{ end }}
   annotations:
     helm.sh/hook: test
     helm.sh/hook-delete-policy: before-hook-creation
+    {{- with .Values.tools.jobAnnotations }}{{ toYaml . | nindent 4 }}{{ end }}
 spec:
   {{- include "tidemark.pod" (list . .Values.tools) | nindent 2 }}
   automountServiceAccountToken: false

@@ -27,6 +27,7 @@ spec:
           env:
             {{- include "tidemark.nodeEnv" . | nindent 12 }}
             - {name: TIDEMARK_ADVERTISE, value: "$(TIDEMARK_NAME).{{ include "tidemark.domain" . }}:7400"}
+            # The key is missing during a restore, so that no voter starts.
             - {name: TIDEMARK_PEERS, valueFrom: {configMapKeyRef: {name: {{ $name }}-cluster, key: peers}}}
             - {name: TIDEMARK_JOIN, value: auto}
             - {name: TIDEMARK_CLUSTER_ID_FILE, value: /run/cluster/cluster-id}
@@ -64,7 +65,7 @@ spec:
           projected:
             defaultMode: 0440
             sources:
-              - secret: {name: {{ $name }}-0-tls, items: [{key: ca.crt, path: authority.crt}]}
+              - {{ include "tidemark.trustedAuthorities" (list . (printf "%s-0-tls" $name)) }}
               {{- range until 5 }}
               - secret: {name: {{ $name }}-{{ . }}-tls, items: [{key: tls.crt, path: {{ $name }}-{{ . }}.crt}, {key: tls.key, path: {{ $name }}-{{ . }}.key}]}
               {{- end }}
