@@ -36,12 +36,14 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The chart's hooks fail at every step, and are retried with the same values and with others. */
+@Tag("slow")
 final class HookRetryTest {
   private static final String DOMAIN = "tm-peers";
   private static final String RECORD = "configmaps/tm-cluster";
