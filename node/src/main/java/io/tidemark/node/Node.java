@@ -156,7 +156,7 @@ public final class Node implements NodeServices {
    * Starts the member and begins serving. Waits for peers indefinitely; interrupt the thread to
    * cancel.
    *
-   * @throws StartRefusedException if this node must not start; the disk is then unchanged
+   * @throws StartRefusedException if this node must not start
    */
   public void run() throws StartRefusedException, InterruptedException {
     loadMasterKeys();
@@ -199,6 +199,12 @@ public final class Node implements NodeServices {
     new LeaderZoneService(config.name(), config.zones(), started, started.peers(), nanos)
         .start(drainThread);
     checks.start(drainThread, started, watch, () -> trouble().isEmpty());
+    try {
+      started.requireOnlyCluster();
+    } catch (StartRefusedException e) {
+      var _ = drain();
+      throw e;
+    }
     begun.start(number -> registered(started, number));
   }
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rejects peer requests that are meant for another node or another cluster, and names this node in
- * every response. Ratis itself only checks the cluster.
+ * every response. Ratis itself only checks the cluster. Reports the {@linkplain MemberCall calls}
+ * of clusters that take this node for their member.
  *
  * @see PeerIdentity
  */
@@ -45,11 +46,42 @@ final class AddresseeCheck implements ServerInterceptor {
       return new RaftRequests<>(call, next.startCall(signed, headers));
     }
     PeerId named = headers.get(PeerId.ADDRESSEE);
-    PeerId addressee = named == null ? memberAt(call.getAuthority()) : named;
+    PeerId addressee = named == null ? memberAt(dialled(call)) : named;
     boolean isProbe = PeerRpc.PROBE.descriptor().equals(call.getMethodDescriptor());
-    return addressee == null || accept(call, addressee, isProbe)
-        ? next.startCall(signed, headers)
-        : new ServerCall.Listener<>() {};
+    if (addressee != null && !accept(call, addressee, isProbe)) {
+      return new ServerCall.Listener<>() {};
+    }
+    ServerCall.Listener<Q> listener = next.startCall(signed, headers);
+    if (named == null || !isProbe) {
+      return listener;
+    }
+    return new SimpleForwardingServerCallListener<>(listener) {
+      @Override
+      public void onMessage(Q request) {
+        if (request instanceof Probe.Request(String caller)) {
+          reportIfForeign(call, named, caller, MemberCall.Kind.PROBE);
+        }
+        super.onMessage(request);
+      }
+    };
+  }
+
+  private void reportIfForeign(
+      ServerCall<?, ?> call, PeerId addressee, String caller, MemberCall.Kind kind) {
+    String cluster = addressee.clusterId();
+    if (cluster != null && identity.isForeignNamesake(addressee)) {
+      identity.reportForeignCall(new MemberCall(cluster, caller, kind, dialled(call)));
+    }
+  }
+
+  /** Returns the address that the caller dialled, which HTTP/2 carries; null if there is none. */
+  private static @Nullable HostPort dialled(ServerCall<?, ?> call) {
+    String authority = call.getAuthority();
+    try {
+      return authority == null ? null : HostPort.parse(authority);
+    } catch (IllegalArgumentException notAnAddress) {
+      return null;
+    }
   }
 
   /**
@@ -57,13 +89,8 @@ final class AddresseeCheck implements ServerInterceptor {
    *
    * @return null unless that is the address of another member
    */
-  private @Nullable PeerId memberAt(@Nullable String authority) {
-    Set<NodeName> members;
-    try {
-      members = authority == null ? Set.of() : transport.expectedAt(HostPort.parse(authority));
-    } catch (IllegalArgumentException notAnAddress) {
-      return null;
-    }
+  private @Nullable PeerId memberAt(@Nullable HostPort dialled) {
+    Set<NodeName> members = dialled == null ? Set.of() : transport.expectedAt(dialled);
     return members.isEmpty() || members.contains(new NodeName(identity.self().node()))
         ? null
         : identity.member(members.iterator().next());
@@ -107,7 +134,15 @@ final class AddresseeCheck implements ServerInterceptor {
     public void onMessage(Q request) {
       RaftRpcRequestProto header = RaftMessages.requestHeader(request);
       if (!rejected && header != null) {
-        rejected = !accept(call, PeerId.of(header.getReplyId(), header.getRaftGroupId()), false);
+        PeerId addressee = PeerId.of(header.getReplyId(), header.getRaftGroupId());
+        reportIfForeign(
+            call,
+            addressee,
+            header.getRequestorId().toStringUtf8(),
+            RaftMessages.isFromLeader(request)
+                ? MemberCall.Kind.FROM_LEADER
+                : MemberCall.Kind.FROM_MEMBER);
+        rejected = !accept(call, addressee, false);
       }
       if (!rejected) {
         super.onMessage(request);

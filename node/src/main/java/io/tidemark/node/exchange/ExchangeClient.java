@@ -109,6 +109,14 @@ public final class ExchangeClient implements AutoCloseable {
     return done;
   }
 
+  /** Drops the connection to a peer, and fails its requests. The next request opens a new one. */
+  public void disconnect(HostPort address) {
+    ManagedChannel channel = channels.remove(address);
+    if (channel != null) {
+      channel.shutdownNow();
+    }
+  }
+
   /** Polls, because gRPC can't remove a state listener, and they would pile up for a dead peer. */
   private static void completeOnceRepaired(ManagedChannel channel, CompletableFuture<Void> done) {
     if (isConnected(channel)) {

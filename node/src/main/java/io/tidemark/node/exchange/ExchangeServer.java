@@ -34,7 +34,10 @@ public final class ExchangeServer implements AutoCloseable {
     NettyServerBuilder builder =
         NettyServerBuilder.forAddress(socket).maxInboundMessageSize(PeerRpc.PAYLOAD_BYTES_MAX);
     return new ExchangeServer(
-        ExchangeService.addTo(builder, exchange, transport, identity).build().start());
+        ExchangeService.addTo(builder, exchange, transport, identity)
+            .addService(RaftStandIn.definition())
+            .build()
+            .start());
   }
 
   /** Returns the bound port. */

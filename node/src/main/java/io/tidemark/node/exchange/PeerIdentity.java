@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +45,7 @@ public final class PeerIdentity {
   private final Runnable mismatchCounter;
   private final Map<Object, Long> reconnectedNanos = new ConcurrentHashMap<>();
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
+  private volatile Consumer<MemberCall> callListener = _ -> {};
   private volatile PeerId self;
   private volatile @Nullable Raft raft;
 
@@ -78,6 +80,27 @@ public final class PeerIdentity {
   /** Must be called before the Raft server starts. */
   public void setRaft(Raft server) {
     raft = server;
+  }
+
+  /**
+   * Sets the listener for requests to this node's name in a cluster that is not known to be its
+   * own. It must not block.
+   */
+  public void onForeignCall(Consumer<MemberCall> listener) {
+    callListener = listener;
+  }
+
+  /** Returns whether the addressee is this node's name in a cluster not known to be its own. */
+  boolean isForeignNamesake(PeerId addressee) {
+    PeerId own = self;
+    String cluster = addressee.clusterId();
+    return addressee.node().equals(own.node())
+        && cluster != null
+        && !cluster.equals(own.clusterId());
+  }
+
+  void reportForeignCall(MemberCall call) {
+    callListener.accept(call);
   }
 
   /** Names this node in the headers of a response. */

@@ -31,6 +31,12 @@ final class RaftMessages {
     };
   }
 
+  /** Returns whether only a leader sends this request. */
+  static boolean isFromLeader(Object request) {
+    return request instanceof AppendEntriesRequestProto
+        || request instanceof InstallSnapshotRequestProto;
+  }
+
   /** Returns null for anything but a Raft response. */
   static @Nullable RaftRpcReplyProto responseHeader(Object message) {
     return switch (message) {

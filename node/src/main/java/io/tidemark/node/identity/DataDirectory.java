@@ -33,6 +33,7 @@ public final class DataDirectory implements AutoCloseable {
   private static final String REPLICA = "replica";
   private static final String SIGHTINGS = "sightings";
   private static final String ADDRESSES = "addresses";
+  private static final String OTHER_CLUSTER = "other-cluster";
   private static final String SET_ASIDE = "removed";
 
   /** Exists while data is being set aside. The next open completes that. */
@@ -158,6 +159,29 @@ public final class DataDirectory implements AutoCloseable {
   /** Returns the cluster of the data that was set aside, if any. */
   public synchronized Optional<String> formerClusterId() throws IOException {
     return new IdentityFile(root.resolve(SET_ASIDE)).read().map(Identity::clusterId);
+  }
+
+  /** Returns the file that names a cluster that has called this founder as its member. */
+  public Path otherCluster() {
+    return root.resolve(OTHER_CLUSTER);
+  }
+
+  /** Returns the cluster in {@link #otherCluster}, if that file exists. */
+  public synchronized Optional<String> otherClusterId() throws IOException {
+    return new DurableFile(otherCluster()).read().map(String::strip);
+  }
+
+  /** Writes {@link #otherCluster}; durable when the method returns. */
+  public synchronized void recordOtherCluster(String clusterId) throws IOException {
+    claim();
+    new DurableFile(otherCluster()).write(clusterId + "\n");
+  }
+
+  /** Deletes {@link #otherCluster}, if it exists; durable when the method returns. */
+  public synchronized void forgetOtherCluster() throws IOException {
+    if (Files.deleteIfExists(otherCluster())) {
+      DurableFile.fsyncDirectory(root);
+    }
   }
 
   /** Deletes the data that was set aside, if any. */

@@ -2,7 +2,11 @@ package io.tidemark.node.identity;
 
 import io.tidemark.core.fault.Fault;
 
-/** This node must not start. The attempt has changed nothing on disk or on other nodes. */
+/**
+ * This node must not start. The attempt has changed nothing on other nodes. It has changed nothing
+ * on disk either, unless it found that the node belongs to {@linkplain DataDirectory#otherCluster
+ * another cluster}.
+ */
 public final class StartRefusedException extends Exception {
 
   private static final long serialVersionUID = 1L;

@@ -7,6 +7,7 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.ExchangeServer;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.formation.ForeignCalls;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
@@ -22,6 +23,7 @@ import io.tidemark.node.member.start.ProbeRounds;
 import io.tidemark.node.member.start.RaftStorageFiles;
 import io.tidemark.node.member.start.RemovalCheck;
 import io.tidemark.node.member.start.RootCause;
+import io.tidemark.node.member.start.SecondClusterGuard;
 import io.tidemark.node.member.start.SkipAgreement;
 import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.member.start.StartProgress;
@@ -60,6 +62,7 @@ public final class MemberStart {
   private final StartProgress progress;
   private final PeerTransport transport;
   private final PeerIdentity peerIdentity;
+  private final ForeignCalls foreignCalls;
 
   public MemberStart(NodeConfig config, MemberPorts ports, StartProgress progress) {
     this.config = config;
@@ -71,6 +74,8 @@ public final class MemberStart {
             () -> Instant.ofEpochMilli(ports.self().clockMillis()),
             ports.events()::peerMismatch);
     this.peerIdentity = new PeerIdentity(config.name(), ports.events()::peerMismatch);
+    this.foreignCalls = new ForeignCalls(config.name(), config.peers(), ports.nanoTicker());
+    peerIdentity.onForeignCall(foreignCalls::record);
     transport.expect(config.name(), config.peers().getOrDefault(config.name(), config.raft()));
   }
 
@@ -142,6 +147,9 @@ public final class MemberStart {
   private RaftMember.Setup prepare(
       DataDirectory directory, StartExchange exchange, ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
+    SecondClusterGuard guard =
+        new SecondClusterGuard(config, directory, foreignCalls, ports.nanoTicker());
+    guard.requireNoVerdict();
     Optional<Identity> existing = directory.identity();
     AddressBook addresses = AddressBook.open(directory.addresses());
     ClusterMove clusterMove = new ClusterMove(config, directory, addresses, client, progress);
@@ -177,7 +185,7 @@ public final class MemberStart {
       clusterMove.agree(exchange);
     }
     clusterMove.awaitConfirmation();
-    new FirstStart(config, directory, client, progress, () -> randomUuid().toString())
+    new FirstStart(config, directory, client, guard, progress, () -> randomUuid().toString())
         .run(exchange, MasterKeyCheck.ids(ports.masterKeys()));
     Identity identity = directory.identity().orElseThrow();
     peerIdentity.setCluster(identity.clusterId());
@@ -227,7 +235,8 @@ public final class MemberStart {
           log.last());
     }
     log.repair();
-    return new RaftMember.Setup(config, ports, directory, book, addresses, transport, peerIdentity);
+    return new RaftMember.Setup(
+        config, ports, directory, book, addresses, transport, peerIdentity, guard);
   }
 
   private static RaftStorageFiles storageOf(DataDirectory directory, Identity identity) {

@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.command.Entry;
+import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
@@ -16,6 +17,7 @@ import io.tidemark.node.feed.ChangeFeed;
 import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
+import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
@@ -25,6 +27,7 @@ import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.member.read.ReadPoints;
 import io.tidemark.node.member.start.AddressBook;
 import io.tidemark.node.member.start.PeerProgressStore;
+import io.tidemark.node.member.start.SecondClusterGuard;
 import io.tidemark.node.member.start.SkipAgreement;
 import io.tidemark.node.member.start.TransportReport;
 import io.tidemark.node.member.watch.CertificateWatch;
@@ -32,6 +35,7 @@ import io.tidemark.node.member.watch.ConnectionWatch;
 import io.tidemark.node.member.watch.LeaderWatch;
 import io.tidemark.node.member.watch.MajorityWatch;
 import io.tidemark.node.member.watch.PeerProgressWatch;
+import io.tidemark.node.member.watch.RollCall;
 import io.tidemark.node.peer.KeyReporter;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
@@ -92,6 +96,10 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
   private final LeaderWatch leaders;
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
+  private final RollCallProbes rollCallProbes;
+  private final RollCall rollCall;
+  private final SecondClusterGuard guard;
+  private final FaultHandler faults;
   private final PeerProgressWatch progress;
   private final AddressUpdate addressUpdate;
   private final PeerTransport transport;
@@ -112,7 +120,8 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
       PeerProgressStore book,
       AddressBook addresses,
       PeerTransport transport,
-      PeerIdentity peerIdentity) {
+      PeerIdentity peerIdentity,
+      SecondClusterGuard guard) {
 
     Identity identity() {
       return directory.identity().orElseThrow();
@@ -164,6 +173,13 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     this.connections =
         new ConnectionWatch(
             division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().nanoTicker());
+    this.rollCallProbes =
+        new RollCallProbes(division, new ExchangeClient(setup.transport(), setup.peerIdentity()));
+    this.rollCall =
+        new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());
+    this.guard = setup.guard();
+    this.faults = setup.ports().faults();
+    guard.raftStarted(() -> stateMachine.read(view -> view.cluster().epoch() > 1));
     this.changes =
         new MemberChanges(
             division,
@@ -281,6 +297,18 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     } catch (CompletionException | IllegalStateException e) {
       throw new IOException("Raft can't start", e);
     }
+  }
+
+  /**
+   * Makes sure that this node has not formed a second cluster beside its own, and keeps watching
+   * for that. To be called once, as late as possible before the node registers.
+   *
+   * @throws StartRefusedException if it has
+   * @see SecondClusterGuard
+   */
+  public void requireOnlyCluster() throws StartRefusedException, InterruptedException {
+    guard.listenBeforeServing();
+    Recurring.run(timer, "watch for another cluster", POLL_MILLIS, () -> guard.poll(faults));
   }
 
   /** Returns the cluster's random id. */
@@ -433,6 +461,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     stateMachine.expectClose();
     timer.shutdownNow();
     client.close();
+    rollCallProbes.client().close();
     checkpoints.close();
     RaftResponderCheck.unregister(peerIdentity);
     Thread closing =
@@ -467,6 +496,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
     Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::poll);
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
+    Recurring.run(timer, "call the other members", POLL_MILLIS, rollCall::poll);
     Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
     Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
     Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);

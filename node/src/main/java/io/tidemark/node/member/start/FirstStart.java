@@ -39,10 +39,13 @@ public final class FirstStart {
   private final NodeConfig config;
   private final DataDirectory directory;
   private final ExchangeClient client;
+  private final SecondClusterGuard guard;
   private final StartProgress progress;
   private final Supplier<String> uuids;
 
-  /** The cluster of a peer, or the one that removed this node. It then never forms one. */
+  /**
+   * The cluster of a peer, or one that has removed or called this node. It then never forms one.
+   */
   private @Nullable String found;
 
   /**
@@ -52,11 +55,13 @@ public final class FirstStart {
       NodeConfig config,
       DataDirectory directory,
       ExchangeClient client,
+      SecondClusterGuard guard,
       StartProgress progress,
       Supplier<String> uuids) {
     this.config = config;
     this.directory = directory;
     this.client = client;
+    this.guard = guard;
     this.progress = progress;
     this.uuids = uuids;
   }
@@ -127,6 +132,10 @@ public final class FirstStart {
           return;
         }
       }
+      found = callingCluster(responses);
+      if (found != null) {
+        return;
+      }
       rootKey = rootKey();
       exchange.offerToFound(rootKey);
     }
@@ -139,6 +148,30 @@ public final class FirstStart {
       case Step.Refuse(String reason) -> throw new StartRefusedException(Kind.CONFLICT, reason);
       case Step.GenerateId _, Step.Adopt _, Step.Form _ -> {}
     }
+  }
+
+  /**
+   * Returns the cluster that has called this empty node as its member, if the node joins by itself.
+   *
+   * @throws StartRefusedException if there is such a cluster, and the node does not join by itself
+   */
+  private @Nullable String callingCluster(SortedMap<NodeName, ProbeRounds.ProbeResult> responses)
+      throws IOException, StartRefusedException, InterruptedException {
+    // Otherwise formation has a more exact reason to wait or to refuse.
+    if (directory.otherClusterId().isEmpty()
+        && responses.values().stream().allMatch(FirstStart::hasNoCluster)) {
+      guard.listenWhileEmpty();
+    }
+    String calling = directory.otherClusterId().orElse(null);
+    if (calling != null && !config.joinsAutomatically()) {
+      throw guard.refusalWhileEmpty(calling);
+    }
+    return calling;
+  }
+
+  private static boolean hasNoCluster(ProbeRounds.ProbeResult response) {
+    return response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+        && (probe.phase() == Probe.Phase.EMPTY || probe.phase() == Probe.Phase.PREPARED);
   }
 
   /** Reads the root key for a cluster that this node founds. Later starts don't need the file. */

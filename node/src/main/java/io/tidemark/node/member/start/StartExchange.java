@@ -266,7 +266,7 @@ public final class StartExchange implements PeerExchange {
     }
     // A node that moves keeps its log until the new identity is durable; MemberStart discards it.
     if (directory.identity().isEmpty()) {
-
+      directory.forgetOtherCluster();
       new DirectoryDisk(directory).formatRaft(request.clusterId());
     }
     directory.record(

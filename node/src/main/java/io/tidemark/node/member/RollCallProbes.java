@@ -1,0 +1,41 @@
+package io.tidemark.node.member;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.exchange.PeerRpc;
+import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.member.watch.RollCall;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The requests of the {@link RollCall}. A connection is dropped after any failure, so neither
+ * gRPC's nor TCP's back-off delays the next request.
+ *
+ * @param client used for nothing else
+ */
+record RollCallProbes(Division division, ExchangeClient client) {
+
+  private static final long PROBE_MILLIS_MAX = 1_000;
+
+  Map<NodeName, HostPort> others() {
+    Map<NodeName, HostPort> others = new TreeMap<>(division.voters());
+    others.putAll(division.listeners());
+    others.remove(division.self());
+    return others;
+  }
+
+  CompletableFuture<?> send(NodeName member, HostPort address) {
+    Probe.Request request = new Probe.Request(division.self().value());
+    return client
+        .call(member, address, PeerRpc.PROBE, request, PROBE_MILLIS_MAX)
+        .whenComplete(
+            (_, thrown) -> {
+              if (thrown != null) {
+                client.disconnect(address);
+              }
+            });
+  }
+}
