@@ -81,7 +81,8 @@ final class PeriodicChecks {
         .withUpgrade(
             new UpgradeState(FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated))
         .withHistory(history.report())
-        .withZones(config.zones());
+        .withZones(config.zones())
+        .withFormsAlone(config.formsAlone());
   }
 
   private void checkMigration(RaftMember member) {

@@ -84,6 +84,7 @@ final class CheckQuorumCommand implements Callable<Integer> {
             "commit", response.as(CommittedEntry.class).millis().doubleValue(), "ms", thresholds);
     List<String> warnings =
         new ArrayList<>(new PeerTlsOverview(checks.cluster()).expiringCertificates(Instant.now()));
+    warnings.addAll(checks.loneFounders().values());
     Collection<String> mismatches = checks.historyMismatches().values();
     warnings.addAll(mismatches);
     boolean healthy = silent.isEmpty() && warnings.isEmpty();

@@ -62,6 +62,9 @@ final class MemberAddCommand implements Callable<Integer> {
     for (int i = 0; i < nodes.size() && exitCode == ExitCode.OK.code(); i += 2) {
       exitCode = add(steps, nodes.get(i), nodes.get(i + 1));
     }
+    if (exitCode == ExitCode.OK.code()) {
+      steps.warnOfLoneFounders();
+    }
     return exitCode;
   }
 

@@ -4,6 +4,7 @@ import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.MemberChangeResponse;
+import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
@@ -74,6 +75,22 @@ final class MemberSteps {
     }
     CommandOutput.print(spec, result);
     return null;
+  }
+
+  /** Warns of members whose settings could lead to a second cluster, if that can be found out. */
+  void warnOfLoneFounders() {
+    if (client.call(ApiCall.get("/v1/cluster")) instanceof ApiResult.Response response
+        && response.succeeded()) {
+      response.tryAs(Cluster.class).map(ClusterChecks::new).ifPresent(this::warnOfLoneFounders);
+    }
+  }
+
+  private void warnOfLoneFounders(ClusterChecks checks) {
+    PrintWriter err = spec.commandLine().getErr();
+    for (String risk : checks.loneFounders().values()) {
+      err.printf("warning: %s; %s%n", risk, checks.loneFounderAdvice());
+    }
+    err.flush();
   }
 
   Ended add(String name, String address, boolean listener, long expectedIndex) {

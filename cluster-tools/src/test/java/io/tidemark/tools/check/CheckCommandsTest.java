@@ -156,6 +156,17 @@ final class CheckCommandsTest {
   }
 
   @Test
+  void aMemberWhosePeersNameOnlyItselfIsAWarning() {
+    String committed = "{\"term\":1,\"index\":5,\"leader\":\"n1\",\"millis\":2}";
+    String alone = cluster("\"state\":\"up\",\"forms_alone\":true");
+    try (FakeNode node = FakeNode.answering(200, committed).first(alone)) {
+      CommandRun finished = run(node.url(), "quorum");
+      assertEquals(1, finished.exit());
+      assertTrue(finished.out().contains("'peers' of n2 names only itself"), finished.out());
+    }
+  }
+
+  @Test
   void historiesThatDifferAreCritical() {
     String committed = "{\"term\":1,\"index\":5,\"leader\":\"n1\",\"millis\":2}";
     String differing = cluster("\"state\":\"up\",\"history_differs_from\":[\"n1\"]");

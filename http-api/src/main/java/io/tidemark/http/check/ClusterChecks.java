@@ -139,6 +139,29 @@ public record ClusterChecks(Cluster cluster) {
     return mismatches;
   }
 
+  /** Describes, by member, the settings that could lead to a second cluster. */
+  public Map<String, String> loneFounders() {
+    Map<String, String> founders = new LinkedHashMap<>();
+    for (Member member : cluster.members()) {
+      if (Boolean.TRUE.equals(member.formsAlone()) && cluster.members().size() > 1) {
+        founders.put(
+            member.name(),
+            "the setting 'peers' of %s names only itself, so it could form a second cluster if it loses its data"
+                .formatted(member.name()));
+      }
+    }
+    return founders;
+  }
+
+  /** Returns how to correct one of the {@link #loneFounders}. */
+  public String loneFounderAdvice() {
+    return "set it to %s and restart that node"
+        .formatted(
+            cluster.members().stream()
+                .map(member -> member.name() + "=" + member.raftAddress())
+                .collect(Collectors.joining(",")));
+  }
+
   /** Returns, by member, the peer certificates that are due for renewal. */
   public Map<String, CertificateValidity> expiringCertificates(Instant now) {
     Map<String, CertificateValidity> due = new LinkedHashMap<>();

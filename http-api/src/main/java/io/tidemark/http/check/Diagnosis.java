@@ -150,6 +150,16 @@ public final class Diagnosis {
       }
     }
     found.otherwiseOk("members", "Every member is ready");
+    checks
+        .loneFounders()
+        .forEach(
+            (name, risk) ->
+                found.add(
+                    Severity.WARNING,
+                    "peers",
+                    name,
+                    capitalized(risk),
+                    capitalized(checks.loneFounderAdvice())));
   }
 
   private void warnOf(String member, String condition, String advice) {

@@ -102,6 +102,28 @@ final class DiagnosisTest {
   }
 
   @Test
+  void aMemberThatWouldFormAClusterAloneIsAWarning() throws IOException {
+    assertEquals(
+        List.of("warning peers n2"),
+        summary(of("enforce", UP + ",'forms_alone':true", UP + ",'forms_alone':false")));
+  }
+
+  @Test
+  void aSingleNodeMayNameOnlyItself() throws IOException {
+    String json =
+        """
+        {"self":"n1","leader":"n1","members":[
+         {"name":"n1","role":"voter","state":"up","draining":false,"forms_alone":true}]}
+        """;
+    Cluster single =
+        ApiJson.MAPPER
+            .readerFor(Cluster.class)
+            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .readValue(json);
+    assertEquals(List.of(), summary(new Diagnosis(single, null, NOW)));
+  }
+
+  @Test
   void aMemberThatIsDownIsAWarningUntilTheQuorumIsLost() throws IOException {
     assertEquals(List.of("warning members n3"), summary(of("enforce", UP, DOWN)));
     assertEquals(

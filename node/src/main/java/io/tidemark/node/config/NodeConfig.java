@@ -135,6 +135,11 @@ public record NodeConfig(
     return discovery.founder() && (join == null || joinsAutomatically());
   }
 
+  /** Returns whether nothing in the settings keeps this node from forming a cluster when empty. */
+  public boolean formsAlone() {
+    return mayForm() && peers.size() == 1 && discovery.clusterIdFile() == null;
+  }
+
   /** Returns whether {@link #join} is {@link #JOIN_AUTO}. */
   public boolean joinsAutomatically() {
     return JOIN_AUTO.equals(join);

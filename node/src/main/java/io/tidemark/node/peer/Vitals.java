@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param history its totals of the history; null if unknown
  * @param upgrade its supported feature level and upgrade mode; null if unknown
  * @param zones its zone settings; null if unknown
+ * @param formsAlone whether its settings let it form a cluster by itself if it loses its data
  */
 public record Vitals(
     boolean draining,
@@ -26,7 +27,8 @@ public record Vitals(
     @Nullable TlsState tls,
     @Nullable HistoryReport history,
     @Nullable UpgradeState upgrade,
-    @Nullable Zones zones) {
+    @Nullable Zones zones,
+    boolean formsAlone) {
 
   /** Creates vitals without the optional parts. */
   public Vitals(
@@ -35,7 +37,17 @@ public record Vitals(
       long diskTotalBytes,
       long mapUsedBytes,
       long mapBytes) {
-    this(draining, diskUsableBytes, diskTotalBytes, mapUsedBytes, mapBytes, null, null, null, null);
+    this(
+        draining,
+        diskUsableBytes,
+        diskTotalBytes,
+        mapUsedBytes,
+        mapBytes,
+        null,
+        null,
+        null,
+        null,
+        false);
   }
 
   /** Returns a copy with the given peer TLS state. */
@@ -49,7 +61,8 @@ public record Vitals(
         state,
         history,
         upgrade,
-        zones);
+        zones,
+        formsAlone);
   }
 
   /** Returns a copy with the given history report. */
@@ -63,7 +76,8 @@ public record Vitals(
         tls,
         report,
         upgrade,
-        zones);
+        zones,
+        formsAlone);
   }
 
   /** Returns a copy with the given upgrade state. */
@@ -77,7 +91,8 @@ public record Vitals(
         tls,
         history,
         state,
-        zones);
+        zones,
+        formsAlone);
   }
 
   /** Returns a copy with the given zone settings. */
@@ -91,6 +106,22 @@ public record Vitals(
         tls,
         history,
         upgrade,
-        settings);
+        settings,
+        formsAlone);
+  }
+
+  /** Returns a copy that says whether the member's settings let it form a cluster by itself. */
+  public Vitals withFormsAlone(boolean alone) {
+    return new Vitals(
+        draining,
+        diskUsableBytes,
+        diskTotalBytes,
+        mapUsedBytes,
+        mapBytes,
+        tls,
+        history,
+        upgrade,
+        zones,
+        alone);
   }
 }

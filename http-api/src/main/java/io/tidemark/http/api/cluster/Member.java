@@ -46,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param historyDiffersFrom the members whose history differs from its own at the same log index
  * @param zone its availability zone
  * @param preferredLeaderZone the zone to which it hands over leadership
+ * @param formsAlone whether its settings let it form a new cluster by itself if it loses its data
  */
 public record Member(
     String name,
@@ -75,7 +76,8 @@ public record Member(
     @Nullable Instant peerCertificateEnds,
     @Nullable List<String> historyDiffersFrom,
     @Nullable String zone,
-    @Nullable String preferredLeaderZone) {
+    @Nullable String preferredLeaderZone,
+    @Nullable Boolean formsAlone) {
 
   private static final Vitals NO_VITALS = new Vitals(false, 0, 0, -1, 0);
 
@@ -118,6 +120,7 @@ public record Member(
         tls == null ? null : Unknowns.time(tls.certificateEndMillis()),
         history == null ? null : history.differsFrom(),
         ApiJson.emptyToNull(member.zones().own()),
-        ApiJson.emptyToNull(member.zones().preferredLeader()));
+        ApiJson.emptyToNull(member.zones().preferredLeader()),
+        vitals.formsAlone());
   }
 }
