@@ -109,6 +109,12 @@ public final class ExchangeClient implements AutoCloseable {
     return done;
   }
 
+  /** Returns whether a connection to a peer is established. */
+  public boolean hasConnection(HostPort address) {
+    ManagedChannel channel = channels.get(address);
+    return channel != null && isConnected(channel);
+  }
+
   /** Drops the connection to a peer, and fails its requests. The next request opens a new one. */
   public void disconnect(HostPort address) {
     ManagedChannel channel = channels.remove(address);

@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
  */
 record RollCallProbes(Division division, ExchangeClient client) {
 
-  private static final long PROBE_MILLIS_MAX = 1_000;
+  private static final long CONNECTING_MILLIS_MAX = 1_000;
+
+  /** Longer, because new connections would add to the load of a member that is merely busy. */
+  private static final long CONNECTED_MILLIS_MAX = 5_000;
 
   Map<NodeName, HostPort> others() {
     Map<NodeName, HostPort> others = new TreeMap<>(division.voters());
@@ -29,8 +32,9 @@ record RollCallProbes(Division division, ExchangeClient client) {
 
   CompletableFuture<?> send(NodeName member, HostPort address) {
     Probe.Request request = new Probe.Request(division.self().value());
+    long millisMax = client.hasConnection(address) ? CONNECTED_MILLIS_MAX : CONNECTING_MILLIS_MAX;
     return client
-        .call(member, address, PeerRpc.PROBE, request, PROBE_MILLIS_MAX)
+        .call(member, address, PeerRpc.PROBE, request, millisMax)
         .whenComplete(
             (_, thrown) -> {
               if (thrown != null) {
