@@ -40,12 +40,19 @@ final class RocksOptions {
   /** Nearly every lookup of a ref or an idempotency key is for one that doesn't exist. */
   private static final Filter FILTER = new BloomFilter(10);
 
+  /**
+   * The format of new SST files. RocksDB's default rises with its releases, and after a rollback or
+   * during a rolling upgrade the previous release of Tidemark must still read these files.
+   */
+  private static final int FORMAT_VERSION = 7;
+
   private RocksOptions() {}
 
   /** Returns new options, which the caller closes. */
   static Options create(boolean encrypted) {
     BlockBasedTableConfig files =
         new BlockBasedTableConfig()
+            .setFormatVersion(FORMAT_VERSION)
             .setBlockCache(CACHE)
             .setBlockSize(8 << 10)
             .setFilterPolicy(FILTER)
