@@ -17,6 +17,7 @@ final class History {
 
   private final RocksDatabase database;
   private final ScanStarts scanStarts = new ScanStarts();
+  private final EmptyRanges emptyRanges = new EmptyRanges();
 
   private volatile HistoryVersion current;
 
@@ -52,6 +53,11 @@ final class History {
 
   HistoryVersion current() {
     return current;
+  }
+
+  /** Returns the ranges that are empty in the {@link #current} version. */
+  EmptyRanges emptyRanges() {
+    return emptyRanges;
   }
 
   /** Writes changes, which readers see once LMDB has committed the returned generation. */
@@ -105,6 +111,7 @@ final class History {
   private HistoryVersion version(
       long generation, HistoryTotals totals, Map<byte[], byte[]> written) {
     RocksDatabase.Reader reader = database.new Reader();
+    emptyRanges.after(written, reader);
     return new HistoryVersion(
         generation, totals, reader, scanStarts.after(written, reader), overlay);
   }

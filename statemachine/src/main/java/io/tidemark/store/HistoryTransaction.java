@@ -20,6 +20,7 @@ final class HistoryTransaction {
   private final HistoryVersion base;
   private final Scope scope;
   private final @Nullable SortedHeads heads;
+  private final @Nullable EmptyRanges emptyRanges;
   private final NavigableMap<byte[], byte[]> changes = new TreeMap<>(Arrays::compareUnsigned);
   private final Map<Integer, TableTotals> changedTotals = new HashMap<>();
 
@@ -31,10 +32,16 @@ final class HistoryTransaction {
 
   /**
    * @param heads the writer's cache; null for a read transaction
+   * @param emptyRanges likewise
    */
-  HistoryTransaction(RocksDatabase database, HistoryVersion base, @Nullable SortedHeads heads) {
+  HistoryTransaction(
+      RocksDatabase database,
+      HistoryVersion base,
+      @Nullable SortedHeads heads,
+      @Nullable EmptyRanges emptyRanges) {
     boolean writable = heads != null;
     this.heads = heads;
+    this.emptyRanges = emptyRanges;
     this.database = database;
     this.base = base;
     this.scope = new Scope(writable);
@@ -180,6 +187,7 @@ final class HistoryTransaction {
             HistoryTables.key(table.tag(), from),
             changes,
             true,
+            emptyRanges,
             (key, value) -> visitor.test(HistoryTables.withoutTag(key), value));
       }
     }

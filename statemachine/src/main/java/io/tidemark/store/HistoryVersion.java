@@ -75,17 +75,22 @@ final class HistoryVersion {
    *
    * @param pending uncommitted changes, which take precedence
    * @param cached whether the blocks that are read are worth caching
+   * @param emptyRanges null unless the caller is the writer
    */
   void scan(
       byte[] from,
       NavigableMap<byte[], byte[]> pending,
       boolean cached,
+      @Nullable EmptyRanges emptyRanges,
       BiPredicate<byte[], byte[]> visitor) {
     int tag = from[0];
     byte[] end = HistoryTables.end(tag);
     byte[] start = scanStarts.getOrDefault(tag, from);
-    try (RocksDatabase.Cursor cursor =
-        stored.cursor(Arrays.compareUnsigned(from, start) < 0 ? start : from, end, cached)) {
+    byte[] first = Arrays.compareUnsigned(from, start) < 0 ? start : from;
+    try (RowCursor cursor =
+        emptyRanges == null
+            ? stored.cursor(first, end, cached)
+            : emptyRanges.cursor(stored, first, end)) {
       byte[] storedKey = cursor.key();
       byte[] changedKey = firstChange(from, true, pending);
       for (byte[] key = lower(storedKey, changedKey);
@@ -133,6 +138,7 @@ final class HistoryVersion {
           chunks.remove(),
           nothingPending,
           false,
+          null,
           (key, value) -> {
             if (found[0].rows() == chunkEnd) {
               chunks.add(key);

@@ -142,7 +142,7 @@ public final class HybridStore implements Store {
     if (version == null) {
       return false;
     }
-    HistoryTransaction transaction = new HistoryTransaction(rocks, version, null);
+    HistoryTransaction transaction = new HistoryTransaction(rocks, version, null, null);
     try {
       return query.test(new HybridTables(isHistory, tables, transaction, version.totals().index()));
     } finally {
@@ -173,7 +173,8 @@ public final class HybridStore implements Store {
 
   private <R> R change(LmdbTables lmdbTables, Function<? super Tables, R> change) {
     HistoryVersion base = history.current();
-    HistoryTransaction transaction = new HistoryTransaction(rocks, base, lmdb.heads());
+    HistoryTransaction transaction =
+        new HistoryTransaction(rocks, base, lmdb.heads(), history.emptyRanges());
     try {
       HybridTables tables =
           new HybridTables(isHistory, lmdbTables, transaction, base.totals().index());

@@ -190,7 +190,12 @@ final class RocksDatabase implements AutoCloseable {
      * @param cached false for long scans, which would evict the blocks that requests need
      */
     Cursor cursor(byte[] from, byte[] end, boolean cached) {
-      return new Cursor(snapshot, from, end, cached);
+      return new Cursor(snapshot, from, end, cached, 0);
+    }
+
+    /** Opens a cursor that {@linkplain Cursor#gaveUp gives up} in a long run of deleted entries. */
+    Cursor impatientCursor(byte[] from, byte[] end, int skippedMax) {
+      return new Cursor(snapshot, from, end, true, skippedMax);
     }
 
     @Override
@@ -200,25 +205,45 @@ final class RocksDatabase implements AutoCloseable {
     }
   }
 
-  /** A position in a range of rows. Not thread-safe. */
-  final class Cursor implements AutoCloseable {
+  /** One of RocksDB's iterators. */
+  final class Cursor implements RowCursor {
     private final Slice end;
     private final ReadOptions readOptions;
     private final RocksIterator iterator;
 
-    private Cursor(Snapshot snapshot, byte[] from, byte[] end, boolean cached) {
+    /**
+     * @param skippedMax 0 for no limit
+     */
+    private Cursor(Snapshot snapshot, byte[] from, byte[] end, boolean cached, int skippedMax) {
       this.end = new Slice(end);
       this.readOptions =
           new ReadOptions()
               .setSnapshot(snapshot)
               .setIterateUpperBound(this.end)
+              .setMaxSkippableInternalKeys(skippedMax)
               .setFillCache(cached);
       this.iterator = db.newIterator(readOptions);
       iterator.seek(from);
     }
 
-    /** Returns the current row's key, or null at the end of the range. */
-    byte @Nullable [] key() {
+    /** Returns whether the last move skipped too many entries. Then {@link #key} fails. */
+    boolean gaveUp() {
+      if (iterator.isValid()) {
+        return false;
+      }
+      try {
+        iterator.status();
+        return false;
+      } catch (RocksDBException e) {
+        if (e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete) {
+          return true;
+        }
+        throw failed(directory, e);
+      }
+    }
+
+    @Override
+    public byte @Nullable [] key() {
       if (iterator.isValid()) {
         return iterator.key();
       }
@@ -231,13 +256,18 @@ final class RocksDatabase implements AutoCloseable {
       }
     }
 
-    byte[] value() {
+    @Override
+    public byte[] value() {
       return iterator.value();
     }
 
-    /** Moves on, and returns the new {@link #key}. */
-    byte @Nullable [] next() {
+    void advance() {
       iterator.next();
+    }
+
+    @Override
+    public byte @Nullable [] next() {
+      advance();
       return key();
     }
 

@@ -107,7 +107,8 @@ final class TamperedRowTest {
       database.write(changes, new HistoryTotals(0, totals));
       History history = new History(database);
       try {
-        HistoryTransaction transaction = new HistoryTransaction(database, history.current(), null);
+        HistoryTransaction transaction =
+            new HistoryTransaction(database, history.current(), null, null);
         visibleAndHidden.keySet().forEach(table -> check(transaction.rows(table), change, true));
       } finally {
         history.close();
