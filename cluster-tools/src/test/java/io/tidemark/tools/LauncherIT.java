@@ -83,6 +83,33 @@ final class LauncherIT {
     assertEquals(1, finished.err().lines().count(), finished.err());
   }
 
+  /** The JVM would run such code on any CPU, even one that lacks its instructions. */
+  @Test
+  void machineCodeIsNeitherInTheCacheNorLoadedFromIt() throws Exception {
+    String log = "-XX:AOTMode=on -Xlog:aot+codecache+init=info:stderr";
+
+    Finished asked = serverWith(log + " -XX:+AOTAdapterCaching -XX:+AOTStubCaching");
+    Finished usual = serverWith("-XX:+PrintFlagsFinal");
+
+    assertTrue(asked.err().contains("AOT Code Cache is empty"), asked.err());
+    assertEquals(
+        2,
+        usual
+            .out()
+            .lines()
+            .filter(line -> line.matches(".* AOT(Adapter|Stub)Caching += false .*command line.*"))
+            .count(),
+        usual.out());
+  }
+
+  private Finished serverWith(String jvmOptions) throws IOException, InterruptedException {
+    return run(
+        DISTRIBUTION,
+        environment -> environment.put("TIDEMARK_JAVA_OPTS", jvmOptions),
+        "server",
+        "--help");
+  }
+
   @Test
   void aStaleCacheIsKeptAndTheFixIsReported() throws Exception {
     Path copy = copy(DISTRIBUTION, directory.resolve("copy"));
