@@ -9,62 +9,92 @@ import io.tidemark.node.service.request.Result;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * The CSV file of a list of documents. It holds one page at a time and reads the next on demand, so
  * a slow client ties up neither memory nor a view of the store.
+ *
+ * <p>A filter can match nothing for longer than a connection may be silent. So the latest bytes are
+ * held back, and released one at a time while the pages are empty.
  */
 final class DocumentExport extends InputStream {
 
+  private static final int HELD_BYTES_MAX = 512;
+
+  /** Below the minute that many proxies wait. The header alone then lasts for most of an hour. */
+  private static final Duration PAUSE = Duration.ofSeconds(50);
+
+  private final LongSupplier nanos;
   private final CsvTable<ListedDocument> table;
   private final Function<Optional<String>, Result<Page>> pages;
   private ByteArrayInputStream buffered;
   private Optional<String> nextPageToken;
+  private long lastReadNanos;
 
   /**
    * @param pages reads the page for a token
    */
   DocumentExport(
-      CsvTable<ListedDocument> table, Page first, Function<Optional<String>, Result<Page>> pages) {
+      CsvTable<ListedDocument> table,
+      Page first,
+      Function<Optional<String>, Result<Page>> pages,
+      LongSupplier nanos) {
+    this.nanos = nanos;
+    this.lastReadNanos = nanos.getAsLong() - PAUSE.toNanos();
     this.table = table;
     this.pages = pages;
-    this.buffered = bytes(table.header() + rows(first));
+    this.buffered = bytes(new byte[0], table.header() + rows(first));
     this.nextPageToken = first.nextPageToken();
   }
 
   @Override
   public int read() throws IOException {
-    fill();
-    return buffered.read();
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
   }
 
   @Override
   public int read(byte[] buffer, int offset, int length) throws IOException {
-    fill();
-    return buffered.read(buffer, offset, length);
+    int lengthMax = fill();
+    int count = buffered.read(buffer, offset, Math.min(length, lengthMax));
+    lastReadNanos = nanos.getAsLong();
+    return count;
   }
 
-  private void fill() throws IOException {
-    while (buffered.available() == 0 && nextPageToken.isPresent()) {
+  /** Reads pages until some bytes may be sent, and returns the limit on their number. */
+  private int fill() throws IOException {
+    while (nextPageToken.isPresent()) {
+      if (buffered.available() > HELD_BYTES_MAX) {
+        return buffered.available() - HELD_BYTES_MAX;
+      }
+      if (buffered.available() > 0 && nanos.getAsLong() - lastReadNanos >= PAUSE.toNanos()) {
+        return 1;
+      }
       switch (pages.apply(nextPageToken)) {
         case Result.Failure<Page>(Problem problem) ->
             throw new IOException("the export failed: " + problem.detail());
         case Result.Success<Page>(Page page) -> {
-          buffered = bytes(rows(page));
+          buffered = bytes(buffered.readAllBytes(), rows(page));
           nextPageToken = page.nextPageToken();
         }
       }
     }
+    return Integer.MAX_VALUE;
   }
 
   private String rows(Page page) {
     return table.rows(DocumentPage.of(page).documents());
   }
 
-  private static ByteArrayInputStream bytes(String text) {
-    return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+  private static ByteArrayInputStream bytes(byte[] start, String text) {
+    byte[] rest = text.getBytes(StandardCharsets.UTF_8);
+    return new ByteArrayInputStream(
+        ByteBuffer.allocate(start.length + rest.length).put(start).put(rest).array());
   }
 }

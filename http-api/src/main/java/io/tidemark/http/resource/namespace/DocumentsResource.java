@@ -123,7 +123,7 @@ final class DocumentsResource {
     return responses.stream(
         exchange,
         CsvRequests.CONTENT_TYPE,
-        new DocumentExport(CsvTable.documents(format), first, pages));
+        new DocumentExport(CsvTable.documents(format), first, pages, System::nanoTime));
   }
 
   /** An empty parameter counts as absent, as in the query that a form sends. */
