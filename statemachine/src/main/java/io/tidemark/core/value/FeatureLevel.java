@@ -33,6 +33,9 @@ public final class FeatureLevel {
   /** Enables the record of the sequences that were unused in a restored backup. */
   public static final int UNUSED_SEQUENCES = 7;
 
+  /** Enables the caller's scope in commits, cancellations and new compensations. */
+  public static final int SCOPED_COMMANDS = 7;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 7;
 
