@@ -12,7 +12,7 @@ import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.CompensationSweep;
-import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -83,14 +83,12 @@ final class CompensationEncoding {
   static void writeCommand(CborWriter out, CompensationCommand command) {
     switch (command) {
       case CompensationCommand.Register c -> {
-        boolean hasAttempt = c.attempt() != TransactionAttempts.NONE;
-        out.array(hasAttempt ? 4 : 3)
+        IssueScope scope = new IssueScope(c.scope());
+        out.array(3 + TransactionEncoding.conditionItems(c.attempt(), scope))
             .text("saga_register")
             .text(c.transaction())
             .item(c.call(), CompensationEncoding::writeCall);
-        if (hasAttempt) {
-          out.number(c.attempt());
-        }
+        TransactionEncoding.writeConditions(out, c.attempt(), scope);
       }
       case CompensationCommand.BeginCall c ->
           out.array(4).text("saga_begin").text(c.saga()).number(c.step()).number(c.attempt());
@@ -132,7 +130,10 @@ final class CompensationEncoding {
     return switch (type) {
       case "saga_register" ->
           new CompensationCommand.Register(
-              in.text(), readCall(in), TransactionEncoding.readAttempt(in));
+              in.text(),
+              readCall(in),
+              TransactionEncoding.readAttempt(in),
+              TransactionEncoding.readOptionalScope(in).patterns());
       case "saga_begin" ->
           new CompensationCommand.BeginCall(in.text(), in.smallNumber(), in.smallNumber());
       case "saga_end" ->

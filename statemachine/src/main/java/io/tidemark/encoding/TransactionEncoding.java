@@ -136,14 +136,11 @@ final class TransactionEncoding {
         }
       }
       case TransactionCommand.Commit c -> {
-        boolean hasAttempt = c.attempt() != TransactionAttempts.NONE;
-        out.array(hasAttempt ? 4 : 3)
+        out.array(3 + conditionItems(c.attempt(), c.scope()))
             .text("tx_commit")
             .text(c.id())
             .list(c.places(), TransactionEncoding::writePlace);
-        if (hasAttempt) {
-          out.number(c.attempt());
-        }
+        writeConditions(out, c.attempt(), c.scope());
       }
       case TransactionCommand.Annul c -> {
         boolean extended = c.featureLevel() >= FeatureLevel.REGISTRY;
@@ -152,8 +149,12 @@ final class TransactionEncoding {
           out.number(c.attempt()).item(c.scope(), TransactionEncoding::writeScope);
         }
       }
-      case TransactionCommand.Cancel c ->
-          out.array(3).text("tx_cancel").text(c.id()).text(c.reason());
+      case TransactionCommand.Cancel c -> {
+        out.array(c.scope().isStated() ? 4 : 3).text("tx_cancel").text(c.id()).text(c.reason());
+        if (c.scope().isStated()) {
+          writeScope(out, c.scope());
+        }
+      }
     }
   }
 
@@ -169,14 +170,15 @@ final class TransactionEncoding {
               in.hasMore() ? in.list(CompensationEncoding::readCall) : List.of());
       case "tx_commit" ->
           new TransactionCommand.Commit(
-              in.text(), in.list(TransactionEncoding::readPlace), readAttempt(in));
+              in.text(),
+              in.list(TransactionEncoding::readPlace),
+              readAttempt(in),
+              readOptionalScope(in));
       case "tx_void" ->
           new TransactionCommand.Annul(
-              in.text(),
-              in.text(),
-              readAttempt(in),
-              in.hasMore() ? readScope(in) : IssueScope.UNSTATED);
-      case "tx_cancel" -> new TransactionCommand.Cancel(in.text(), in.text());
+              in.text(), in.text(), readAttempt(in), readOptionalScope(in));
+      case "tx_cancel" ->
+          new TransactionCommand.Cancel(in.text(), in.text(), readOptionalScope(in));
       default -> new Command.Unrecognized(type);
     };
   }
@@ -203,6 +205,26 @@ final class TransactionEncoding {
   /** Reads the attempt that may follow a command's other fields. */
   static long readAttempt(CborReader in) {
     return in.hasMore() ? in.number() : TransactionAttempts.NONE;
+  }
+
+  /** Reads the scope that may be a command's last field. */
+  static IssueScope readOptionalScope(CborReader in) {
+    return in.hasMore() ? readScope(in) : IssueScope.UNSTATED;
+  }
+
+  /** Returns how many items {@link #writeConditions} appends. */
+  static int conditionItems(long attempt, IssueScope scope) {
+    return scope.isStated() ? 2 : attempt != TransactionAttempts.NONE ? 1 : 0;
+  }
+
+  /** Appends only the items that a command needs, so that older ones keep their encoding. */
+  static void writeConditions(CborWriter out, long attempt, IssueScope scope) {
+    if (conditionItems(attempt, scope) > 0) {
+      out.number(attempt);
+    }
+    if (scope.isStated()) {
+      writeScope(out, scope);
+    }
   }
 
   private static void writeScope(CborWriter out, IssueScope scope) {

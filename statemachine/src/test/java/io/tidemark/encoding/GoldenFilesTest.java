@@ -374,6 +374,13 @@ final class GoldenFilesTest {
     for (Command command : TransactionSamples.withAttempt()) {
       goldens.add(entry("entry-transaction-" + nameOf(command) + "-with-attempt", command));
     }
+    for (Command command : TransactionSamples.withScope()) {
+      goldens.add(
+          entry(
+              "entry-transaction-" + nameOf(command) + "-with-scope",
+              command.featureLevel(),
+              command));
+    }
     goldens.add(
         cbor(
             "record-transactions-with-void-scopes",

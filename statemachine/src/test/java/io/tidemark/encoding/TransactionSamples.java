@@ -97,6 +97,15 @@ final class TransactionSamples {
         new CompensationCommand.Register(KEY.id(), CompensationSamples.CALL, ATTEMPT));
   }
 
+  /** The commands that carry a scope from feature level 7 on. */
+  static List<Command> withScope() {
+    return List.of(
+        new TransactionCommand.Commit(KEY.id(), List.of(PLACE), 0, SCOPE),
+        new TransactionCommand.Cancel(KEY.id(), "sent back", SCOPE),
+        new CompensationCommand.Register(
+            KEY.id(), CompensationSamples.CALL, ATTEMPT, SCOPE.patterns()));
+  }
+
   private static TransactionRecord record(TransactionState state) {
     return new TransactionRecord(
         KEY.id(),

@@ -23,7 +23,7 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.transaction.AttemptCheck;
+import io.tidemark.node.transaction.ScopeCheck;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class CompensationService implements Compensations {
   private final StateReader state;
   private final QuorumRead quorumRead;
   private final LeaderTracker leaderTracker;
-  private final AttemptCheck attempts;
+  private final ScopeCheck scopes;
 
   public CompensationService(
       ClientCommands commands,
@@ -50,59 +50,83 @@ public final class CompensationService implements Compensations {
     this.state = state;
     this.quorumRead = quorumRead;
     this.leaderTracker = leaderTracker;
-    this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
+    this.scopes = new ScopeCheck(state, quorumRead, leaderTracker);
   }
 
   @Override
   public Result<CompensationStatus> register(
       RequestContext context, String transaction, Compensation call, long attempt) {
-    return attempts.guard(
+    return scopes.guard(
         context,
         transaction,
         attempt,
-        checked -> decided(context, new CompensationCommand.Register(transaction, call, checked)));
+        ScopeCheck.Action.ADD_COMPENSATION,
+        (checked, scope) ->
+            decided(
+                context,
+                new CompensationCommand.Register(transaction, call, checked, scope.patterns())));
   }
 
   @Override
   public Result<CompensationStatus> retry(RequestContext context, String id) {
-    return of(
-        context,
-        id,
-        key -> decided(context, new CompensationCommand.Retry(key.saga(), key.step())));
+    return manage(context, id, key -> new CompensationCommand.Retry(key.saga(), key.step()));
   }
 
   @Override
   public Result<CompensationStatus> dismiss(RequestContext context, String id, String reason) {
-    return of(
-        context,
-        id,
-        key -> decided(context, new CompensationCommand.Dismiss(key.saga(), key.step(), reason)));
+    return manage(
+        context, id, key -> new CompensationCommand.Dismiss(key.saga(), key.step(), reason));
+  }
+
+  /**
+   * Proposes a command only for a compensation that exists. Its id names one attempt of one
+   * transaction, so its namespaces can't change before the command is applied.
+   */
+  private Result<CompensationStatus> manage(
+      RequestContext context, String id, Function<CompensationKey, CompensationCommand> command) {
+    Result<CompensationStatus> found = find(context, id, List.of(Permission.MANAGE));
+    return found instanceof Result.Success<CompensationStatus>
+        ? decided(context, command.apply(CompensationKey.parse(context.tenant(), id).orElseThrow()))
+        : found;
   }
 
   @Override
   public Result<CompensationStatus> get(RequestContext context, String id) {
-    return of(
-        context,
-        id,
-        key -> {
-          Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-          return readFailure == null
-              ? state
-                  .read(
-                      view ->
-                          Optional.ofNullable(view.table(CompensationRecord.TABLE).get(key))
-                              .map(known -> status(view, key, known, true)))
-                  .map(Result::of)
-                  .orElseGet(() -> unknown(id))
-              : Result.failure(readFailure);
-        });
+    return find(context, id, List.of(Permission.READ, Permission.ISSUE));
   }
 
-  private static Result<CompensationStatus> of(
-      RequestContext context,
-      String id,
-      Function<CompensationKey, Result<CompensationStatus>> call) {
-    return CompensationKey.parse(context.tenant(), id).map(call).orElseGet(() -> unknown(id));
+  /**
+   * Reads a compensation, if the caller has one of the permissions in each of its namespaces. It
+   * may have been added after the request was authorized.
+   */
+  private Result<CompensationStatus> find(
+      RequestContext context, String id, List<Permission> permissions) {
+    CompensationKey key = CompensationKey.parse(context.tenant(), id).orElse(null);
+    if (key == null) {
+      return unknown(id);
+    }
+    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
+    if (readFailure != null) {
+      return Result.failure(readFailure);
+    }
+    return state.read(
+        view -> {
+          CompensationRecord known = view.table(CompensationRecord.TABLE).get(key);
+          if (known == null) {
+            return unknown(id);
+          }
+          for (NamespaceName name : namespaces(view, context, known)) {
+            if (permissions.stream().noneMatch(each -> context.caller().may(each, name))) {
+              return Result.failure(
+                  Problem.refused(
+                      Problem.Code.NOT_ALLOWED,
+                      "%s has no permission %s for namespace %s"
+                          .formatted(
+                              context.caller().principal(), permissions.getFirst().word(), name)));
+            }
+          }
+          return Result.of(status(view, key, known, true));
+        });
   }
 
   private static Result<CompensationStatus> unknown(String id) {

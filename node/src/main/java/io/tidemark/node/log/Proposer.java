@@ -292,9 +292,10 @@ public final class Proposer {
 
   private static int weightOf(Command command) {
     return switch (command) {
-      case NamespaceCommand.PutNamespace _, CompensationCommand.Register _ -> TEXT_COMMAND_WEIGHT;
+      case NamespaceCommand.PutNamespace _ -> TEXT_COMMAND_WEIGHT;
+      case CompensationCommand.Register c -> TEXT_COMMAND_WEIGHT + c.scope().size() / 2;
       case TransactionCommand.Reserve c -> 1 + TEXT_COMMAND_WEIGHT * c.compensations().size();
-      case TransactionCommand.Annul c -> 1 + c.scope().patterns().size() / 2;
+      case TransactionCommand c -> 1 + c.scope().patterns().size() / 2;
       case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
       case TokenCommand.RenewIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
       case RegistryCommand.Import c -> 1 + c.rows().size();

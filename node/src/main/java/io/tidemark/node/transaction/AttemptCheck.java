@@ -19,13 +19,13 @@ import java.util.function.LongFunction;
  * replicated state checks it atomically. Below that level older members would ignore it, so this
  * node checks it against a linearizable read and proposes the command without it.
  */
-public final class AttemptCheck {
+final class AttemptCheck {
 
   private final StateReader state;
   private final QuorumRead quorumRead;
   private final LeaderTracker leaderTracker;
 
-  public AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderTracker leaderTracker) {
+  AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderTracker leaderTracker) {
     this.state = state;
     this.quorumRead = quorumRead;
     this.leaderTracker = leaderTracker;
@@ -37,7 +37,7 @@ public final class AttemptCheck {
    *
    * @param proposal receives the attempt that its command must carry
    */
-  public <T> Result<T> guard(
+  <T> Result<T> guard(
       RequestContext context, String id, long attempt, LongFunction<Result<T>> proposal) {
     if (attempt == TransactionAttempts.NONE || !TransactionKey.isId(id)) {
       return proposal.apply(TransactionAttempts.NONE);

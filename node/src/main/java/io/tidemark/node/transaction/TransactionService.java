@@ -1,6 +1,7 @@
 package io.tidemark.node.transaction;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.IssueScope;
@@ -27,7 +28,6 @@ import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.Transactions;
-import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -58,6 +58,7 @@ public final class TransactionService implements Transactions {
   private final DiskGuard disk;
   private final TransactionIds ids;
   private final AttemptCheck attempts;
+  private final ScopeCheck scopes;
   private final ItemPlaces places;
   private final TransactionPrinting printing;
 
@@ -82,6 +83,7 @@ public final class TransactionService implements Transactions {
     this.shares = shares;
     this.disk = disk;
     this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
+    this.scopes = new ScopeCheck(state, quorumRead, leaderTracker);
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
   }
@@ -195,8 +197,12 @@ public final class TransactionService implements Transactions {
   public Result<TransactionStatus> commit(
       RequestContext context, String id, boolean afterRestore, long attempt) {
     Result<TransactionStatus> result =
-        attempts.guard(
-            context, id, attempt, checked -> proposeCommit(context, id, afterRestore, checked));
+        scopes.guard(
+            context,
+            id,
+            attempt,
+            ScopeCheck.Action.COMMIT,
+            (checked, scope) -> proposeCommit(context, id, afterRestore, checked, scope));
     // Below feature level 6 it can be opened again between the check and the commit. The caller
     // must still not take the numbers of that attempt for its own.
     return attempt != TransactionAttempts.NONE
@@ -207,7 +213,7 @@ public final class TransactionService implements Transactions {
   }
 
   private Result<TransactionStatus> proposeCommit(
-      RequestContext context, String id, boolean afterRestore, long attempt) {
+      RequestContext context, String id, boolean afterRestore, long attempt, IssueScope scope) {
     return retryingOnPeriodEnd(
         () ->
             switch (find(context, id)) {
@@ -215,7 +221,7 @@ public final class TransactionService implements Transactions {
               case Result.Success<TransactionRecord>(TransactionRecord known) ->
                   known.state() == TransactionState.UNKNOWN && !afterRestore
                       ? Result.failure(undecided(id))
-                      : commit(context, known, attempt);
+                      : commit(context, known, attempt, scope);
             });
   }
 
@@ -227,12 +233,12 @@ public final class TransactionService implements Transactions {
   }
 
   private Result<TransactionStatus> commit(
-      RequestContext context, TransactionRecord known, long attempt) {
+      RequestContext context, TransactionRecord known, long attempt, IssueScope scope) {
     return switch (places.toCommit(context, known)) {
       case Result.Failure<List<Place>>(Problem problem) -> Result.failure(problem);
       case Result.Success<List<Place>>(List<Place> found) ->
           explained(
-              decided(context, new TransactionCommand.Commit(known.id(), found, attempt)),
+              decided(context, new TransactionCommand.Commit(known.id(), found, attempt, scope)),
               known.items().stream()
                   .anyMatch(item -> !item.isAssigned() && !item.details().date().isEmpty()));
     };
@@ -254,25 +260,25 @@ public final class TransactionService implements Transactions {
   @Override
   public Result<TransactionStatus> annul(
       RequestContext context, String id, String reason, long attempt) {
-    Result<TransactionRecord> known = find(context, id);
-    return known instanceof Result.Failure<TransactionRecord>(Problem problem)
-            && problem.code() != Problem.Code.TRANSACTION_NOT_FOUND
-        ? Result.failure(problem)
+    IssueScope scope = ScopeCheck.scopeOf(context.caller());
+    Problem refusal =
+        switch (find(context, id)) {
+          case Result.Failure<TransactionRecord>(Problem problem) ->
+              problem.code() == Problem.Code.TRANSACTION_NOT_FOUND ? null : problem;
+          case Result.Success<TransactionRecord>(TransactionRecord known) -> {
+            // Below feature level 6 the command can't carry the scope.
+            Rejected denied = scope.refusal(known, "voiding");
+            yield denied == null ? null : Problem.of(denied);
+          }
+        };
+    IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
+    return refusal != null
+        ? Result.failure(refusal)
         : attempts.guard(
             context,
             id,
             attempt,
-            checked ->
-                decided(
-                    context,
-                    new TransactionCommand.Annul(id, reason, checked, scope(context.caller()))));
-  }
-
-  private IssueScope scope(Caller caller) {
-    if (!attempts.isReplicated()) {
-      return IssueScope.UNSTATED;
-    }
-    return caller.open() ? IssueScope.ALL : IssueScope.of(caller.grants());
+            checked -> decided(context, new TransactionCommand.Annul(id, reason, checked, stated)));
   }
 
   @Override
@@ -280,7 +286,12 @@ public final class TransactionService implements Transactions {
     return switch (find(context, id)) {
       case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
       case Result.Success<TransactionRecord> _ ->
-          decided(context, new TransactionCommand.Cancel(id, reason));
+          scopes.guard(
+              context,
+              id,
+              TransactionAttempts.NONE,
+              ScopeCheck.Action.CANCEL,
+              (_, scope) -> decided(context, new TransactionCommand.Cancel(id, reason, scope)));
     };
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.node.access;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
@@ -60,6 +61,7 @@ final class NamespaceGuardTest {
   private final Compensations compensations =
       new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), authorizer);
   private List<NamespaceName> reserved = BOTH;
+  private boolean replayed;
   private Result<List<NamespaceName>> lookup = Result.of(BOTH);
 
   /** Returns a service that records changes and always responds with the same transaction. */
@@ -90,7 +92,7 @@ final class NamespaceGuardTest {
         reserved.stream()
             .map(name -> new Transactions.Numbers(name, 1, false, Optional.empty(), List.of()))
             .toList(),
-        false);
+        replayed);
   }
 
   private RequestContext caller(Role role, String pattern) {
@@ -200,5 +202,20 @@ final class NamespaceGuardTest {
     assertEquals(lookup, (Result<?>) transactions.commit(admin, "t", false));
     assertEquals(lookup, (Result<?>) compensations.retry(admin, "c"));
     assertEquals(List.of(), executed);
+  }
+
+  @Test
+  void aReplayedOpeningShowsNoNumbersOfOtherNamespaces() {
+    replayed = true;
+    Transactions.OpenRequest opening =
+        new Transactions.OpenRequest(
+            new Transactions.Name.Given("t"),
+            List.of(new Transactions.Item(new NamespaceName("parcels"), 1, false)),
+            "",
+            Duration.ofMinutes(1),
+            List.of());
+    assertInstanceOf(
+        Result.Failure.class, transactions.reserve(caller(Role.ISSUER, "parcels"), opening));
+    assertInstanceOf(Result.Success.class, transactions.reserve(caller(Role.ISSUER, "*"), opening));
   }
 }

@@ -1,8 +1,10 @@
 package io.tidemark.core.compensation;
 
+import io.tidemark.access.NamePattern;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import java.util.List;
 
 /**
  * Commands on compensations, decided by {@link CompensationRules}, and on their allowed
@@ -19,9 +21,19 @@ public sealed interface CompensationCommand extends Command {
    * Adds a compensation to an open transaction; a duplicate is ignored.
    *
    * @param attempt the transaction's attempt, or 0 for the current one
+   * @param scope the namespaces in which the caller may issue; empty if it is not restricted
    */
-  record Register(String transaction, Compensation call, long attempt)
+  record Register(String transaction, Compensation call, long attempt, List<NamePattern> scope)
       implements CompensationCommand {
+
+    public Register {
+      scope = List.copyOf(scope);
+    }
+
+    /** For a caller that may issue in every namespace. */
+    public Register(String transaction, Compensation call, long attempt) {
+      this(transaction, call, attempt, List.of());
+    }
 
     /** Applies to the current attempt. */
     public Register(String transaction, Compensation call) {
@@ -30,6 +42,9 @@ public sealed interface CompensationCommand extends Command {
 
     @Override
     public int featureLevel() {
+      if (!scope.isEmpty()) {
+        return FeatureLevel.SCOPED_COMMANDS;
+      }
       return attempt == 0 ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
     }
   }

@@ -4,8 +4,11 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.value.NamespaceName;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The namespaces in which a caller was allowed to issue when it made a request. */
 public record IssueScope(List<NamePattern> patterns) {
@@ -34,7 +37,22 @@ public record IssueScope(List<NamePattern> patterns) {
     return patterns.contains(NamePattern.ANY) ? ALL : new IssueScope(patterns);
   }
 
-  boolean isStated() {
+  /**
+   * Returns a rejection if this scope is stated and lacks a namespace of the transaction, or null.
+   *
+   * @param action what the caller does to the transaction, such as "voiding"
+   */
+  public @Nullable Rejected refusal(TransactionRecord transaction, String action) {
+    return !isStated()
+            || transaction.items().stream().map(TransactionItem::namespace).allMatch(this::includes)
+        ? null
+        : Rejected.of(
+            RejectionReason.NOT_ALLOWED,
+            "%s transaction %s needs the permission issue for all of its namespaces"
+                .formatted(action, transaction.id()));
+  }
+
+  public boolean isStated() {
     return !patterns.isEmpty();
   }
 

@@ -33,6 +33,14 @@ public sealed interface TransactionCommand extends Command {
     return TransactionAttempts.NONE;
   }
 
+  /**
+   * Returns where the caller may issue. The id may name another transaction by the time that the
+   * command is applied, so the node's permission check is not enough.
+   */
+  default IssueScope scope() {
+    return IssueScope.UNSTATED;
+  }
+
   @Override
   default int featureLevel() {
     return TransactionAttempts.featureLevel(attempt());
@@ -137,10 +145,16 @@ public sealed interface TransactionCommand extends Command {
    *
    * @param places the current period of each of the transaction's items, in order
    */
-  record Commit(String id, List<Place> places, long attempt) implements TransactionCommand {
+  record Commit(String id, List<Place> places, long attempt, IssueScope scope)
+      implements TransactionCommand {
 
     public Commit {
       places = List.copyOf(places);
+    }
+
+    /** For a caller that may issue in every namespace. */
+    public Commit(String id, List<Place> places, long attempt) {
+      this(id, places, attempt, IssueScope.UNSTATED);
     }
 
     /** Applies to the current attempt. */
@@ -150,6 +164,9 @@ public sealed interface TransactionCommand extends Command {
 
     @Override
     public int featureLevel() {
+      if (scope.isStated()) {
+        return FeatureLevel.SCOPED_COMMANDS;
+      }
       return places.stream().anyMatch(Place::isExtended)
           ? FeatureLevel.REGISTRY
           : TransactionAttempts.featureLevel(attempt);
@@ -180,5 +197,16 @@ public sealed interface TransactionCommand extends Command {
   }
 
   /** Marks the documents of a committed transaction as void. */
-  record Cancel(String id, String reason) implements TransactionCommand {}
+  record Cancel(String id, String reason, IssueScope scope) implements TransactionCommand {
+
+    /** For a caller that may issue in every namespace. */
+    public Cancel(String id, String reason) {
+      this(id, reason, IssueScope.UNSTATED);
+    }
+
+    @Override
+    public int featureLevel() {
+      return scope.isStated() ? FeatureLevel.SCOPED_COMMANDS : FeatureLevel.ACCESS;
+    }
+  }
 }

@@ -39,6 +39,10 @@ public final class TransactionCompensations {
     if (stale != null) {
       return stale;
     }
+    Rejected denied = new IssueScope(command.scope()).refusal(known, "adding a compensation to");
+    if (denied != null) {
+      return denied;
+    }
     if (known.state() != TransactionState.OPEN) {
       return TransactionRules.ended(known);
     }

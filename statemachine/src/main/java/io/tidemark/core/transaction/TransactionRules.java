@@ -48,6 +48,10 @@ public final class TransactionRules {
     if (stale != null) {
       return stale;
     }
+    Rejected denied = known == null ? null : command.scope().refusal(known, actionOf(command));
+    if (denied != null) {
+      return denied;
+    }
     return switch (command) {
       case TransactionCommand.Reserve c ->
           known == null || mayReopen(known, envelope, c)
@@ -61,6 +65,15 @@ public final class TransactionRules {
               : annul(transition, envelope, key, known, c);
       case TransactionCommand.Cancel ignored ->
           known == null ? unknown(key) : cancel(transition, envelope, key, known, command.reason());
+    };
+  }
+
+  private static String actionOf(TransactionCommand command) {
+    return switch (command) {
+      case TransactionCommand.Reserve _ -> "opening";
+      case TransactionCommand.Commit _ -> "committing";
+      case TransactionCommand.Annul _ -> "voiding";
+      case TransactionCommand.Cancel _ -> "cancelling";
     };
   }
 
@@ -182,15 +195,6 @@ public final class TransactionRules {
       TransactionKey key,
       TransactionRecord known,
       TransactionCommand.Annul command) {
-    // The transaction may have been opened after the node checked the caller's permissions.
-    IssueScope scope = command.scope();
-    if (scope.isStated()
-        && !known.items().stream().map(TransactionItem::namespace).allMatch(scope::includes)) {
-      return Rejected.of(
-          RejectionReason.NOT_ALLOWED,
-          "voiding transaction %s needs the permission issue for all of its namespaces"
-              .formatted(key.id()));
-    }
     String reason = command.reason();
     if (known.state() == TransactionState.VOIDED) {
       return new TransactionOutcome.TransactionStored(known, true);
@@ -270,7 +274,8 @@ public final class TransactionRules {
             .formatted(text, TransactionKey.ID_LENGTH_MAX));
   }
 
-  static Rejected ended(TransactionRecord known) {
+  /** Returns the rejection of a command that the state of the transaction doesn't allow. */
+  public static Rejected ended(TransactionRecord known) {
     String more = known.reason().isEmpty() ? "" : ": " + known.reason();
     return Rejected.of(
         RejectionReason.TRANSACTION_ENDED,

@@ -190,4 +190,29 @@ final class TransactionAttemptsTest {
     assertEquals(scope("inv*"), IssueScope.of(new Grants(List.of(new Grant(Role.READER), issuer))));
     assertEquals(IssueScope.ALL, IssueScope.of(Grants.ROOT));
   }
+
+  @Test
+  void aCommandActsOnlyIfItsScopeHasAllNamespacesOfTheTransaction() {
+    granted(open("invoices", "parcels"));
+    Compensation call = new Compensation("https://a.example", "");
+    IssueScope narrow = scope("invoices");
+    IssueScope wide = scope("inv*", "parcels");
+    List<Place> places = List.of(PLACE, PLACE);
+    List<Command> denied =
+        List.of(
+            new Commit("a", places, TransactionAttempts.NONE, narrow),
+            new TransactionCommand.Cancel("a", "", narrow),
+            new CompensationCommand.Register(
+                "a", call, TransactionAttempts.NONE, narrow.patterns()));
+    for (Command allowed :
+        List.of(
+            new Commit("a", places, TransactionAttempts.NONE, wide),
+            new TransactionCommand.Cancel("a", "", wide))) {
+      for (Command command : denied) {
+        cluster.assertRejectedWithoutTrace(
+            RejectionReason.NOT_ALLOWED, () -> node.propose(command));
+      }
+      assertTrue(granted(allowed).hasDocuments());
+    }
+  }
 }

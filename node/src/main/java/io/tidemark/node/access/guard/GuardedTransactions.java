@@ -33,7 +33,16 @@ public final class GuardedTransactions implements Transactions {
         context.caller(),
         Permission.ISSUE,
         Result.of(opening.items().stream().map(Item::namespace).toList()),
-        () -> transactions.reserve(context, opening));
+        () -> replayIfReadable(context, transactions.reserve(context, opening)));
+  }
+
+  /** An imported transaction is replayed whichever namespaces the request names. */
+  private Result<TransactionStatus> replayIfReadable(
+      RequestContext context, Result<TransactionStatus> result) {
+    return result instanceof Result.Success<TransactionStatus>(TransactionStatus status)
+            && status.replayed()
+        ? ifReadable(context, result)
+        : result;
   }
 
   @Override
@@ -61,7 +70,11 @@ public final class GuardedTransactions implements Transactions {
 
   @Override
   public Result<TransactionStatus> get(RequestContext context, String id) {
-    Result<TransactionStatus> result = transactions.get(context, id);
+    return ifReadable(context, transactions.get(context, id));
+  }
+
+  private Result<TransactionStatus> ifReadable(
+      RequestContext context, Result<TransactionStatus> result) {
     return result instanceof Result.Success<TransactionStatus>(TransactionStatus found)
         ? guard.requireReadOrIssue(
             context.caller(),

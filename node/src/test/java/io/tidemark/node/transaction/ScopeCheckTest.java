@@ -1,0 +1,177 @@
+package io.tidemark.node.transaction;
+
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
+import static io.tidemark.node.issue.TestingNode.problem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.DestinationRecord;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.Transactions.Item;
+import io.tidemark.node.service.Transactions.Name;
+import io.tidemark.node.service.Transactions.OpenRequest;
+import io.tidemark.node.service.Transactions.TransactionStatus;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Calls the services as a request does that was authorized before its target existed. */
+final class ScopeCheckTest {
+
+  private static final RequestContext OWNER = new RequestContext(TenantId.DEFAULT, "shop", "r-1");
+  private static final RequestContext TICKETS = adminOf("tickets");
+  private static final RequestContext INVOICES = adminOf("inv*");
+  private static final Compensation CALL = new Compensation("https://a.example/undo", "");
+
+  private final TestingNode node = new TestingNode();
+  private final StateReader state =
+      new StateReader() {
+        @Override
+        public <R> R read(Function<? super View, R> query) {
+          return node.log.store().read(query);
+        }
+      };
+  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final CompensationService compensations =
+      new CompensationService(commands, state, quorumRead, node.sight);
+  private final TransactionService transactions =
+      new TransactionService(
+          commands,
+          state,
+          quorumRead,
+          node.sight,
+          node.context.shares(),
+          node.context.disk(),
+          node.context.printing(),
+          () -> 1,
+          _ -> fail("only sequences are used"));
+
+  ScopeCheckTest() {
+    node.put("invoices", SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS));
+  }
+
+  private static RequestContext adminOf(String pattern) {
+    Grants grants = new Grants(List.of(new Grant(Role.ADMIN, List.of(new NamePattern(pattern)))));
+    return new RequestContext(
+        new Caller(
+            new Principal("token:a:b"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED),
+        "r-2");
+  }
+
+  private static <T> T granted(Supplier<Result<T>> call) {
+    Result<T> result = get(later(call));
+    return result instanceof Result.Success<T>(T value) ? value : fail("request failed: " + result);
+  }
+
+  private static <T> void assertRefused(Problem.Code code, Supplier<Result<T>> call) {
+    assertEquals(code, problem(get(later(call))).code());
+  }
+
+  private TransactionStatus open() {
+    Item item = new Item(new NamespaceName("invoices"), 1, false);
+    return granted(
+        () ->
+            transactions.reserve(
+                OWNER,
+                new OpenRequest(
+                    new Name.Given("a"), List.of(item), "", Duration.ofMinutes(1), List.of())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY, FeatureLevel.SCOPED_COMMANDS})
+  void onlyACallerOfItsNamespacesChangesATransaction(int level) {
+    node.setFeatureLevel(level);
+    open();
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.commit(TICKETS, "a", false));
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.annul(TICKETS, "a", ""));
+    assertRefused(
+        Problem.Code.NOT_ALLOWED,
+        () -> compensations.register(TICKETS, "a", CALL, TransactionAttempts.NONE));
+    assertEquals(
+        TransactionState.COMMITTED,
+        granted(() -> transactions.commit(INVOICES, "a", false)).state());
+
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.commit(TICKETS, "a", false));
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.cancel(TICKETS, "a", ""));
+    assertEquals(
+        TransactionState.CANCELLED, granted(() -> transactions.cancel(INVOICES, "a", "")).state());
+  }
+
+  @Test
+  void withoutAScopeACommandIsProposedOnlyForTheAttemptThatWasChecked() {
+    node.setFeatureLevel(FeatureLevel.REGISTRY);
+    assertRefused(
+        Problem.Code.TRANSACTION_NOT_FOUND,
+        () -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE));
+    granted(() -> transactions.annul(TICKETS, "a", ""));
+    assertRefused(Problem.Code.TRANSACTION_ENDED, () -> transactions.commit(TICKETS, "a", false));
+    long attempt = open().attempt();
+    assertRefused(Problem.Code.TRANSACTION_ENDED, () -> transactions.cancel(INVOICES, "a", ""));
+    granted(() -> transactions.commit(INVOICES, "a", false));
+
+    assertEquals(List.of(), node.log.submitted(CompensationCommand.Register.class));
+    assertEquals(List.of(), node.log.submitted(TransactionCommand.Cancel.class));
+    assertEquals(
+        List.of(attempt),
+        node.log.submitted(TransactionCommand.Commit.class).stream()
+            .map(TransactionCommand::attempt)
+            .toList());
+  }
+
+  @Test
+  void onlyACallerOfItsNamespacesReadsOrChangesACompensation() {
+    NamespaceName name = new NamespaceName("shop");
+    node.log
+        .store()
+        .writeOnly(
+            tables ->
+                tables
+                    .table(DestinationRecord.TABLE)
+                    .put(
+                        new NamespaceKey(TenantId.DEFAULT, name),
+                        new DestinationRecord(
+                            "https://a.example/", WebhookSecret.of(new byte[24]), null, 0, 0)));
+    open();
+    String id =
+        granted(() -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE)).id();
+    granted(() -> transactions.annul(OWNER, "a", ""));
+
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.get(TICKETS, id));
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.retry(TICKETS, id));
+    assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.dismiss(TICKETS, id, ""));
+    assertEquals("by hand", granted(() -> compensations.dismiss(INVOICES, id, "by hand")).detail());
+  }
+}
