@@ -3,6 +3,7 @@ package io.tidemark.redis;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +50,6 @@ enum Verb {
           .collect(Collectors.toUnmodifiableMap(Verb::name, Function.identity()));
 
   private static final String NO_DECREMENT = "numbers only rise: INCR and INCRBY give them";
-  private static final String NO_SCRIPTS =
-      "scripts are not supported; send INCR and EXPIRE as commands, or between MULTI and EXEC";
   private static final String LIST = "run: tidemark namespace list";
   private static final String DELETE = "run: tidemark namespace delete NAME";
 
@@ -63,13 +62,17 @@ enum Verb {
           Map.entry("GETDEL", DELETE),
           Map.entry("DEL", DELETE),
           Map.entry("UNLINK", DELETE),
-          Map.entry("EVAL", NO_SCRIPTS),
-          Map.entry("EVALSHA", NO_SCRIPTS),
-          Map.entry("SCRIPT", NO_SCRIPTS),
           Map.entry("KEYS", LIST),
           Map.entry("SCAN", LIST),
           Map.entry("CLUSTER", "connect to any node as to a single server, not to a cluster"),
           Map.entry("SENTINEL", "connect to any node as to a single server"));
+
+  /**
+   * Redisson repeats a script without limit if the error begins with "ERR unknown command", and
+   * loads it if the error begins with "NOSCRIPT".
+   */
+  private static final Set<String> SCRIPTING =
+      Set.of("EVAL", "EVAL_RO", "EVALSHA", "EVALSHA_RO", "SCRIPT", "FCALL", "FCALL_RO", "FUNCTION");
 
   private static final int NAME_LENGTH_MAX = 64;
 
@@ -107,6 +110,10 @@ enum Verb {
 
   /** Returns the error for an unsupported command. Clients match on its first words. */
   static String unknown(String name) {
+    if (SCRIPTING.contains(name)) {
+      return "ERR scripts are not supported; send INCR and EXPIRE as commands, or between MULTI and"
+          + " EXEC";
+    }
     String shown = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
     String advice =
         ADVICE.getOrDefault(

@@ -324,6 +324,9 @@ final class ConnectionHandlerTest {
         "CLIENT GETNAME", "CLIENT ID", "GET missing", "COMMAND DOCS", "CONFIG GET save");
     assertRefused("NOPROTO", "HELLO 4");
     assertRefused("ERR unknown command 'DECR'; numbers only rise", "decr a");
+    for (String verb : List.of("eval", "EVAL_RO", "EVALSHA", "EVALSHA_RO", "SCRIPT")) {
+      assertRefused("ERR scripts are not supported; send INCR", verb + " a 0");
+    }
     assertRefused("ERR unknown command 'LPUSH'; Tidemark only gives out numbers", "LPUSH a 10");
     assertRefused("ERR wrong number of arguments for 'incr' command", "INCR");
     assertResponses("+OK\r\n", "QUIT");
