@@ -20,7 +20,11 @@ final class Cells {
     while (from < to && isPadding(cell.charAt(to - 1))) {
       to--;
     }
-    String text = cell.substring(from, to);
+    return withoutFormula(cell.substring(from, to));
+  }
+
+  /** Returns the text in the quotes of {@code ="0001"}, and any other text unchanged. */
+  static String withoutFormula(String text) {
     return text.length() > 2 && text.startsWith("=\"") && text.endsWith("\"")
         ? ESCAPE.matcher(text.substring(2, text.length() - 1)).replaceAll("$1")
         : text;

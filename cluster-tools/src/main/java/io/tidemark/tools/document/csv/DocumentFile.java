@@ -71,7 +71,12 @@ public record DocumentFile(
     List<RowProblem> problems = new ArrayList<>();
     try (Reader reader = TextEncoding.reader(bytes, charset)) {
       var _ = reader.skip(header.offset());
-      List<DocumentRow> rows = rows(reader, header, problems);
+      List<DocumentRow> rows = rows(reader, header, TextEncoding.isValid(bytes, charset), problems);
+      List<String> warnings = new ArrayList<>(header.warnings());
+      if (header.exported() != null) {
+        warnOfDamage(rows, problems, warnings);
+        rows = ExportedRows.withoutSharedNotes(rows, warnings::add);
+      }
       if (!hints.allowsMissingRefs() && !header.isExport()) {
         rows.stream()
             .filter(row -> row.ref().isEmpty() && row.transaction().isEmpty())
@@ -84,14 +89,36 @@ public record DocumentFile(
           DateColumn.resolve(rows, hints.dateOrder(), problems),
           problems,
           hints.encoding() == null && charset.equals(TextEncoding.WINDOWS),
-          header.warnings());
+          warnings);
     }
   }
 
-  private static List<DocumentRow> rows(Reader reader, Header header, List<RowProblem> problems)
+  /**
+   * An export may have such a ref, but a spreadsheet that keeps the dates may also have made it.
+   */
+  private static void warnOfDamage(
+      List<DocumentRow> rows, List<RowProblem> problems, List<String> warnings) {
+    if (problems.isEmpty()) {
+      rows.stream()
+          .filter(row -> DAMAGED.matcher(row.ref()).matches())
+          .findFirst()
+          .ifPresent(
+              row ->
+                  warnings.add(
+                      "has the ref '%s' in row %d; if a spreadsheet has saved this file, import the original export instead"
+                          .formatted(row.ref(), row.row())));
+    }
+  }
+
+  /**
+   * @param isValid whether the file has no invalid bytes, so that a U+FFFD is part of the text
+   */
+  private static List<DocumentRow> rows(
+      Reader reader, Header header, boolean isValid, List<RowProblem> problems)
       throws IOException, UnreadableFileException {
     List<DocumentRow> rows = new ArrayList<>();
     List<String> headings = null;
+    ExportedRows exported = header.exported();
     int line = header.linesAbove();
     try (CsvReader<CsvRecord> csv = Header.parser(header.separator()).ofCsvRecord(reader)) {
       for (CsvRecord record : csv) {
@@ -99,8 +126,10 @@ public record DocumentFile(
         List<String> cells = record.getFields();
         List<String> key = List.of(header.cell(cells, Column.ID), header.cell(cells, Column.REF));
         headings = headings == null ? key : headings;
-        // Files that were joined repeat their header.
-        if (!key.equals(headings) && !isBlank(cells)) {
+        DocumentRow exact = exported == null ? null : exported.read(cells, line);
+        if (exact != null && (isValid || exact.ref().indexOf(TextEncoding.REPLACEMENT) < 0)) {
+          rows.add(exact);
+        } else if (!key.equals(headings) && !isBlank(cells)) { // Joined files repeat their header.
           add(header, cells, line, rows, problems);
         }
         if (rows.size() > ROWS_MAX || problems.size() > ROWS_MAX) {

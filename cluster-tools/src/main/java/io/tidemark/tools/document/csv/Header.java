@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The header row of a file, which also determines the separator.
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param linesAbove the number of lines before it
  * @param width the number of its cells
  * @param isExport whether Tidemark wrote the file, whose documents need not have refs
+ * @param exported reads the rows that Tidemark wrote; null unless the file has an export's columns
  * @param warnings about columns that may have been missed because of their headings
  */
 record Header(
@@ -28,6 +30,7 @@ record Header(
     char separator,
     int width,
     boolean isExport,
+    @Nullable ExportedRows exported,
     Map<Column, Integer> positions,
     List<String> warnings) {
 
@@ -60,6 +63,7 @@ record Header(
               separator,
               cells.size(),
               cells.containsAll(List.of("issued_at", "by")),
+              ExportedRows.of(cells, positions),
               positions,
               warnings(cells, positions, headings));
         }

@@ -29,6 +29,8 @@ final class TextEncoding {
   /** How ZIP files (xlsx, ods) and xls files begin. */
   private static final List<String> WORKBOOKS = List.of("504b0304", "d0cf11e0");
 
+  private static final byte[] EXPORT_START = "id".getBytes(UTF_8);
+
   private static final int SAMPLE_BYTES = 512;
 
   private TextEncoding() {}
@@ -51,6 +53,8 @@ final class TextEncoding {
     }
     if (stated != null) {
       return stated;
+    } else if (startsWith(bytes, EXPORT_START)) {
+      return utf8OrWindows(bytes); // Its refs may have any number of zeros.
     } else if (hasZeros(bytes, 1)) {
       return UTF_16LE;
     } else if (hasZeros(bytes, 0)) {
@@ -76,7 +80,7 @@ final class TextEncoding {
       }
     }
     // A replacement character in the file itself is valid UTF-8.
-    if (!invalid || isUtf8(bytes)) {
+    if (!invalid || isValid(bytes, UTF_8)) {
       return UTF_8;
     } else if (valid) {
       throw new UnreadableFileException(
@@ -86,9 +90,10 @@ final class TextEncoding {
     return WINDOWS;
   }
 
-  private static boolean isUtf8(byte[] bytes) {
+  /** Returns whether the bytes can be decoded without a replacement. */
+  static boolean isValid(byte[] bytes, Charset charset) {
     try (Reader strict =
-        new InputStreamReader(new ByteArrayInputStream(bytes), UTF_8.newDecoder())) {
+        new InputStreamReader(new ByteArrayInputStream(bytes), charset.newDecoder())) {
       strict.transferTo(Writer.nullWriter());
       return true;
     } catch (IOException e) {

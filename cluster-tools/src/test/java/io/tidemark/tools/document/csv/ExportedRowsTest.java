@@ -1,0 +1,178 @@
+package io.tidemark.tools.document.csv;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.csv.CsvFormat;
+import io.tidemark.http.csv.CsvTable;
+import java.io.ByteArrayInputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** An import reads exactly what an export wrote. */
+final class ExportedRowsTest {
+
+  private static final String HEADER =
+      "id,ref,transaction,series,period,date,state,issued_at,by\r\n";
+  private static final String REST = ",,,2026-01-05,issued,2026-01-05T10:00:00Z,\r\n";
+
+  private static DocumentFile read(byte[] bytes) throws Exception {
+    return DocumentFile.read(
+        new ByteArrayInputStream(bytes), new DocumentFile.Hints(null, null, Map.of(), false));
+  }
+
+  private static DocumentFile read(String text) throws Exception {
+    return read(text.getBytes(UTF_8));
+  }
+
+  private static List<String> refs(DocumentFile file) {
+    assertEquals(List.of(), file.problems());
+    return file.rows().stream().map(DocumentRow::ref).toList();
+  }
+
+  private static Arbitrary<String> texts() {
+    Arbitrary<String> awkward =
+        Arbitraries.of(
+            " ",
+            "\t",
+            "\r",
+            "\n",
+            "\r\n",
+            "\"",
+            ",",
+            ";",
+            "|",
+            "=",
+            "=\"",
+            "\"&\"",
+            "&",
+            "'",
+            "+",
+            "-",
+            "@",
+            "#",
+            "\0",
+            "\0".repeat(80),
+            "\u001a",
+            "\u00a0",
+            "\u200b",
+            "\ufeff",
+            "\ufffd",
+            "\u2028",
+            "\ud83d\ude00",
+            "NULL",
+            "\\N",
+            "#N/A",
+            "1.5E+10",
+            "007",
+            "true",
+            "id",
+            "ref",
+            "sep=",
+            "a",
+            "ü");
+    Arbitrary<String> any =
+        Arbitraries.integers()
+            .between(0, Character.MAX_CODE_POINT)
+            .filter(c -> Character.getType(c) != Character.SURROGATE)
+            .map(Character::toString);
+    return Arbitraries.oneOf(awkward, awkward, awkward, any)
+        .list()
+        .ofMinSize(1)
+        .ofMaxSize(5)
+        .map(parts -> String.join("", parts));
+  }
+
+  @Provide
+  Arbitrary<List<ListedDocument>> documents() {
+    return Combinators.combine(
+            Arbitraries.of("0001", "NULL", "id", "#1", "=\"1\"", "FT A/1", "R,1;\"2\"|"),
+            texts().injectNull(0.1),
+            Arbitraries.of("NULL", "-", "007", "1E5", "order-1").injectNull(0.5),
+            Arbitraries.of("NULL", "-A", "01").injectNull(0.5),
+            Arbitraries.of("2026-01-02", "2026-01-02T15"),
+            Arbitraries.of("issued", "cancelled"),
+            Arbitraries.longs().between(0, 4_000_000_000_000L).map(Instant::ofEpochMilli),
+            texts().injectNull(0.5))
+        .as(
+            (id, ref, transaction, series, date, state, time, by) ->
+                new ListedDocument(id, ref, transaction, series, "2026", date, state, time, by))
+        .list()
+        .ofMaxSize(6)
+        .uniqueElements(document -> Objects.toString(document.ref(), ""));
+  }
+
+  @Provide
+  Arbitrary<CsvFormat> formats() {
+    return Combinators.combine(Arbitraries.of(',', ';', '\t', '|'), Arbitraries.of(false, true))
+        .as(CsvFormat::new);
+  }
+
+  @Property(tries = 2_000)
+  void everyDocumentIsReadAsItWasWritten(
+      @ForAll("documents") List<ListedDocument> documents, @ForAll("formats") CsvFormat format)
+      throws Exception {
+    CsvTable<ListedDocument> table = CsvTable.documents(format);
+    DocumentFile file = read(table.header() + table.rows(documents));
+
+    assertEquals(List.of(), file.problems());
+    assertEquals(
+        documents.stream()
+            .map(
+                each ->
+                    List.of(
+                        each.id(),
+                        Objects.toString(each.ref(), ""),
+                        Objects.toString(each.transaction(), ""),
+                        each.date(),
+                        each.state()))
+            .toList(),
+        file.rows().stream()
+            .map(row -> List.of(row.id(), row.ref(), row.transaction(), row.date(), row.state()))
+            .toList());
+  }
+
+  @Example
+  void aRowThatWasAddedOrReformattedIsReadLeniently() throws Exception {
+    assertEquals(
+        List.of(" a ", "b", ""),
+        refs(
+            read(
+                HEADER
+                    + "1, a ,"
+                    + REST
+                    + "2, b ,,,,,,,\r\n3,NULL,,,,5.1.2026,issued,2026-01-05T10:00:00Z,")));
+  }
+
+  @Example
+  void aRefThatLooksDamagedIsKeptWithAWarning() throws Exception {
+    DocumentFile file = read(HEADER + "1,1.5E+10," + REST);
+    assertEquals(List.of("1.5E+10"), refs(file));
+    assertTrue(file.warnings().getFirst().contains("spreadsheet"));
+  }
+
+  @Example
+  void invalidBytesAreNotTakenForAReplacementCharacter() throws Exception {
+    byte[] bytes = ("\ufeff" + HEADER + "1,M?ller," + REST).getBytes(UTF_8);
+    bytes[3 + HEADER.length() + 3] = (byte) 0xFC;
+    assertTrue(read(bytes).problems().getFirst().detail().contains("unreadable"));
+  }
+
+  @Example
+  void theNoteOfATransactionYieldsToADocumentAndToAnEarlierTransaction() throws Exception {
+    DocumentFile file = read(HEADER + String.join(REST, "1,a,t1", "2,a,", "3,b,t2", "4,b,t3", ""));
+    assertEquals(List.of("", "a", "b", ""), refs(file));
+    assertEquals(1, file.warnings().size());
+  }
+}
