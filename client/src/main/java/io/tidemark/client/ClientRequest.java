@@ -27,6 +27,11 @@ record ClientRequest(String method, String path, String body, String idempotency
 
   /** Encodes a path segment. */
   static String segment(String text) {
+    // The encoder would write a question mark, and so name another document.
+    if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+      throw new IllegalArgumentException(
+          "'" + text + "' has half of a surrogate pair; don't cut text inside a character");
+    }
     return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 

@@ -180,4 +180,10 @@ final class DocumentsTest {
             "/v1/namespaces/a/resume {'after':['2026-0350']}"),
         requests);
   }
+
+  @Test
+  void aRefWithHalfOfASurrogatePairIsNotSentAsAnotherRef() {
+    assertThrows(IllegalArgumentException.class, () -> documents.cancel("order-\ud83d", ""));
+    assertEquals(List.of(), requests);
+  }
 }

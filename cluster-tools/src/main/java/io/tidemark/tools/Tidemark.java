@@ -36,6 +36,8 @@ import io.tidemark.tools.snapshot.SnapshotCommand;
 import io.tidemark.tools.tenant.TenantCommand;
 import io.tidemark.tools.transaction.TransactionCommand;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -99,6 +101,7 @@ public final class Tidemark implements Runnable {
     CommandLine top = new CommandLine(new Tidemark());
     names.forEach(name -> top.addSubcommand(subcommand(name, start, environment)));
     top.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(Tidemark::failed);
+    top.setExecutionStrategy(Tidemark::execute);
     top.getCommandSpec()
         .addOption(
             OptionSpec.builder("-V", "--version")
@@ -177,6 +180,24 @@ public final class Tidemark implements Runnable {
   @Override
   public void run() {
     spec.commandLine().usage(spec.commandLine().getOut());
+  }
+
+  /** Runs the command, unless an argument was damaged by decoding. */
+  private static int execute(CommandLine.ParseResult arguments) {
+    Charset charset =
+        Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8);
+    String damaged =
+        ArgumentText.firstDamaged(arguments.expandedArgs(), ArgumentText.RECEIVED, charset)
+            .orElse(null);
+    if (damaged == null) {
+      return new CommandLine.RunLast().execute(arguments);
+    }
+    PrintWriter err = arguments.commandSpec().commandLine().getErr();
+    err.println(
+        "the argument '%s' is not valid %s; convert it to UTF-8, and set LC_ALL=C.UTF-8"
+            .formatted(damaged, charset));
+    err.flush();
+    return CommandLine.ExitCode.USAGE;
   }
 
   /** Reports an unexpected exception, with the stack trace that a bug report needs. */

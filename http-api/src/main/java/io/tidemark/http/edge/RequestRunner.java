@@ -143,6 +143,7 @@ final class RequestRunner {
     try {
       Exchange admitted = authentication.admit(exchange);
       exchange.request().setAttribute(ATTRIBUTE, admitted);
+      TargetText.requireUtf8(exchange.request().getUri().toString());
       checkQuery(exchange.request());
       return handler.handle(admitted);
     } catch (ApiErrorException e) {

@@ -7,6 +7,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.DocumentChecks;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.edge.TargetText;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.openapi.QueryParameters;
@@ -193,7 +194,8 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     }
   }
 
-  private static Map<String, List<String>> parameters(String query) {
+  private static Map<String, List<String>> parameters(String query) throws ApiErrorException {
+    TargetText.requireUtf8(query);
     return QueryStringDecoder.builder()
         .hasPath(false)
         .semicolonIsNormalChar(true)

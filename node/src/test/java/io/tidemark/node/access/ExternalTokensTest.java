@@ -6,6 +6,8 @@ import static io.tidemark.node.issue.TestingNode.problem;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEException;
@@ -13,6 +15,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.MACSigner;
 import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import io.tidemark.access.Grant;
@@ -21,15 +24,19 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.node.access.jwt.SignedToken;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -192,5 +199,19 @@ final class ExternalTokensTest {
     issuer.status = 200;
     issuer.padding = " ".repeat(300_000);
     assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
+  }
+
+  @Test
+  void aSubjectMustBeValidUnicode() {
+    assertNull(withSubject("M\u00fcller", StandardCharsets.ISO_8859_1));
+    assertNull(withSubject("M\\ud800ller", StandardCharsets.UTF_8));
+    assertNotNull(withSubject("M\u00fcller", StandardCharsets.UTF_8));
+    assertNotNull(withSubject("M\ufffdller", StandardCharsets.UTF_8));
+  }
+
+  private static @Nullable SignedToken withSubject(String subject, Charset charset) {
+    byte[] claims = ("{\"sub\":\"" + subject + "\"}").getBytes(charset);
+    return SignedToken.parse(
+        Base64URL.encode("{\"alg\":\"RS256\"}") + "." + Base64URL.encode(claims) + ".c2ln");
   }
 }

@@ -7,7 +7,9 @@ import com.nimbusds.jose.jwk.AsymmetricJWK;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
+import java.util.Arrays;
 import java.util.Date;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +31,29 @@ public final class SignedToken {
   /**
    * Parses a token.
    *
-   * @return null if the text is not a signed JWT
+   * @return null if the text is not a signed JWT, or its issuer or subject is not valid Unicode
    */
   public static @Nullable SignedToken parse(String text) {
     try {
       SignedJWT jwt = SignedJWT.parse(text);
-      return new SignedToken(jwt, jwt.getJWTClaimsSet());
+      SignedToken token = new SignedToken(jwt, jwt.getJWTClaimsSet());
+      return token.isIntact(token.issuer()) && token.isIntact(token.subject()) ? token : null;
     } catch (ParseException _) {
       return null;
     }
+  }
+
+  /**
+   * Returns whether a claim survives decoding and storing. Invalid bytes are read as U+FFFD, and
+   * half of a surrogate pair is stored as a question mark, so two callers would become one
+   * principal.
+   */
+  private boolean isIntact(String claim) {
+    return StandardCharsets.UTF_8.newEncoder().canEncode(claim)
+        && (claim.indexOf('\ufffd') < 0
+            || Arrays.equals(
+                jwt.getPayload().toBytes(),
+                jwt.getPayload().toString().getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Returns the algorithm that the token claims; the verifier decides which ones it accepts. */
