@@ -24,8 +24,7 @@ final class LmdbLibrary {
     if (System.getProperty(PROPERTY) != null || System.getProperty(UNPACK_PROPERTY) != null) {
       return;
     }
-    String home = System.getProperty("tidemark.home");
-    Path unpacked = home == null ? null : Path.of(home, "native", fileName());
+    Path unpacked = NativeDirectory.find().map(found -> found.resolve(fileName())).orElse(null);
     if (unpacked != null && Files.isRegularFile(unpacked)) {
       System.setProperty(PROPERTY, unpacked.toAbsolutePath().toString());
     } else {

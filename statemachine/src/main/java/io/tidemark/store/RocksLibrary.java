@@ -54,8 +54,7 @@ final class RocksLibrary {
   private static Optional<String> findUnpacked() {
     String file = Environment.getJniLibraryFileName("rocksdbjni");
     return Stream.concat(
-            Stream.ofNullable(System.getProperty("tidemark.home"))
-                .map(home -> Path.of(home, "native")),
+            NativeDirectory.find().stream(),
             Stream.of(System.getProperty("java.library.path", "").split(File.pathSeparator, -1))
                 .filter(entry -> !entry.isEmpty())
                 .map(Path::of))
