@@ -1,7 +1,6 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.command.RejectionReason;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -9,16 +8,6 @@ import java.util.TreeSet;
 
 /** Counts how often each event happened, in one run or in a batch. Sorted by name. */
 final class Coverage {
-
-  /** The simulated clients use no series, dates, imports or holds; other tests do. */
-  private static final EnumSet<RejectionReason> OF_THE_REGISTER =
-      EnumSet.of(
-          RejectionReason.DATE_OUT_OF_ORDER,
-          RejectionReason.IMPORT_CONFLICT,
-          RejectionReason.NAMESPACE_HELD,
-          RejectionReason.REF_CONFLICT,
-          RejectionReason.REF_NOT_FOUND,
-          RejectionReason.SERIES_INVALID);
 
   private final Map<String, Long> counts = new TreeMap<>();
 
@@ -48,7 +37,7 @@ final class Coverage {
     for (Happening happening : Happening.values()) {
       wanted.saw(happening);
     }
-    for (RejectionReason reason : EnumSet.complementOf(OF_THE_REGISTER)) {
+    for (RejectionReason reason : RejectionReason.values()) {
       wanted.refused(reason);
     }
     for (Service service : Service.values()) {

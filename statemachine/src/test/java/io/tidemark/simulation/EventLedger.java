@@ -24,6 +24,11 @@ final class EventLedger {
 
   private EventHead last = EventHead.NOTHING;
 
+  /** A restored cluster continues the events of its backup. */
+  void beginAt(EventHead head) {
+    last = head;
+  }
+
   /** Checks that the events of an entry describe what its commands did, in order. */
   void checkChain(List<Reply> replies, SimulatedStore after) {
     EventHead head = EventHead.of(after);

@@ -52,8 +52,20 @@ enum Invariant {
   KEYS_COUNTED,
   /** A retried idempotent request gets its original result. */
   REQUEST_ANSWERED_ALIKE,
-  /** A document keeps the first number assigned to it. */
+  /**
+   * A document keeps the first number assigned to it, also when cancelled, until its retention has
+   * passed.
+   */
   DOCUMENT_HAS_ONE_NUMBER,
+  /**
+   * A document never gets a number that another one has had, whether from this cluster, from the
+   * one before a restore, or from a system that it imported from or continued after.
+   */
+  NUMBER_HAS_ONE_DOCUMENT,
+  /** A namespace that a restore holds numbers nothing until it is resumed, and then it does. */
+  HELD_UNTIL_RESUMED,
+  /** On a chronological line, a new number is dated no earlier than any before it. */
+  DATES_IN_ORDER,
   /**
    * A finished transaction keeps its state and its numbers, except that a committed one can be
    * cancelled.

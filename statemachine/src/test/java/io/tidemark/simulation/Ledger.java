@@ -21,6 +21,7 @@ import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EventHead;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
@@ -56,6 +57,7 @@ final class Ledger {
   private final AccessLedger access;
   private final IssuerLedger issuers;
   private final DocumentLedger documents;
+  private final RegisterLedger register;
   private final AttemptLedger attempts = new AttemptLedger();
   private final LeaseLedger leases = new LeaseLedger();
   private final EventLedger events = new EventLedger();
@@ -81,9 +83,17 @@ final class Ledger {
     this.access = new AccessLedger(coverage);
     this.issuers = new IssuerLedger(scenario, coverage, scheduler);
     this.documents = new DocumentLedger(coverage, lines);
+    this.register = new RegisterLedger(coverage);
     this.compensations = new CompensationLedger(coverage);
     this.times =
         new TimeLedger(coverage, scenario.mutant() != Mutant.SUPERSEDED_NOT_FENCED_NOR_WATCHED);
+  }
+
+  /** Records that the cluster starts with these rows, which were restored from a backup. */
+  void restoredFrom(LostCluster old, SimulatedStore rows) {
+    times.beginAt(LostCluster.TIME_MILLIS);
+    events.beginAt(EventHead.of(rows));
+    register.restoredFrom(old);
   }
 
   /**
@@ -116,6 +126,7 @@ final class Ledger {
           access.checkRows(after);
         }
         documents.checkRows(after, after.cluster().replicatedTimeMillis());
+        register.applied(after);
         events.checkChain(replies, after);
         compensations.checkRows(after);
         issuers.applied(after);
@@ -230,6 +241,9 @@ final class Ledger {
 
   private void checkReply(Envelope envelope, Reply reply, SimulatedStore after) {
     times.passed(envelope, reply);
+    if (register.decided(envelope.command(), reply)) {
+      return;
+    }
     if (CompositeCommands.isComposed(envelope)) {
       coverage.saw(
           reply.outcome() instanceof Outcome.Rejected
@@ -291,6 +305,7 @@ final class Ledger {
       case NamespaceOutcome.NamespacePut put -> {
         checkNumber(put.namespace());
         ruleIs(put.namespace());
+        register.ruleIs(put.namespace());
         SequenceRule sequence = put.namespace().rule().sequence();
         lateMillis.put(put.namespace().number(), sequence == null ? 0L : sequence.lateMillis());
         coverage.saw(Happening.NAMESPACE_CHANGED);

@@ -73,6 +73,14 @@ enum Mutant {
   STALE_ATTEMPT_ACCEPTED(BrokenAttempts.ACCEPTS_ANY_ATTEMPT, Invariant.STALE_ATTEMPT_REFUSED),
   /** See {@link BrokenCore#RECORDS_NO_GAP}. */
   GAP_NOT_EXPLAINED(BrokenCore.RECORDS_NO_GAP, Invariant.EVERY_VALUE_ACCOUNTED_FOR),
+  /** See {@link BrokenRegister#FORGETS_CONTINUE}. */
+  CONTINUE_FORGOTTEN(BrokenRegister.FORGETS_CONTINUE, Invariant.NUMBER_HAS_ONE_DOCUMENT),
+  /** See {@link BrokenRegister#IGNORES_HOLDS}. */
+  HOLD_IGNORED(BrokenRegister.IGNORES_HOLDS, Invariant.HELD_UNTIL_RESUMED),
+  /** See {@link BrokenRegister#IGNORES_DATES}. */
+  DATE_IGNORED(BrokenRegister.IGNORES_DATES, Invariant.DATES_IN_ORDER),
+  /** A restore skips one value less than the lost cluster issued after the backup. */
+  RESTORE_SKIPS_TOO_FEW(Invariant.NUMBER_HAS_ONE_DOCUMENT),
   /** See {@link BrokenCore#ENDS_LEASES_EARLY}. */
   LEASE_ENDED_EARLY(BrokenCore.ENDS_LEASES_EARLY, Invariant.LEASE_HELD_BY_ONE),
   /** See {@link BrokenCore#REUSES_POOL_NUMBERS}. */

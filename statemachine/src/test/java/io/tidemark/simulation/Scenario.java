@@ -20,6 +20,8 @@ import java.util.List;
  * @param firstIncarnation the number that the first process gets
  * @param issuers how many machines run issuer nodes
  * @param hurried whether all clocks keep stepping ahead together, so that issuers' leases run out
+ * @param register whether clients use the register
+ * @param restored whether the cluster starts from the backup of a {@link LostCluster}
  */
 record Scenario(
     Mutant mutant,
@@ -35,13 +37,16 @@ record Scenario(
     long rowsMax,
     long firstIncarnation,
     int issuers,
-    boolean hurried) {
+    boolean hurried,
+    boolean register,
+    boolean restored) {
 
   /** Generates a random scenario. Most are far from any limit, but a few start close to one. */
   static Scenario random(Chance chance, Mutant mutant) {
     boolean crowded = chance.percent(6);
     boolean oldCluster = chance.percent(4);
     int issuers = chance.percent(30) ? chance.between(1, 2) : 0;
+    boolean register = chance.percent(40);
     return new Scenario(
         mutant,
         chance.oneOf(List.of(3, 3, 5)),
@@ -56,7 +61,9 @@ record Scenario(
         crowded ? chance.between(20, 120) : ClusterRecord.ROWS_MAX_DEFAULT,
         oldCluster ? IncarnationNumber.MAX - chance.between(3, 12) : 1,
         issuers,
-        issuers > 0 && chance.percent(30));
+        issuers > 0 && chance.percent(30),
+        register,
+        register && chance.percent(50));
   }
 
   /** Whether processes can be registered for as long as the run lasts. */

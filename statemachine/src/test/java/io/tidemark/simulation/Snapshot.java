@@ -2,6 +2,7 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.value.LogPosition;
 
 /**
  * A copy of a replica's rows on its disk.
@@ -36,6 +37,30 @@ record Snapshot(long index, SimulatedStore rows) {
                   begun.secret(),
                   begun.lineage()));
         });
+    return new Snapshot(begunIndex(rows), rows);
+  }
+
+  /** What every member of a restored cluster starts from. Here its log begins like a new one's. */
+  static Snapshot restored(SimulatedStore rows) {
+    ClusterRecord restored = rows.cluster();
+    ClusterRecord rewound =
+        new ClusterRecord(
+            restored.clusterId(),
+            restored.epoch(),
+            restored.featureLevel(),
+            LogPosition.NOTHING,
+            restored.replicatedTimeMillis(),
+            restored.nextIncarnation(),
+            restored.nextNamespaceNumber(),
+            restored.rows(),
+            restored.rowsMax(),
+            restored.members(),
+            restored.clockMillis(),
+            restored.current(),
+            restored.secret(),
+            restored.lineage(),
+            restored.floor());
+    rows.writeOnly(tables -> tables.putCluster(rewound));
     return new Snapshot(begunIndex(rows), rows);
   }
 

@@ -53,6 +53,11 @@ final class TimeLedger {
     return replicatedTimeMillis;
   }
 
+  /** A restored cluster begins at the replicated time of its backup. */
+  void beginAt(long millis) {
+    replicatedTimeMillis = millis;
+  }
+
   void membersAre(Set<NodeName> voting, Set<NodeName> listening) {
     voters = Set.copyOf(voting);
     current.keySet().removeIf(node -> !voting.contains(node) && !listening.contains(node));

@@ -52,6 +52,7 @@ final class Workload {
   private final AccessWorkload accessWorkload;
   private final DocumentWorkload documentWorkload;
   private final CompensationWorkload compensationWorkload;
+  private final RegisterWorkload registerWorkload;
   private boolean quiet;
 
   Workload(World world) {
@@ -60,6 +61,7 @@ final class Workload {
     this.accessWorkload = new AccessWorkload(chance);
     this.compensationWorkload = new CompensationWorkload(chance);
     this.documentWorkload = new DocumentWorkload(chance, compensationWorkload);
+    this.registerWorkload = new RegisterWorkload(chance, world.books);
   }
 
   /** The only line of a namespace without periods. */
@@ -142,6 +144,9 @@ final class Workload {
         }
         if (!quiet && chance.percent(40)) {
           compensationWorkload.operate(process);
+        }
+        if (!quiet && world.scenario.register() && chance.percent(70)) {
+          registerWorkload.operate(process);
         }
       }
     }

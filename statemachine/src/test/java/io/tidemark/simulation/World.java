@@ -29,6 +29,9 @@ final class World {
 
   final RaftGroup raft;
 
+  /** The documents that a restore has lost. */
+  final List<LostCluster.Issued> books = new ArrayList<>();
+
   World(Scenario scenario, Chance chance, @Nullable PrintStream out) {
     this.scenario = scenario;
     this.chance = chance;
@@ -38,6 +41,12 @@ final class World {
     this.network = new Network(this);
     this.raft = new RaftGroup(this);
     Snapshot genesis = Snapshot.genesis(scenario);
+    if (scenario.restored()) {
+      LostCluster old = new LostCluster(genesis, chance);
+      genesis = Snapshot.restored(old.restored(scenario.mutant()));
+      books.addAll(old.lost());
+      ledger.restoredFrom(old, genesis.rows());
+    }
     for (int i = 1; i <= scenario.members(); i++) {
       members.add(new Member(this, new NodeName("n" + i), genesis));
     }

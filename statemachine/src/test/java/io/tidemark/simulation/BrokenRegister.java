@@ -1,0 +1,77 @@
+package io.tidemark.simulation;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.state.Table;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Cores that each lack one rule of the register. */
+final class BrokenRegister {
+
+  private BrokenRegister() {}
+
+  /** Acknowledges a {@code continue}, but leaves the mark of an existing line where it was. */
+  static final Decider FORGETS_CONTINUE =
+      (tables, position, entry) -> {
+        Map<LineKey, LineRecord> before =
+            hasOnly(entry, LineCommand.SkipValues.class) ? lines(tables) : Map.of();
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        before.forEach(tables.table(LineRecord.TABLE)::put);
+        return replies;
+      };
+
+  /** Numbers documents of a held namespace. */
+  static final Decider IGNORES_HOLDS =
+      (tables, position, entry) -> {
+        NamespaceKey bills = new NamespaceKey(TenantId.DEFAULT, RegisterNamespace.BILLS.id());
+        Table<NamespaceKey, ResumeRecord> resumes = tables.table(ResumeRecord.TABLE);
+        if (!hasOnly(entry, IdempotentCommand.BindRef.class) || resumes.get(bills) != null) {
+          return Decider.REAL.apply(tables, position, entry);
+        }
+        resumes.put(bills, new ResumeRecord(List.of(tables.cluster().epoch())));
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        resumes.delete(bills);
+        return replies;
+      };
+
+  /** Doesn't compare a document's date with that of the last one. */
+  static final Decider IGNORES_DATES =
+      (tables, position, entry) -> {
+        if (hasOnly(entry, IdempotentCommand.BindRef.class)) {
+          lines(tables)
+              .forEach((key, line) -> tables.table(LineRecord.TABLE).put(key, undated(line)));
+        }
+        return Decider.REAL.apply(tables, position, entry);
+      };
+
+  private static boolean hasOnly(Entry entry, Class<? extends Command> type) {
+    return entry.envelopes().stream().allMatch(envelope -> type.isInstance(envelope.command()));
+  }
+
+  private static Map<LineKey, LineRecord> lines(Tables tables) {
+    Map<LineKey, LineRecord> lines = new TreeMap<>();
+    tables.table(LineRecord.TABLE).scanAll((key, line) -> lines.put(key, line) == null);
+    return lines;
+  }
+
+  private static LineRecord undated(LineRecord line) {
+    return new LineRecord(
+        line.highWaterMark(),
+        line.reservedTotal(),
+        line.rangesKept(),
+        line.raiseNonce(),
+        line.raiseIncarnation(),
+        line.period());
+  }
+}
