@@ -64,8 +64,8 @@ class SimulationTest {
 
   /**
    * Regression seeds. They cover releases and extensions that arrived after a later claim, raises
-   * that were mistaken for a retry of another node's raise, and a line whose first range made the
-   * state nearly full.
+   * that were mistaken for a retry of another node's raise, a line whose first range made the state
+   * nearly full, and an import that took a lost mark for a line that had not begun.
    */
   @ParameterizedTest
   @ValueSource(
@@ -77,7 +77,8 @@ class SimulationTest {
         484,
         37_113_722_711_116L,
         37_113_722_712_041L,
-        51_964_672_344_278L
+        51_964_672_344_278L,
+        197_336_029_561_879L
       })
   void regressionSeedsBreakNoInvariant(long seed) {
     Run.of(seed, Mutant.NONE).failure().ifPresent(failure -> fail(failure));

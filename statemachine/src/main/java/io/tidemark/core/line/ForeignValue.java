@@ -52,7 +52,7 @@ public record ForeignValue(
   /** Returns whether this cluster has given the value to no document and to no transaction. */
   public boolean isFree(View view, NamespaceRecord namespace) {
     LineKey key = Lines.key(view, namespace, details.series(), label);
-    LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
+    LineRecord line = key == null ? null : LineRules.stored(view, key, namespace);
     return key == null
         || line == null
         || value >= line.highWaterMark()

@@ -10,6 +10,7 @@ import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -236,13 +237,17 @@ public final class LineRules {
    */
   static @Nullable LineRecord stored(
       Transition transition, LineKey key, NamespaceRecord namespace) {
-    LineRecord line = transition.view().table(LineRecord.TABLE).get(key);
+    return stored(transition.view(), key, namespace);
+  }
+
+  static @Nullable LineRecord stored(View view, LineKey key, NamespaceRecord namespace) {
+    LineRecord line = view.table(LineRecord.TABLE).get(key);
     boolean begun =
         namespace.reserved()
             && key.label().equals(PeriodLabel.NONE)
             && !hasPeriods(namespace)
             && !Lines.areBySeries(namespace);
-    if (line == null && (begun || RangeHistory.isKept(transition.view(), key))) {
+    if (line == null && (begun || RangeHistory.isKept(view, key))) {
       throw new BrokenInvariantException(
           "%s has issued values, but its high-water mark is missing".formatted(key));
     }
