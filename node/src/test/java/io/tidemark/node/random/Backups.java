@@ -1,0 +1,194 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.state.Store;
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.snapshot.SnapshotFile;
+import io.tidemark.snapshot.StateHash;
+import io.tidemark.store.MemoryStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The backups of a run, and their restores with bounds that are true but have nothing to spare. */
+final class Backups {
+  private static final long INCARNATIONS_MAX = 1_000;
+
+  private record Backup(Path file, Ledger.Copy ledger, Map<LineKey, Long> marks) {}
+
+  /** Aborts the transaction of a trial restore. */
+  private static final class TrialOver extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    TrialOver() {
+      super(null, null, false, false);
+    }
+  }
+
+  private final Path directory;
+  private @Nullable Backup latest;
+
+  Backups(Path directory) {
+    this.directory = directory;
+  }
+
+  void take(Cluster cluster) {
+    Map<LineKey, Long> marks = new HashMap<>();
+    cluster
+        .log()
+        .read(view -> rows(view, LineRecord.TABLE))
+        .forEach((key, line) -> marks.put(key, line.highWaterMark()));
+    latest = new Backup(write(cluster, "backup"), cluster.ledger.copy(), marks);
+  }
+
+  /**
+   * Restores the latest backup, or else one of this moment. A backup is restored only once.
+   *
+   * @param ownBounds the namespaces that get a bound of their own
+   */
+  Restoration restore(Cluster cluster, List<NamespaceKey> ownBounds, List<NamespacePattern> holds) {
+    if (latest == null) {
+      take(cluster);
+    }
+    Backup backup = Objects.requireNonNull(latest);
+    latest = null;
+    Map<NamespaceKey, Long> advanced = cluster.log().read(view -> advancedSince(backup, view));
+    List<RestoreHistory.Bound> bounds =
+        ownBounds.stream()
+            .map(key -> new RestoreHistory.Bound(patternOf(key), advanced.getOrDefault(key, 0L)))
+            .toList();
+    ownBounds.forEach(advanced::remove);
+    long values = advanced.values().stream().max(Long::compare).orElse(0L);
+    Restoration restoration = restoration(cluster, values, bounds, holds);
+
+    Store store = cluster.emptyStore();
+    try {
+      SnapshotFile.load(backup.file(), store);
+      store.writeOnly(restoration::applyTo);
+    } catch (RuntimeException e) {
+      store.close();
+      throw e;
+    }
+    cluster.ledger.restore(backup.ledger());
+    cluster.clock.set(restoration.restoredMillis());
+    cluster.replaceBy(store);
+    return restoration;
+  }
+
+  /** Restores the present state in place, and discards the result. */
+  void checkRestores(Cluster cluster) {
+    Restoration restoration = restoration(cluster, 3, List.of(), List.of());
+    try {
+      cluster
+          .log()
+          .store()
+          .writeOnly(
+              tables -> {
+                restoration.applyTo(tables);
+                throw new TrialOver();
+              });
+    } catch (TrialOver _) {
+      // The restore got to its end.
+    }
+  }
+
+  /** Checks that the file of a backup holds the present state. */
+  void checkFile(Cluster cluster) {
+    try (Store loaded = new MemoryStore()) {
+      SnapshotFile.load(write(cluster, "check"), loaded);
+      if (!loaded.read(StateHash::of).equals(cluster.log().read(StateHash::of))) {
+        throw new Violation("a backup holds the state", "the hashes differ");
+      }
+    }
+  }
+
+  static NamespacePattern patternOf(NamespaceKey key) {
+    return NamespacePattern.parse(key.tenant() + "/" + key.name()).orElseThrow();
+  }
+
+  private static Restoration restoration(
+      Cluster cluster,
+      long values,
+      List<RestoreHistory.Bound> bounds,
+      List<NamespacePattern> holds) {
+    long epoch = cluster.log().read(View::cluster).epoch() + 1;
+    return new Restoration(
+            new UUID(0, epoch).toString(),
+            values,
+            INCARNATIONS_MAX,
+            cluster.clock.latestMillis(),
+            0,
+            Cluster.ROOT)
+        .withNamespaceBounds(bounds, holds)
+        .withEarly(cluster.log().read(Backups::longestEarly));
+  }
+
+  private Path write(Cluster cluster, String name) {
+    try {
+      Path file = Files.createDirectories(directory).resolve(name);
+      cluster.log().read(view -> SnapshotFile.write(view, file));
+      return file;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns, for each sequence, the most values that one of its lines has advanced. */
+  private static Map<NamespaceKey, Long> advancedSince(Backup backup, View view) {
+    Map<Long, NamespaceRecord> owners = new HashMap<>();
+    rows(view, NamespaceRecord.TABLE).values().forEach(owner -> owners.put(owner.number(), owner));
+    rows(view, SeriesRecord.TABLE)
+        .forEach(
+            (key, series) ->
+                owners.put(
+                    series.number(), Objects.requireNonNull(owners.get(key.namespaceNumber()))));
+    Map<NamespaceKey, Long> advanced = new HashMap<>();
+    rows(view, LineRecord.TABLE)
+        .forEach(
+            (key, line) -> {
+              NamespaceRecord owner = Objects.requireNonNull(owners.get(key.namespaceNumber()));
+              SequenceRule rule = Objects.requireNonNull(owner.rule().sequence());
+              long from = backup.marks().getOrDefault(key, rule.start());
+              advanced.merge(owner.key(), (line.highWaterMark() - from) / rule.step(), Math::max);
+            });
+    return advanced;
+  }
+
+  private static long longestEarly(View view) {
+    return rows(view, NamespaceRecord.TABLE).values().stream()
+        .flatMap(namespace -> Stream.ofNullable(namespace.rule().sequence()))
+        .mapToLong(rule -> rule.numbering().earlyMillis())
+        .max()
+        .orElse(0);
+  }
+
+  static <K extends Comparable<? super K>, V> SortedMap<K, V> rows(View view, TableId<K, V> table) {
+    SortedMap<K, V> rows = new TreeMap<>();
+    view.table(table)
+        .scanAll(
+            (key, row) -> {
+              rows.put(key, row);
+              return true;
+            });
+    return rows;
+  }
+}

@@ -1,0 +1,111 @@
+package io.tidemark.node.random;
+
+import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.Principal;
+import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.service.Imports;
+import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.Transactions;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Sends requests to one node, and writes each into the trace with its result.
+ *
+ * @param prefix begins its lines in the trace
+ */
+record Client(Cluster cluster, NodeName nodeName, String prefix) {
+  /** A user of an external token, whom events name by a pseudonym. */
+  static final Principal PERSON = Principal.ofToken("login", "ann");
+
+  ServedNode node() {
+    return cluster.node(nodeName);
+  }
+
+  Ledger ledger() {
+    return cluster.ledger;
+  }
+
+  /** Returns a client of the second node, whose requests are overtaken. */
+  Client ofListener() {
+    return new Client(cluster, EncodedLog.LISTENER, "(on n2, begun before the line above) ");
+  }
+
+  /** Returns the context of a request with a root key. */
+  RequestContext context(TenantId tenant) {
+    List<KeyId> roots = cluster.log().read(view -> AccessRecord.of(view).roots());
+    return context(tenant, Principal.of(roots.isEmpty() ? Cluster.ROOT.id() : roots.getFirst()));
+  }
+
+  RequestContext context(TenantId tenant, Principal principal) {
+    return new RequestContext(
+        new Caller(principal, tenant, Grants.ROOT, true, "", "", IdQuota.UNLIMITED), "request");
+  }
+
+  /**
+   * Sends a request, unless its tenant doesn't exist, which authentication would notice.
+   *
+   * @return empty if the request failed
+   */
+  <T> Optional<T> send(TenantId tenant, String text, Function<RequestContext, Result<T>> request) {
+    if (cluster.log().read(view -> TenantRecord.of(view, tenant) == null)) {
+      return Optional.empty();
+    }
+    String answer = "threw";
+    try {
+      cluster.clock.requestBegins();
+      Result<T> result = request.apply(context(tenant));
+      cluster.log().settle();
+      answer = describe(result);
+      return result instanceof Result.Success<T>(T value) ? Optional.of(value) : Optional.empty();
+    } finally {
+      String where = tenant.equals(TenantId.DEFAULT) ? "" : "in " + tenant + ": ";
+      note(where + text + " -> " + answer);
+    }
+  }
+
+  /** Proposes one of the commands that a node proposes by itself. */
+  void propose(Command command) {
+    propose(RequestContext.ofNode(), command);
+  }
+
+  void propose(RequestContext context, Command command) {
+    send(
+        context.tenant(),
+        command.toString(),
+        _ ->
+            node().proposer.propose(command, context).join()
+                    instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)
+                ? Result.failure(Problem.of(rejected))
+                : Result.of(true));
+  }
+
+  void note(String line) {
+    cluster.note(prefix + line);
+  }
+
+  private static String describe(Result<?> result) {
+    return switch (result) {
+      case Result.Failure<?>(Problem problem) -> problem.code().name().toLowerCase(Locale.ROOT);
+      case Result.Success<?>(IssuedIds ids) -> ids.ids() + (ids.replayed() ? " again" : "");
+      case Result.Success<?>(Transactions.TransactionStatus status) ->
+          status.state() + " " + status.numbers().stream().map(Transactions.Numbers::ids).toList();
+      case Result.Success<?>(Imports.Imported imported) -> imported.imported() + " new";
+      case Result.Success<?> _ -> "ok";
+    };
+  }
+}

@@ -1,0 +1,100 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
+import org.jspecify.annotations.Nullable;
+
+/** Steps that request IDs, and cancel or erase their documents. */
+final class IssueSteps {
+  private IssueSteps() {}
+
+  static Step plain(Dice dice) {
+    return generate(dice, 1 + dice.below(3), null);
+  }
+
+  /** Requests IDs often enough for the node to reserve in advance. */
+  static Step burst(Dice dice) {
+    Step once = generate(dice, 1, null);
+    return client -> {
+      for (int i = 0; i < 7; i++) {
+        once.run(client);
+      }
+    };
+  }
+
+  static Step byRef(Dice dice) {
+    return generate(dice, 1, new Idempotency.ByRef(dice.ref()));
+  }
+
+  static Step byKey(Dice dice) {
+    return generate(dice, dice.pick(1, 1, 2), new Idempotency.ByKey("k" + dice.below(6)));
+  }
+
+  static Step cancel(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    String ref = dice.ref();
+    return client ->
+        client.send(
+            key.tenant(),
+            "cancel %s ref=%s".formatted(key.name(), ref),
+            context -> client.node().documents.cancel(context, key.name(), ref, "a mistake"));
+  }
+
+  static Step erase(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    String ref = dice.ref();
+    return client ->
+        client.send(
+            key.tenant(),
+            "erase %s ref=%s".formatted(key.name(), ref),
+            context -> client.node().documents.erase(context, key.name(), ref));
+  }
+
+  private static Step generate(Dice dice, int count, @Nullable Idempotency idempotency) {
+    NamespaceKey key = dice.namespace();
+    Particulars particulars = Particulars.of(dice);
+    boolean byPerson = !(idempotency instanceof Idempotency.ByKey) && dice.percent(30);
+    Ledger.Owner owner =
+        switch (idempotency) {
+          case Idempotency.ByRef(String ref) -> new Ledger.Owner(ref, "", "ref");
+          case Idempotency.ByKey(String name) -> new Ledger.Owner("", "", "key=" + name);
+          case null -> new Ledger.Owner("", "", "count=" + count);
+        };
+    String asked = owner.ref().isEmpty() ? owner.request() : "ref=" + owner.ref();
+    return client -> {
+      Cluster cluster = client.cluster();
+      long beforeMillis = cluster.replicatedMillis();
+      client
+          .send(
+              key.tenant(),
+              "generate %s %s%s".formatted(key.name(), asked, particulars.describe(cluster, key)),
+              context -> {
+                IssueRequest request =
+                    new IssueRequest(
+                        byPerson ? client.context(key.tenant(), Client.PERSON) : context,
+                        new IssueRequest.Source.OfNamespace(key.name()),
+                        count,
+                        particulars.dateIn(cluster, key),
+                        idempotency,
+                        particulars.seriesIn(cluster, key));
+                return client.node().namespaces.explained(request, client.node().issue(request));
+              })
+          .ifPresent(issued -> record(cluster, key, issued, owner, beforeMillis));
+    };
+  }
+
+  private static void record(
+      Cluster cluster, NamespaceKey key, IssuedIds issued, Ledger.Owner owner, long sinceMillis) {
+    NamespaceRecord namespace = cluster.issuing(key);
+    for (String id : issued.ids()) {
+      cluster.ledger.acknowledge(namespace, id, owner, !issued.replayed());
+      if (!owner.ref().isEmpty()) {
+        cluster.ledger.bind(
+            new Ledger.Ref(key, owner.ref()), id, issued.replayed() ? 0 : sinceMillis);
+      }
+    }
+  }
+}

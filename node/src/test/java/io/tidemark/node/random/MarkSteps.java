@@ -1,0 +1,192 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.service.DocumentDate;
+import io.tidemark.node.service.Imports;
+import io.tidemark.node.service.Marks;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.period.Period;
+import io.tidemark.template.PrintedId;
+import io.tidemark.template.Template;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.stream.LongStream;
+
+/** Steps that tell the cluster of numbers from elsewhere: raise, continue, import and resume. */
+final class MarkSteps {
+  private MarkSteps() {}
+
+  static Step raise(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    Particulars particulars = Particulars.of(dice);
+    long to = value(dice);
+    String reason = dice.pick("", "spoiled forms");
+    String idempotencyKey = dice.percent(25) ? "k" + dice.below(2) : null;
+    return client -> {
+      Cluster cluster = client.cluster();
+      Optional<String> period =
+          cluster.sequence(key).map(rule -> particulars.period(cluster, rule)).map(Period::label);
+      Marks.Raise raise = new Marks.Raise(period, particulars.seriesIn(cluster, key), to, reason);
+      client.send(
+          key.tenant(),
+          "raise %s %s key=%s".formatted(key.name(), raise, idempotencyKey),
+          context -> client.node().marks.raise(context, key.name(), raise, idempotencyKey));
+    };
+  }
+
+  /** Continues after an ID, often the one just before the start, which moves no mark. */
+  static Step continueAfter(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    Particulars particulars = Particulars.of(dice);
+    boolean beforeStart = dice.percent(40);
+    long chosen = value(dice);
+    return client -> {
+      NamespaceRecord namespace = client.cluster().namespace(key).orElse(null);
+      SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+      if (namespace == null || rule == null) {
+        return;
+      }
+      long last = beforeStart ? Math.max(0, rule.start() - 1) : chosen;
+      List<String> ids =
+          LongStream.rangeClosed(0, last)
+              .mapToObj(value -> particulars.print(client, key, rule, value))
+              .toList();
+      client
+          .send(
+              key.tenant(),
+              "continue %s after %s".formatted(key.name(), ids.getLast()),
+              context -> client.node().marks.continueAfter(context, key.name(), ids.getLast(), ""))
+          .ifPresent(_ -> ids.forEach(id -> client.ledger().external(namespace, id)));
+    };
+  }
+
+  /** Imports made-up documents. */
+  static Step importNew(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    List<BiFunction<Client, SequenceRule, Imports.Row>> rows = new ArrayList<>();
+    for (int count = dice.pick(1, 1, 1, 2, 3); count > 0; count--) {
+      Particulars particulars = Particulars.of(dice);
+      long value = value(dice);
+      String ref = dice.percent(70) ? dice.ref() : "";
+      String transaction = dice.percent(25) ? dice.transaction() : "";
+      ImportRow.State state = dice.pick(ImportRow.State.values());
+      rows.add(
+          (client, rule) -> {
+            DocumentDate date = particulars.dateIn(client.cluster(), key);
+            String id = particulars.print(client, key, rule, rule.alignUp(value));
+            return new Imports.Row(id, ref, Objects.toString(date, ""), state, transaction);
+          });
+    }
+    boolean dryRun = dice.percent(5);
+    return client ->
+        client
+            .cluster()
+            .sequence(key)
+            .map(rule -> rows.stream().map(row -> row.apply(client, rule)).toList())
+            .ifPresent(made -> send(client, key, made, dryRun));
+  }
+
+  /** Imports an ID that the cluster has issued, or lost in a restore, for its owner or another. */
+  static Step importKnown(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    int choice = dice.below(1_000);
+    boolean prefersLost = dice.percent(70);
+    String otherRef = dice.percent(30) ? dice.ref() : null;
+    return client -> {
+      List<Ledger.Claim> claims = client.ledger().claims(key, Ledger.Status.LOST);
+      if (claims.isEmpty() || !prefersLost) {
+        claims = client.ledger().claims(key, Ledger.Status.ACKNOWLEDGED);
+      }
+      if (!claims.isEmpty()) {
+        Ledger.Claim claim = claims.get(choice % claims.size());
+        String ref = Objects.requireNonNullElse(otherRef, claim.owner().ref());
+        Imports.Row row =
+            new Imports.Row(
+                claim.id(), ref, "", ImportRow.State.UNSTATED, claim.owner().transaction());
+        send(client, key, List.of(row), false);
+      }
+    };
+  }
+
+  private static void send(
+      Client client, NamespaceKey key, List<Imports.Row> rows, boolean dryRun) {
+    long beforeMillis = client.cluster().replicatedMillis();
+    Imports.Imported result =
+        client
+            .send(
+                key.tenant(),
+                "import %s %s%s".formatted(key.name(), rows, dryRun ? " dry_run" : ""),
+                context -> client.node().imports.importDocuments(context, key.name(), rows, dryRun))
+            .orElse(null);
+    // The response doesn't say which rows were new, unless all were.
+    if (result == null || dryRun || result.imported() < rows.size()) {
+      return;
+    }
+    NamespaceRecord namespace = client.cluster().namespace(key).orElseThrow();
+    for (int i = 0; i < rows.size(); i++) {
+      Imports.Row row = rows.get(i);
+      String id = result.places().get(i).id();
+      client.ledger().imported(namespace, id, new Ledger.Owner(row.ref(), row.transaction(), ""));
+      if (!row.ref().isEmpty()) {
+        client.ledger().bind(new Ledger.Ref(key, row.ref()), id, beforeMillis);
+      }
+    }
+  }
+
+  /** Ends a hold as an honest operator does: with the last lost ID of each line. */
+  static Step resume(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    return client -> {
+      NamespaceRecord namespace = client.cluster().namespace(key).orElse(null);
+      if (namespace == null || !namespace.isGapless()) {
+        return;
+      }
+      Marks marks = client.node().marks;
+      List<String> after = new ArrayList<>(lastLostIds(client.ledger(), namespace));
+      after.removeIf(
+          id ->
+              marks.resume(client.context(key.tenant()), key.name(), List.of(id), true)
+                      instanceof Result.Failure<?>(Problem problem)
+                  && problem.code() == Problem.Code.MARK_NOT_RAISED);
+      client
+          .send(
+              key.tenant(),
+              "resume %s after %s".formatted(key.name(), after),
+              context -> marks.resume(context, key.name(), after, false))
+          .ifPresent(_ -> client.ledger().forgetLostUnderOtherRules(namespace));
+    };
+  }
+
+  private static List<String> lastLostIds(Ledger ledger, NamespaceRecord namespace) {
+    SequenceRule rule = Objects.requireNonNull(namespace.rule().sequence());
+    Template template = rule.compiled();
+    Map<String, TreeMap<Long, String>> lines = new TreeMap<>();
+    for (Ledger.Claim claim : ledger.claims(namespace.key(), Ledger.Status.LOST)) {
+      Optional<PrintedId> printed = template == null ? Optional.empty() : template.read(claim.id());
+      // An imported ID may have a former template, and then counts as one of another rule.
+      if (claim.isOfSameRule(namespace.rule()) && (template == null || printed.isPresent())) {
+        long value = printed.map(PrintedId::number).orElseGet(() -> Long.parseLong(claim.id()));
+        String line =
+            printed.flatMap(PrintedId::period).map(Period::label).orElse("")
+                + printed.flatMap(PrintedId::series).filter(_ -> rule.hasSeriesLines()).orElse("");
+        if (value == rule.alignUp(value) || (template != null && template.isOpaque())) {
+          lines.computeIfAbsent(line, _ -> new TreeMap<>()).put(value, claim.id());
+        }
+      }
+    }
+    return lines.values().stream().map(ids -> ids.lastEntry().getValue()).toList();
+  }
+
+  private static long value(Dice dice) {
+    return dice.pick(0, 1, 1, 2, 2, 3, 3, 4, 5, 7, 8, 9, 10, 12, 20);
+  }
+}

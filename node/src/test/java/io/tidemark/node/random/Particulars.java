@@ -1,0 +1,75 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.service.DocumentDate;
+import io.tidemark.period.Period;
+import io.tidemark.period.Reset;
+import io.tidemark.template.Template;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The series and the date of a document. They are left out where the namespace's rule has no use
+ * for them, except in a few careless requests.
+ *
+ * @param offset how far the date is from now
+ */
+record Particulars(String series, Duration offset, boolean dated, boolean careless) {
+  static Particulars of(Dice dice) {
+    return new Particulars(dice.series(), dice.dateOffset(), dice.percent(35), dice.percent(3));
+  }
+
+  String seriesIn(Cluster cluster, NamespaceKey key) {
+    boolean isPrinted = cluster.sequence(key).filter(SequenceRule::hasSeries).isPresent();
+    return isPrinted != careless ? series : "";
+  }
+
+  @Nullable DocumentDate dateIn(Cluster cluster, NamespaceKey key) {
+    Optional<SequenceRule> rule = cluster.sequence(key);
+    boolean isUsed = rule.filter(of -> of.reset() != Reset.NONE || of.needsDate()).isPresent();
+    return dated && (isUsed || careless) ? date(cluster, rule.orElse(SequenceRule.DEFAULT)) : null;
+  }
+
+  /** Returns the period of the date, or null if the rule never resets. */
+  @Nullable Period period(Cluster cluster, SequenceRule rule) {
+    DocumentDate date = date(cluster, rule);
+    return rule.reset() == Reset.NONE
+        ? null
+        : rule.recurrence().periodOf(date.day(), date.hour().orElse(0));
+  }
+
+  /** Returns the ID that another system with this rule would have printed for a value. */
+  String print(Client client, NamespaceKey key, SequenceRule rule, long value) {
+    Template template = rule.compiled();
+    return client
+        .node()
+        .printing
+        .of(key.tenant(), key.name(), rule)
+        .with(new DocumentDetails(series, date(client.cluster(), rule).toString()))
+        .print(
+            period(client.cluster(), rule),
+            template == null ? value : Math.min(value, template.valueMax()));
+  }
+
+  /** Describes what a request to this namespace carries. */
+  String describe(Cluster cluster, NamespaceKey key) {
+    String given = seriesIn(cluster, key);
+    DocumentDate date = dateIn(cluster, key);
+    return (given.isEmpty() ? "" : " series=" + given) + (date == null ? "" : " date=" + date);
+  }
+
+  private DocumentDate date(Cluster cluster, SequenceRule rule) {
+    ZonedDateTime time = cluster.clock.instant().plus(offset).atZone(ZoneId.of(rule.zone()));
+    Template template = rule.compiled();
+    boolean needsHour =
+        rule.reset() == Reset.HOURLY || (template != null && template.printsDocumentHour());
+    return new DocumentDate(
+        time.toLocalDate(), needsHour ? OptionalInt.of(time.getHour()) : OptionalInt.empty());
+  }
+}

@@ -1,0 +1,221 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.Compensations;
+import io.tidemark.node.service.Decoding;
+import io.tidemark.node.service.Documents;
+import io.tidemark.node.service.EventFilter;
+import io.tidemark.node.service.Gaps;
+import io.tidemark.node.service.Marks;
+import io.tidemark.node.service.Namespaces;
+import io.tidemark.node.service.Transactions;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Checks that every read works, and agrees with the ledger. */
+record Reads(Client client) {
+  private static final String WORKS = "every read works";
+  private static final int PAGE = 3;
+  private static final int PAGES_MAX = 500;
+
+  void check() {
+    RequestContext root = client.context(TenantId.DEFAULT);
+    ServedNode node = client.node();
+    expect("limits", () -> node.limits.get(root));
+    expect("access", () -> node.access.access(root));
+    node.survey.report();
+    for (TenantRecord tenant : expect("tenants", () -> node.access.tenants(root))) {
+      checkTenant(client.context(tenant.name()));
+    }
+    List<Ledger.Claim> claims = client.ledger().claims(Ledger.Status.ACKNOWLEDGED);
+    claims.forEach(this::checkDecodes);
+    if (!claims.isEmpty()) {
+      // One search per step is enough, because each has to wait for the scan thread.
+      long turn = client.cluster().log().read(View::cluster).applied().index();
+      checkIsFound(claims.get(Math.floorMod(turn, claims.size())), turn);
+    }
+    client.ledger().refs().forEach(this::checkRef);
+  }
+
+  private void checkTenant(RequestContext context) {
+    ServedNode node = client.node();
+    Optional<String> first = Optional.empty();
+    expect("keys", () -> node.access.keys(context, null, 10));
+    expect("destinations", () -> node.destinations.all(context));
+    expect("events", () -> node.events.before(context, first, EventFilter.ALL, 10));
+    expect("lease", () -> node.leases.holder(context, AdminSteps.LEASE));
+    pages(
+        "transactions",
+        token -> node.transactions.list(context, null, null, PAGE, token),
+        Transactions.Page::nextPageToken);
+    pages(
+        "compensations",
+        token -> node.compensations.list(context, null, null, PAGE, token),
+        Compensations.Page::nextPageToken);
+    pages(
+            "namespaces",
+            token -> node.namespaces.list(context, PAGE, token, Namespaces.Consistency.LOCAL),
+            Namespaces.Page::nextPageToken)
+        .stream()
+        .flatMap(page -> page.namespaces().stream())
+        .forEach(listed -> checkNamespace(context, listed.namespace()));
+  }
+
+  private void checkNamespace(RequestContext context, NamespaceRecord namespace) {
+    ServedNode node = client.node();
+    NamespaceName name = namespace.name();
+    expect("namespace", () -> node.namespaces.get(context, name, Namespaces.Consistency.LOCAL));
+    attempt(() -> node.namespaces.preview(context, name, Optional.empty()));
+    pages("hold", token -> node.marks.hold(context, name, PAGE, token), Marks.Hold::nextPageToken);
+    List<Documents.Document> documents =
+        pages(
+                "documents",
+                token -> node.documents.list(context, name, Documents.Filter.ALL, PAGE, token),
+                Documents.Page::nextPageToken)
+            .stream()
+            .flatMap(page -> page.documents().stream())
+            .toList();
+    checkDistinct("a text has one document", documents.stream().map(Documents.Document::id));
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule != null) {
+      checkGaps(context, name, rule, documents);
+    }
+  }
+
+  private void checkGaps(
+      RequestContext context,
+      NamespaceName name,
+      SequenceRule rule,
+      List<Documents.Document> documents) {
+    Set<String> periods = new TreeSet<>(Set.of(""));
+    documents.forEach(document -> periods.add(document.period()));
+    for (String period : periods) {
+      for (String series : rule.hasSeries() ? Dice.SERIES : List.of("")) {
+        Gaps.Report report =
+            pages(
+                    "gaps",
+                    token ->
+                        client
+                            .node()
+                            .gaps
+                            .report(context, name, ifAny(period), ifAny(series), PAGE, token),
+                    Gaps.Report::nextPageToken)
+                .getFirst();
+        long listed =
+            documents.stream()
+                .filter(document -> document.state() == Documents.State.ISSUED)
+                .filter(document -> document.period().equals(report.period().orElse("")))
+                .filter(document -> !rule.hasSeriesLines() || document.series().equals(series))
+                .count();
+        if (report.issued() < listed) {
+          throw new Violation(
+              "the gap report counts every document",
+              "%d are listed: %s".formatted(listed, report));
+        }
+      }
+    }
+  }
+
+  private void checkDecodes(Ledger.Claim claim) {
+    RequestContext context = client.context(claim.namespace().tenant());
+    // A tenant's default issues UUIDs until it gets a rule, which may be of any kind.
+    Optional<NamespaceName> name =
+        Optional.of(claim.namespace().name())
+            .filter(
+                own ->
+                    !own.equals(NamespaceName.DEFAULT)
+                        || !claim.rule().equals(NamespaceRule.of(Kind.UUID7)));
+    Result<List<Decoding.Reading>> result =
+        attempt(() -> client.node().decoding.decode(context, claim.id(), name));
+    if (!(result instanceof Result.Success<List<Decoding.Reading>>(List<Decoding.Reading> readings))
+        || readings.getFirst() instanceof Decoding.Reading.Respelled) {
+      throw new Violation("every acknowledged ID decodes", claim.id() + " gives " + result);
+    }
+    if (readings.getFirst() instanceof Decoding.Reading.Owned(Decoding.Owner owner, _)
+        && owner.transaction().isEmpty()
+        && !owner.ref().isEmpty()
+        && !owner.ref().equals(claim.owner().ref())) {
+      throw new Violation("an ID decodes to its owner", "%s gives %s".formatted(claim, owner));
+    }
+  }
+
+  private void checkIsFound(Ledger.Claim claim, long turn) {
+    RequestContext context = client.context(claim.namespace().tenant());
+    expect("decode", () -> client.node().decoding.decode(context, claim.id(), Optional.empty()));
+    List<String> texts =
+        Stream.of(claim.id(), claim.owner().ref(), claim.owner().transaction())
+            .filter(text -> !text.isEmpty())
+            .toList();
+    String text = texts.get(Math.floorMod(turn / 2, texts.size()));
+    expect("search", () -> client.node().search.find(context, text, Optional.empty()));
+  }
+
+  private void checkRef(Ledger.Ref ref, Ledger.Binding binding) {
+    RequestContext context = client.context(ref.namespace().tenant());
+    Result<Documents.Document> result =
+        attempt(() -> client.node().documents.find(context, ref.namespace().name(), ref.name()));
+    boolean isDeleted = client.cluster().namespace(ref.namespace()).orElseThrow().deleted();
+    boolean isKept =
+        result instanceof Result.Success<Documents.Document>(Documents.Document document)
+            && document.id().equals(binding.id());
+    if (!isKept && !isDeleted && !binding.mayHaveExpired()) {
+      throw new Violation(
+          "a ref keeps its number", "%s had %s, and gives %s".formatted(ref, binding.id(), result));
+    }
+  }
+
+  private static void checkDistinct(String promise, Stream<String> texts) {
+    List<String> all = texts.toList();
+    if (new HashSet<>(all).size() < all.size()) {
+      throw new Violation(promise, all.toString());
+    }
+  }
+
+  private <P> List<P> pages(
+      String what, Function<Optional<String>, Result<P>> read, Function<P, Optional<String>> next) {
+    List<P> pages = new ArrayList<>();
+    do {
+      if (pages.size() == PAGES_MAX) {
+        throw new Violation("a listing ends", what);
+      }
+      Optional<String> token = pages.isEmpty() ? Optional.empty() : next.apply(pages.getLast());
+      pages.add(expect(what, () -> read.apply(token)));
+    } while (next.apply(pages.getLast()).isPresent());
+    return pages;
+  }
+
+  private <T> T expect(String what, Supplier<Result<T>> read) {
+    return switch (attempt(read)) {
+      case Result.Success<T>(T value) -> value;
+      case Result.Failure<T>(Problem problem) ->
+          throw new Violation(
+              "%s (%s, %s)".formatted(WORKS, what, problem.code()), problem.detail());
+    };
+  }
+
+  private <T> Result<T> attempt(Supplier<Result<T>> read) {
+    client.cluster().clock.requestBegins();
+    return read.get();
+  }
+
+  private static Optional<String> ifAny(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+}

@@ -1,0 +1,283 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.layout.InstanceField;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.Authorizer;
+import io.tidemark.node.access.FakeAccessState;
+import io.tidemark.node.access.StoredAccess;
+import io.tidemark.node.access.StoredTokens;
+import io.tidemark.node.access.quota.DailyQuota;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.compensation.DestinationService;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.event.EventService;
+import io.tidemark.node.feed.StateChange;
+import io.tidemark.node.imports.ImportService;
+import io.tidemark.node.issue.CountedMetrics;
+import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IssuingRules;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.SplitMixBits;
+import io.tidemark.node.issue.period.PeriodClock;
+import io.tidemark.node.issue.sequence.MonotonicIssuer;
+import io.tidemark.node.issue.support.AppliedState;
+import io.tidemark.node.issue.support.ClusterKey;
+import io.tidemark.node.issue.support.Confirmation;
+import io.tidemark.node.issue.support.FailedReservations;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.RandomBits;
+import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.DiskGuard;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.operate.LimitService;
+import io.tidemark.node.operate.StateSurvey;
+import io.tidemark.node.peer.FakePeers;
+import io.tidemark.node.process.LevelAnnouncement;
+import io.tidemark.node.process.Registration;
+import io.tidemark.node.process.VoterClocks;
+import io.tidemark.node.schedule.TestingScheduler;
+import io.tidemark.node.search.SearchService;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.GapService;
+import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.replica.Trial;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One process of a node: the real services, wired as in {@code Serving}, but without timers. */
+final class ServedNode {
+  private static final ClusterSecret SECRET = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));
+  private static final NodeLimits LIMITS = NodeLimits.DEFAULT;
+
+  final NodeName name;
+  final Proposer proposer;
+  final SequencePrinting printing;
+  final IssuingService issuing;
+  final NamespaceService namespaces;
+  final MarkService marks;
+  final DecodingService decoding;
+  final DocumentService documents;
+  final ImportService imports;
+  final TransactionService transactions;
+  final GapService gaps;
+  final CompensationService compensations;
+  final DestinationService destinations;
+  final LeaseService leases;
+  final EventService events;
+  final SearchService search;
+  final LimitService limits;
+  final AccessControlService access;
+  final StateSurvey survey;
+
+  private final LeaderTracker leader;
+  private final Issuers issuers;
+  private final PeriodClock periodClock;
+  private final Authorizer authorizer;
+
+  /**
+   * Starts and registers a process.
+   *
+   * @param process unique within the run
+   * @param level the highest feature level that it announces
+   */
+  ServedNode(NodeName name, int process, int level, EncodedLog log, StepClock clock, Machine on) {
+    LongSupplier nanos = clock::nanos;
+    RandomBits bits = new SplitMixBits(process);
+    SecureRandom random = seeded(process);
+    FakePeers peers = new FakePeers();
+    this.name = name;
+    // The nonces soon reach a multiple of 128, at which a command also sweeps expired documents.
+    proposer = new Proposer(log, name, clock, LIMITS, log, 100);
+    register(process, level, log);
+
+    leader = new LeaderTracker(log, LIMITS, nanos);
+    QuorumRead read = new QuorumRead(log, leader);
+    ClientCommands commands =
+        new ClientCommands(proposer, leader, entry -> log.read(view -> Trial.apply(view, entry)));
+    TenantShares shares = new TenantShares(log, nanos, Runnable::run);
+    DiskGuard disk = () -> null;
+    AppliedState applied = new Applied(log);
+    ClusterRecord cluster = log.read(View::cluster);
+    printing = new SequencePrinting(name, cluster::epoch, bits, () -> Optional.of(SECRET));
+    periodClock = new PeriodClock(applied::replicatedMillis, nanos, clock, LIMITS);
+    IssuingContext context =
+        new IssuingContext(
+            proposer.incarnation(),
+            new InstanceField(ClusterKey.of(cluster.lineage())),
+            proposer,
+            leader,
+            log,
+            LIMITS,
+            applied,
+            shares,
+            disk,
+            new Confirmation(read::confirm, nanos, LIMITS.holdMillisMax()),
+            nanos,
+            clock,
+            printing,
+            periodClock,
+            bits,
+            bits,
+            new FailedReservations(),
+            new CountedMetrics());
+    issuers =
+        new Issuers(
+            context,
+            key -> log.read(view -> IssuingRules.find(view, key)).orElse(null),
+            cluster.replicatedTimeMillis());
+    issuing = new IssuingService(LIMITS, leader, log);
+    issuing.open(issuers);
+
+    namespaces =
+        new NamespaceService(
+            commands, log, peers, log, on.scans(), LIMITS, leader, clock, printing);
+    marks = new MarkService(commands, peers, log, read, leader, clock, printing);
+    decoding = new DecodingService(log, leader, log, printing);
+    documents = new DocumentService(commands, log, read, leader, printing);
+    imports = new ImportService(commands, log, read, leader, shares, disk, printing);
+    transactions =
+        new TransactionService(
+            commands, log, read, leader, shares, disk, printing, bits, this::issue);
+    gaps = new GapService(log, read, leader, printing);
+    compensations = new CompensationService(commands, log, read, leader);
+    destinations = new DestinationService(commands, log, read, leader, random);
+    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, clock, nanos);
+    leases = new LeaseService(commands, log, read, leader, shares, clocks, nanos);
+    events = new EventService(commands, log, read, leader, (_, _, _) -> Result.of(""), nanos);
+    search = new SearchService(log, on.scans(), read, leader, decoding, printing);
+    limits = new LimitService(commands, log, read, leader);
+    survey = new StateSurvey(log, on.scans(), new SequenceForecast(printing, clock), clock, nanos);
+
+    Supplier<@Nullable Problem> confirm = () -> read.confirm(leader.deadlineNanos());
+    authorizer =
+        new Authorizer(
+            new StoredAccess(log),
+            new StoredTokens(log),
+            confirm,
+            new FakeAccessState(),
+            _ -> (_, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
+            nanos,
+            clock);
+    access =
+        new AccessControlService(
+            name,
+            commands,
+            peers,
+            log,
+            confirm,
+            authorizer,
+            on.proof(),
+            random,
+            LIMITS.holdMillisMax(),
+            clock);
+  }
+
+  private void register(int process, int level, EncodedLog log) {
+    LevelAnnouncement announced = () -> CompletableFuture.completedFuture(OptionalInt.of(level));
+    CompletableFuture<IncarnationNumber> registered =
+        new Registration(proposer, new TestingScheduler(), "p" + process, SECRET, announced)
+            .start();
+    log.settle();
+    if (!registered.isDone()) {
+      throw new Violation("a node can start", name + " was not registered");
+    }
+  }
+
+  Result<IssuedIds> issue(IssueRequest request) {
+    // The service lets such a request wait for a timer. This is its way once the timer has fired.
+    if (request.isPlain()
+        && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName namespace)
+        && issuers.ofNamespace(new NamespaceKey(request.tenant(), namespace))
+            instanceof MonotonicIssuer issuer) {
+      return IssuedIds.from(issuer.issue(request.count(), leader.deadlineNanos()));
+    }
+    return issuing
+        .issue(request, IdIssuing.BlockingRunner.CALLING_THREAD)
+        .orTimeout(1, TimeUnit.MINUTES)
+        .join();
+  }
+
+  /** Drops what an applied command has made stale. */
+  void applied(Envelope envelope, Outcome outcome) {
+    switch (StateChange.of(envelope, outcome)) {
+      case StateChange.Access _ -> authorizer.renew();
+      case StateChange.Rule rule -> issuers.ruleChanged(rule.namespace(), rule.generation());
+      case StateChange.Mark mark -> issuers.dropHeld(mark.namespace());
+      case null -> {}
+    }
+  }
+
+  /** Does what a node's timers do as time passes. */
+  void timePassed() {
+    periodClock.sample();
+    issuers.sweep();
+  }
+
+  /** Returns the unused ranges and worker numbers, as at a shutdown. */
+  void stop() {
+    issuers.drop();
+  }
+
+  private static SecureRandom seeded(long seed) {
+    try {
+      SecureRandom random = SecureRandom.getInstance("SHA1PRNG");
+      random.setSeed(seed); // Before its first use, this replaces the entropy.
+      return random;
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private record Applied(StateReader state) implements AppliedState {
+    @Override
+    public long replicatedMillis() {
+      return state.read(view -> view.cluster().replicatedTimeMillis());
+    }
+
+    @Override
+    public long highWaterMark(LineKey key) {
+      return state
+          .read(view -> Optional.ofNullable(view.table(LineRecord.TABLE).get(key)))
+          .map(LineRecord::highWaterMark)
+          .orElse(0L);
+    }
+
+    @Override
+    public int featureLevel() {
+      return state.read(view -> view.cluster().featureLevel());
+    }
+  }
+}

@@ -1,0 +1,247 @@
+package io.tidemark.node.random;
+
+import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationTurn;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.service.Compensations;
+import io.tidemark.node.service.Transactions;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Steps of transactions and their compensations. */
+final class TransactionSteps {
+  private static final NamespaceName DESTINATION = new NamespaceName("shop");
+
+  /** Never called: {@link #callCompensation} only reports a call. */
+  private static final String URL = "https://shop.invalid/undo";
+
+  private record Wish(NamespaceKey key, int count, boolean early, Particulars particulars) {
+    Transactions.Item item(Cluster cluster) {
+      return new Transactions.Item(
+          key.name(),
+          count,
+          early,
+          particulars.dateIn(cluster, key),
+          particulars.seriesIn(cluster, key));
+    }
+
+    String describe(Cluster cluster) {
+      return "%d of %s%s%s"
+          .formatted(count, key.name(), early ? " early" : "", particulars.describe(cluster, key));
+    }
+  }
+
+  private TransactionSteps() {}
+
+  static Step open(Dice dice) {
+    return open(dice, dice.newTransaction(), 35);
+  }
+
+  /** Opens a transaction that only has a promise of numbers. */
+  static Step promise(Dice dice, String id) {
+    return open(dice, id, 0);
+  }
+
+  private static Step open(Dice dice, String id, int earlyPercent) {
+    TenantId tenant = dice.tenant();
+    List<Wish> wishes = new ArrayList<>();
+    for (int items = dice.pick(1, 1, 1, 1, 1, 2, 2, 0); items > 0; items--) {
+      NamespaceName name =
+          (wishes.isEmpty() ? dice.namespace() : dice.pick(dice.namespaces())).name();
+      wishes.add(
+          new Wish(
+              new NamespaceKey(tenant, name),
+              dice.pick(1, 1, 2, 3),
+              dice.percent(earlyPercent),
+              Particulars.of(dice)));
+    }
+    Transactions.Name name =
+        dice.percent(93)
+            ? new Transactions.Name.Given(id)
+            : dice.pick(new Transactions.Name.ByKey(id), new Transactions.Name.Generated());
+    String ref = dice.percent(30) ? dice.ref() : "";
+    Duration life = dice.pick(Duration.ofSeconds(20), Duration.ofMinutes(2), Duration.ofDays(30));
+    List<Compensation> undo = dice.percent(15) ? List.of(new Compensation(URL, "1")) : List.of();
+    return client -> {
+      Cluster cluster = client.cluster();
+      List<Transactions.Item> items = wishes.stream().map(wish -> wish.item(cluster)).toList();
+      Transactions.OpenRequest request = new Transactions.OpenRequest(name, items, ref, life, undo);
+      send(
+          client,
+          tenant,
+          "open %s %s for %s%s%s"
+              .formatted(
+                  name instanceof Transactions.Name.Given ? id : name,
+                  wishes.stream().map(wish -> wish.describe(cluster)).toList(),
+                  life,
+                  ref.isEmpty() ? "" : " ref=" + ref,
+                  undo.isEmpty() ? "" : " with a compensation"),
+          context -> client.node().transactions.reserve(context, request));
+    };
+  }
+
+  static Step commit(Dice dice) {
+    TenantId tenant = dice.tenant();
+    String id = dice.transaction();
+    boolean afterRestore = dice.percent(70);
+    return client ->
+        send(
+            client,
+            tenant,
+            "commit " + id,
+            context -> client.node().transactions.commit(context, id, afterRestore));
+  }
+
+  static Step annul(Dice dice) {
+    return annul(dice, dice.transaction());
+  }
+
+  static Step annul(Dice dice, String id) {
+    TenantId tenant = dice.tenant();
+    return client ->
+        send(
+            client,
+            tenant,
+            "void " + id,
+            context -> client.node().transactions.annul(context, id, "declined"));
+  }
+
+  static Step cancel(Dice dice) {
+    TenantId tenant = dice.tenant();
+    String id = dice.transaction();
+    return client ->
+        send(
+            client,
+            tenant,
+            "cancel " + id,
+            context -> client.node().transactions.cancel(context, id, "returned"));
+  }
+
+  static Step putDestination(Dice dice) {
+    TenantId tenant = dice.tenant();
+    return client ->
+        client.send(
+            tenant,
+            "put destination",
+            context -> client.node().destinations.put(context, DESTINATION, URL, Optional.empty()));
+  }
+
+  static Step rotateOrDeleteDestination(Dice dice) {
+    TenantId tenant = dice.tenant();
+    return dice.percent(50)
+        ? client ->
+            client.send(
+                tenant,
+                "rotate destination",
+                context -> client.node().destinations.rotate(context, DESTINATION))
+        : client ->
+            client.send(
+                tenant,
+                "delete destination",
+                context -> client.node().destinations.delete(context, DESTINATION));
+  }
+
+  static Step registerCompensation(Dice dice) {
+    return registerCompensation(dice, dice.transaction());
+  }
+
+  static Step registerCompensation(Dice dice, String id) {
+    TenantId tenant = dice.tenant();
+    Compensation call = new Compensation(URL, Integer.toString(dice.below(3)));
+    return client ->
+        client.send(
+            tenant,
+            "register compensation %s of %s".formatted(call.body(), id),
+            context ->
+                client.node().compensations.register(context, id, call, TransactionAttempts.NONE));
+  }
+
+  /** Does what the leader does for the next compensation, with or without a response. */
+  static Step callCompensation(Dice dice) {
+    int status = dice.pick(200, 500, 500, 410, -1);
+    return client -> {
+      EncodedLog log = client.cluster().log();
+      for (CompensationTurn turn :
+          log.read(view -> Backups.rows(view, CompensationTurn.TABLE)).keySet()) {
+        CompensationKey key = turn.compensation();
+        int attempt =
+            log.read(
+                view ->
+                    Objects.requireNonNull(view.table(CompensationRecord.TABLE).get(key)).attempts()
+                        + 1);
+        RequestContext context = RequestContext.ofNode(key.tenant());
+        client.propose(context, new CompensationCommand.BeginCall(key.saga(), key.step(), attempt));
+        if (status > 0) {
+          client.propose(
+              context,
+              new CompensationCommand.EndCall(key.saga(), key.step(), attempt, status, "", 0));
+        }
+      }
+    };
+  }
+
+  static Step retryOrDismissCompensation(Dice dice) {
+    int choice = dice.below(100);
+    boolean retries = dice.percent(50);
+    return client -> {
+      List<CompensationKey> all =
+          List.copyOf(
+              client
+                  .cluster()
+                  .log()
+                  .read(view -> Backups.rows(view, CompensationRecord.TABLE))
+                  .keySet());
+      if (!all.isEmpty()) {
+        CompensationKey key = all.get(choice % all.size());
+        Compensations service = client.node().compensations;
+        client.send(
+            key.tenant(),
+            (retries ? "retry " : "dismiss ") + key.id(),
+            context ->
+                retries
+                    ? service.retry(context, key.id())
+                    : service.dismiss(context, key.id(), "by hand"));
+      }
+    };
+  }
+
+  private static void send(
+      Client client,
+      TenantId tenant,
+      String text,
+      Function<RequestContext, Result<Transactions.TransactionStatus>> request) {
+    client.send(tenant, text, request).ifPresent(status -> record(client, tenant, status));
+  }
+
+  private static void record(
+      Client client, TenantId tenant, Transactions.TransactionStatus status) {
+    int place = 0;
+    for (Transactions.Numbers numbers : status.numbers()) {
+      for (String id : numbers.ids()) {
+        client
+            .ledger()
+            .acknowledgeInTransaction(
+                client
+                    .cluster()
+                    .namespace(new NamespaceKey(tenant, numbers.namespace()))
+                    .orElseThrow(),
+                id,
+                new Ledger.Owner(
+                    "", status.id(), "attempt %d, ID %d".formatted(status.attempt(), place++)));
+      }
+      place += numbers.count() - numbers.ids().size();
+    }
+  }
+}

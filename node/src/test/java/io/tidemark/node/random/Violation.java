@@ -1,0 +1,34 @@
+package io.tidemark.node.random;
+
+import java.util.Arrays;
+
+/** A broken promise of the product. */
+final class Violation extends AssertionError {
+  private static final long serialVersionUID = 1;
+
+  private final String promise;
+
+  /**
+   * @param promise the same for all violations of a kind, so that shrinking stays with one fault
+   */
+  Violation(String promise, String detail) {
+    super(promise + ": " + detail);
+    this.promise = promise;
+  }
+
+  /** Returns what identifies a fault: the broken promise, or else where the product threw. */
+  static String signature(Throwable thrown) {
+    if (thrown instanceof Violation violation) {
+      return violation.promise;
+    }
+    if (thrown.getCause() != null) {
+      return signature(thrown.getCause());
+    }
+    return thrown.getClass().getSimpleName()
+        + Arrays.stream(thrown.getStackTrace())
+            .filter(frame -> frame.getClassName().startsWith("io.tidemark"))
+            .findFirst()
+            .map(frame -> " in " + frame)
+            .orElse("");
+  }
+}
