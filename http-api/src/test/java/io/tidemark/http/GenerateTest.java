@@ -255,8 +255,14 @@ final class GenerateTest {
     assertTrue(server.node.issued.isEmpty());
   }
 
+  @Test
+  void aBodyOfNullIsLikeNoBody() throws Exception {
+    assertEquals(200, server.post("/generate", "null\n").status());
+    assertEquals(1, server.node.issued.size());
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"[]", "1", "\"{}\"", "null", "true"})
+  @ValueSource(strings = {"[]", "1", "\"{}\"", "true"})
   void jsonThatIsNoObjectIsInvalid(String body) throws Exception {
     Reply reply = server.post("/generate", body);
     assertProblem(reply, 422, "request_invalid");

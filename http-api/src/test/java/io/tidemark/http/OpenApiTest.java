@@ -133,6 +133,24 @@ final class OpenApiTest {
     assertTrue(references.size() > 50, references::toString);
   }
 
+  /** A generated client would otherwise return the whole body as a string. */
+  @Test
+  void jsonIsTheFirstMediaTypeOfEveryRequestAndResponse() {
+    List<String> withAlternatives = new ArrayList<>();
+    for (JsonNode operation : Contract.DOCUMENT.findParents("operationId")) {
+      String id = operation.path("operationId").asText();
+      for (JsonNode content : operation.findValues("content")) {
+        if (content.size() > 1 && content.has("application/json")) {
+          assertEquals("application/json", content.fieldNames().next(), id);
+          withAlternatives.add(id);
+        }
+      }
+    }
+    assertTrue(
+        withAlternatives.containsAll(List.of("generateIds", "generateIdsV1", "listDocuments")),
+        withAlternatives::toString);
+  }
+
   @Test
   void pageLimitsMatchTheServer() throws Exception {
     int limited = 0;

@@ -60,7 +60,7 @@ public final class JsonFields implements FieldErrors {
   /**
    * Parses a body.
    *
-   * @param body a JSON object; an empty body is treated as an empty object
+   * @param body a JSON object; an empty body or {@code null} is treated as an empty object
    */
   public static JsonFields parse(byte[] body) throws MalformedJsonException {
     return of(JsonParsing.parse(body));
@@ -70,6 +70,7 @@ public final class JsonFields implements FieldErrors {
     JsonFields fields = new JsonFields("", new ArrayList<>());
     switch (body) {
       case null -> {}
+      case JsonValue.Null _ -> {} // Generated Go clients send this for an omitted body.
       case Members members -> fields.addAll("", members, fields.unconsumed);
       case JsonValue other ->
           fields.addError("body", "must be a JSON object, not " + described(other));

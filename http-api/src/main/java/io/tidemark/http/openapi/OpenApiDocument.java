@@ -137,8 +137,18 @@ final class OpenApiDocument {
       if (content.has(MediaType.ALL)) {
         content.set(ResponseFactory.JSON, content.remove(MediaType.ALL));
       }
+      putJsonFirst(content);
       content.forEach(
           form -> ((ObjectNode) form).set(SCHEMA, schemas.convert(form.path(SCHEMA), isResponse)));
+    }
+  }
+
+  /** Generated clients take their types from the first media type. */
+  private static void putJsonFirst(ObjectNode content) {
+    if (content.has(ResponseFactory.JSON)) {
+      ObjectNode declared = content.deepCopy();
+      content.removeAll().set(ResponseFactory.JSON, declared.get(ResponseFactory.JSON));
+      content.setAll(declared);
     }
   }
 
