@@ -35,6 +35,7 @@ public final class TidemarkIdGenerator
 
   private transient @Nullable Supplier<String> ids;
   private transient @Nullable Function<String, Object> reader;
+  private boolean primitive;
 
   /** Newer versions of Hibernate call this through an overload that older versions lack. */
   @Override
@@ -45,6 +46,7 @@ public final class TidemarkIdGenerator
     Object source = settings == null ? null : settings.getSettings().get(TidemarkId.CLIENT);
     Class<?> type =
         member instanceof Field field ? field.getType() : ((Method) member).getReturnType();
+    primitive = type.isPrimitive();
     reader = READERS.get(type);
     if (reader == null) {
       throw new HibernateException(
@@ -66,12 +68,22 @@ public final class TidemarkIdGenerator
       Object owner,
       @Nullable Object currentValue,
       EventType eventType) {
+    // For a key, Hibernate never passes the current value.
+    if (currentValue != null && !(primitive && ((Number) currentValue).longValue() == 0)) {
+      return currentValue;
+    }
     Supplier<String> source = ids;
     Function<String, Object> read = reader;
     if (source == null || read == null) {
       throw new IllegalStateException("the generator was not initialized");
     }
     return read.apply(source.get());
+  }
+
+  /** Without this, Hibernate 7 ignores later changes to the field. Hibernate 6 lacks the method. */
+  @SuppressWarnings("MissingOverride")
+  public boolean allowMutation() {
+    return true;
   }
 
   @Override

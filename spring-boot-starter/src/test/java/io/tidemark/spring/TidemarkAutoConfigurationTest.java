@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.hibernate.TidemarkId;
+import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
@@ -16,6 +17,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
@@ -49,6 +51,18 @@ final class TidemarkAutoConfigurationTest {
     Long id;
   }
 
+  @Entity
+  static class Parcel {
+    @Id int id;
+
+    @TidemarkId("labels")
+    @Column(nullable = false)
+    String label;
+
+    @TidemarkId("pallets")
+    long pallet;
+  }
+
   @BeforeEach
   void start() throws IOException {
     node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -79,17 +93,54 @@ final class TidemarkAutoConfigurationTest {
     }
   }
 
+  private ConfigurableApplicationContext startShop() {
+    return new SpringApplicationBuilder(Shop.class)
+        .web(WebApplicationType.NONE)
+        .properties(
+            "tidemark.urls=http://127.0.0.1:" + node.getAddress().getPort(),
+            "tidemark.api-key=tmk_x",
+            "spring.datasource.url=jdbc:h2:mem:shop",
+            "spring.jpa.hibernate.ddl-auto=create-drop")
+        .run();
+  }
+
+  @Test
+  void aFieldThatIsNotTheKeyGetsAnIdUnlessTheApplicationSetsIt() {
+    try (ConfigurableApplicationContext context = startShop();
+        EntityManager entities =
+            context.getBean(EntityManagerFactory.class).createEntityManager()) {
+      Parcel generated = new Parcel();
+      generated.id = 1;
+      Parcel assigned = new Parcel();
+      assigned.id = 2;
+      assigned.label = "own";
+      assigned.pallet = 7;
+      entities.getTransaction().begin();
+      entities.persist(generated);
+      entities.persist(assigned);
+      entities.flush();
+      entities.clear();
+
+      for (long id : List.of(Long.parseLong(generated.label), generated.pallet)) {
+        assertTrue(id >= FIRST && id < next.get(), () -> "not from the node: " + id);
+      }
+      Parcel stored = entities.find(Parcel.class, 1);
+      assertEquals(generated.label, stored.label);
+      assertEquals(generated.pallet, stored.pallet);
+      assertEquals("own", entities.find(Parcel.class, 2).label);
+      assertEquals(7, entities.find(Parcel.class, 2).pallet);
+
+      stored.label = "changed";
+      entities.flush();
+      entities.clear();
+      assertEquals("changed", entities.find(Parcel.class, 1).label);
+      entities.getTransaction().commit();
+    }
+  }
+
   @Test
   void entitiesAndTheApplicationGetTheirIdsFromTheCluster() {
-    try (ConfigurableApplicationContext context =
-        new SpringApplicationBuilder(Shop.class)
-            .web(WebApplicationType.NONE)
-            .properties(
-                "tidemark.urls=http://127.0.0.1:" + node.getAddress().getPort(),
-                "tidemark.api-key=tmk_x",
-                "spring.datasource.url=jdbc:h2:mem:shop",
-                "spring.jpa.hibernate.ddl-auto=create-drop")
-            .run()) {
+    try (ConfigurableApplicationContext context = startShop()) {
       Set<Long> ids = new HashSet<>();
       EntityManager entities = context.getBean(EntityManagerFactory.class).createEntityManager();
       entities.getTransaction().begin();
