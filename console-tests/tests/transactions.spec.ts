@@ -1,6 +1,6 @@
 import type { CompensationPage } from '#api';
 import { api, newSequence, openTransaction } from './support/cluster';
-import { answer, button, card, expect, fact, field, link, open, rows, test } from './support/console';
+import { answer, button, card, dialog, expect, fact, field, link, open, rows, test } from './support/console';
 
 test('the list shows open transactions, and others by state', async ({ page }) => {
   await open(page, '/transactions');
@@ -24,6 +24,7 @@ test('voiding a transaction runs its compensations, the last step first', async 
   await expect(rows(page, 'Numbers')).toContainText([`${namespace}-0001`]);
 
   await button(page, 'Void transaction').click();
+  await expect(dialog(page)).toContainText('Its compensations are called');
   await answer(page, 'Void transaction', { Reason: 'Out of stock' });
   await expect(timeline).toContainText(['Opened', /Voided\s+Out of stock/, /step 2\s+Done/, /step 1\s+Done/]);
   await expect(button(page, 'Void transaction')).toHaveCount(0);
@@ -31,15 +32,22 @@ test('voiding a transaction runs its compensations, the last step first', async 
   await expect(rows(page, 'Events', 'transaction.voided')).toHaveCount(1);
 });
 
-test('a committed transaction can be cancelled from its document', async ({ page }) => {
+test('a committed transaction can be cancelled from its document, which calls no compensation', async ({ page }) => {
   const namespace = await newSequence('committed');
-  const id = await openTransaction(namespace);
+  const id = await openTransaction(namespace, ['payment']);
   await api(`POST /v1/transactions/${id}/commit`, {});
+  await open(page, `/transactions/${id}`);
+  await button(page, 'Cancel transaction').click();
+  await expect(dialog(page)).toContainText('No compensation is called');
+
   await open(page, `/documents/${namespace}`);
   await button(page, `Cancel ${namespace}-0001`).click();
+  await expect(dialog(page)).toContainText('No compensation is called');
   await answer(page, 'Cancel document', { Reason: 'Refunded' });
   await link(rows(page, 'Documents', 'Cancelled'), id).click();
   await expect(fact(page, 'Reason')).toHaveText('Refunded');
+  await expect(card(page, 'Timeline').getByRole('listitem')).toHaveText([/Opened/, /Committed/, /Cancelled/]);
+  expect((await api<CompensationPage>(`GET /v1/compensations?transaction=${id}`)).compensations).toEqual([]);
 });
 
 test('a dead letter can be retried and dismissed', async ({ page }) => {

@@ -15,6 +15,9 @@ import { transactionTabs } from './transactions.js';
 
 const REFRESH_MILLIS = 10_000;
 
+/** For the dialogs that cancel a committed transaction. */
+export const CANCEL_UNDOES_NOTHING = 'No compensation is called: refund any payment separately.';
+
 /**
  * @param {View} view
  * @returns {Page}

@@ -16,6 +16,7 @@ import { icon } from '../ui/icons.js';
 import { searchLink, transactionLink } from '../ui/links.js';
 import { badge, card, empty, loaded } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
+import { CANCEL_UNDOES_NOTHING } from './compensations.js';
 import { numberLine } from './number-line.js';
 
 /** In the URL, where a missing period means the current one. */
@@ -159,9 +160,7 @@ export function cancelButton(namespace, { id, ref, transaction, state }, reload)
     ? path`/v1/transactions/${transaction}/cancel`
     : ref && path`/v1/namespaces/${namespace}/refs/${ref}/cancel`;
   if (!target || state !== 'issued' || !can('issue', namespace)) return nothing;
-  const others = transaction
-    ? ` This cancels all numbers of transaction ${transaction}, and calls its compensations.`
-    : '';
+  const others = transaction ? ` This cancels all numbers of transaction ${transaction}. ${CANCEL_UNDOES_NOTHING}` : '';
 
   const cancel = async () => {
     const cancelled = await ask({

@@ -11,7 +11,7 @@ import { code, count, NONE, relativeTime, time } from '../ui/format.js';
 import { namespaceLink, searchLink } from '../ui/links.js';
 import { badge, card, facts, failure, loaded } from '../ui/parts.js';
 import { table } from '../ui/table.js';
-import { compensationButtons, lastAttempt } from './compensations.js';
+import { CANCEL_UNDOES_NOTHING, compensationButtons, lastAttempt } from './compensations.js';
 
 const REFRESH_MILLIS = 5000;
 const IDS_SHOWN_MAX = 20;
@@ -94,6 +94,8 @@ function timeline(transaction, compensations, reload) {
   const steps = compensations.toSorted((a, b) => a.step - b.step);
   const registered = steps.filter((each) => each.state === 'registered');
   const due = steps.filter((each) => each.state !== 'registered').reverse();
+  // Only a committed transaction can be cancelled. The API then reports only the time of the cancellation.
+  const commit = transaction.state === 'cancelled' ? html`<li><div>${badge('committed')}</div></li>` : nothing;
   const end =
     transaction.state === 'open'
       ? entry(html`<strong>Expires</strong> unless it is committed or voided`, transaction.expires_at)
@@ -111,7 +113,7 @@ function timeline(transaction, compensations, reload) {
     );
   return html`
     <ol class="timeline">
-      ${entry(html`<strong>Opened</strong>`, transaction.opened_at)}${registered.map(step)}${end}${due.map(step)}
+      ${entry(html`<strong>Opened</strong>`, transaction.opened_at)}${registered.map(step)}${commit}${end}${due.map(step)}
     </ol>`;
 }
 
@@ -132,11 +134,12 @@ function endButton({ id, state, attempt, reserved }, reload) {
   const allowed = can('issue') && reserved.every(({ namespace }) => can('issue', namespace));
   if (!allowed || (state !== 'open' && state !== 'committed')) return nothing;
   const [verb, route, extra] = state === 'open' ? ['Void', 'void', { attempt }] : ['Cancel', 'cancel', {}];
+  const undoing = state === 'open' ? 'Its compensations are called.' : CANCEL_UNDOES_NOTHING;
 
   async function end() {
     const ended = await ask({
       title: `${verb} transaction ${id}?`,
-      text: "Its numbers are never issued again, and its compensations are called. You can't undo this.",
+      text: `Its numbers are never issued again. ${undoing} You can't undo this.`,
       fields: [{ name: 'reason', label: 'Reason', required: true }],
       confirm: `${verb} transaction`,
       destructive: true,
