@@ -1,13 +1,16 @@
 package io.tidemark.tools.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.tools.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,10 +23,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /**
  * The manual's example programs number invoices correctly while they and a node are killed at
- * random points.
+ * random points, charge only open orders, and retry only what can succeed.
  */
 @UsesSharedCluster
 @Tag("slow")
@@ -32,6 +36,8 @@ final class ExamplesIT {
   private static final int ORDERS = 120;
   private static final int KILLS = 8;
   private static final long RUN_SECONDS_MAX = 120;
+  static final List<String> SOURCES = List.of("invoices.py", "invoices.mjs", "Invoices.java");
+  private static final String GAPLESS = "{\"kind\":\"sequence\",\"mode\":\"gapless\"}";
 
   private final RealCluster cluster = SharedCluster.get();
 
@@ -39,6 +45,56 @@ final class ExamplesIT {
     return cluster.nodes().stream()
         .map(node -> "http://127.0.0.1:" + node.httpPort())
         .collect(Collectors.joining(","));
+  }
+
+  private static List<String> command(String source, Path books) {
+    String interpreter =
+        switch (source.substring(source.indexOf('.'))) {
+          case ".py" -> "python3";
+          case ".mjs" -> "node";
+          default -> Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        };
+    return List.of(interpreter, EXAMPLES.resolve(source).toString(), books.toString());
+  }
+
+  private static Process start(List<String> command, String endpoints, Path orders, Path output)
+      throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectInput(orders.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().put("TIDEMARK_ENDPOINTS", endpoints);
+    return builder.start();
+  }
+
+  private record Run(int exitCode, String output, List<String> books) {
+    List<String> charged() {
+      return output
+          .lines()
+          .filter(line -> line.startsWith("charging "))
+          .map(line -> line.substring("charging ".length()))
+          .toList();
+    }
+  }
+
+  /** Runs a program to its end, with empty books. */
+  private Run run(String source, String endpoints, List<String> orders) throws Exception {
+    Path directory = Files.createTempDirectory(cluster.directory(), "example-");
+    Path books = Files.createFile(directory.resolve("books"));
+    Path output = directory.resolve("output");
+    Process process =
+        start(
+            command(source, books),
+            endpoints,
+            Files.write(directory.resolve("orders"), orders),
+            output);
+    try {
+      assertTrue(process.waitFor(RUN_SECONDS_MAX, TimeUnit.SECONDS), () -> text(output));
+      return new Run(process.exitValue(), text(output), Files.readAllLines(books));
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   /**
@@ -49,13 +105,7 @@ final class ExamplesIT {
   private boolean runs(List<String> command, Path orders, long millisMax)
       throws IOException, InterruptedException {
     Path output = cluster.directory().resolve("example.log");
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectInput(orders.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    builder.environment().put("TIDEMARK_ENDPOINTS", endpoints());
-    Process process = builder.start();
+    Process process = start(command, endpoints(), orders, output);
     if (process.waitFor(millisMax, TimeUnit.MILLISECONDS)) {
       assertEquals(0, process.exitValue(), () -> text(output));
       return true;
@@ -81,15 +131,10 @@ final class ExamplesIT {
   })
   void eachPaidOrderGetsOneNumberAndNoneIsLost(String program, String source, int millis)
       throws Exception {
-    cluster.put("invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    cluster.put("invoices", GAPLESS);
     long before = gaps().path("issued").asLong();
-    String interpreter =
-        program.equals("java")
-            ? Path.of(System.getProperty("java.home"), "bin", "java").toString()
-            : program;
     Path books = cluster.directory().resolve(source + ".books");
-    List<String> command =
-        List.of(interpreter, EXAMPLES.resolve(source).toString(), books.toString());
+    List<String> command = command(source, books);
     List<String> ids =
         IntStream.range(0, ORDERS)
             .mapToObj(i -> "%s-%d%s".formatted(program, i, i % 10 == 9 ? "-declined" : ""))
@@ -123,6 +168,80 @@ final class ExamplesIT {
     assertEquals(before + paid, gaps.path("issued").asLong(), gaps::toString);
     assertEquals("0", gaps.path("explained").asText(), gaps::toString);
     assertTrue(gaps.path("complete").asBoolean(), gaps::toString);
+  }
+
+  @ParameterizedTest
+  @FieldSource("SOURCES")
+  void anOrderThatHasEndedIsNotCharged(String source) throws Exception {
+    cluster.put("invoices", GAPLESS);
+    String voided = source + "-voided";
+    String neverOpened = source + "-never-opened";
+    String committed = source + "-committed";
+    String fresh = source + "-fresh";
+    String reserve = "{\"reserve\":[{\"namespace\":\"invoices\"}],\"ttl\":\"1d\"}";
+    var _ = transaction("PUT", voided, reserve);
+    var _ = transaction("POST", voided + "/void", "{}");
+    var _ = transaction("POST", neverOpened + "/void", "{}");
+    var _ = transaction("PUT", committed, reserve);
+    long number = transaction("POST", committed + "/commit", "{}").at("/reserved/0/ids/0").asLong();
+
+    Run run = run(source, endpoints(), List.of(voided, neverOpened, committed, fresh));
+
+    assertEquals(0, run.exitCode(), run::output);
+    assertEquals(List.of(fresh), run.charged());
+    assertEquals(
+        List.of(
+            voided + "\t-",
+            neverOpened + "\t-",
+            committed + "\t" + number,
+            fresh + "\t" + (number + 1)),
+        run.books());
+  }
+
+  @ParameterizedTest
+  @FieldSource("SOURCES")
+  void quotasAreAwaitedUndecidedOrdersSkippedAndAnExhaustedSequenceStopsTheRun(String source)
+      throws Exception {
+    String open = "{\"state\":\"open\",\"attempt\":\"1\"}";
+    try (FakeNode node =
+        FakeNode.answering(507, problem("sequence_exhausted", false))
+            .withHeader("Content-Type", "application/problem+json")
+            .withHeader("Retry-After", "1")
+            .first(429, problem("limit_reached", true))
+            .first(200, open)
+            .first(503, problem("no_quorum", false))
+            .first(200, "{\"state\":\"committed\",\"reserved\":[{\"ids\":[\"17\"]}]}")
+            .first(200, "{\"state\":\"unknown\"}")
+            .first(200, open)
+            .first(409, problem("transaction_ended", false))) {
+      long started = System.nanoTime();
+      Run run = run(source, node.url(), List.of("paid", "restored", "overtaken", "last", "never"));
+
+      assertTrue(Duration.ofNanos(System.nanoTime() - started).toSeconds() >= 2, "no Retry-After");
+      assertEquals(1, run.exitCode(), run::output);
+      assertEquals(List.of("paid", "overtaken"), run.charged());
+      assertEquals(List.of("paid\t17"), run.books());
+      assertEquals(8, node.calls().size(), node.calls()::toString);
+      assertLinesMatch(
+          List.of(
+              "retrying PUT /v1/transactions/paid in (1 s|1000 ms)",
+              "retrying POST /v1/transactions/paid/commit in (1 s|1000 ms)",
+              "restored is left for the next run: its state is unknown",
+              "overtaken ended while it was being charged; check its payment: .*",
+              "stopped at PUT /v1/transactions/last: 507 about sequence_exhausted"),
+          run.output().lines().filter(line -> !line.startsWith("charging ")).toList());
+    }
+  }
+
+  private static String problem(String code, boolean retryable) {
+    return "{\"code\":\"%s\",\"detail\":\"about %s\",\"retryable\":%b}"
+        .formatted(code, code, retryable);
+  }
+
+  private JsonNode transaction(String method, String path, String body) {
+    Answer response = cluster.node(0).call(method, "/v1/transactions/" + path, Map.of(), body);
+    assertTrue(response.status() < 300, response::toString);
+    return response.json();
   }
 
   private JsonNode gaps() {
