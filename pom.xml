@@ -101,6 +101,8 @@
     <authorization-server.version>4.2.0</authorization-server.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <vertx-openapi.version>5.2.3</vertx-openapi.version>
+    <!-- Fetched by build/check-generated-clients. -->
+    <openapi-generator.version>7.27.0</openapi-generator.version>
 
     <!-- Benchmarks. -->
     <jmh.version>1.37</jmh.version>

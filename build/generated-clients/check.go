@@ -1,0 +1,51 @@
+// Calls a node through the generated Go client. Run by build/check-generated-clients.
+package main
+
+import (
+	"context"
+	"log"
+	"net/http"
+	"os"
+
+	"example.com/generated/tidemark"
+)
+
+func must[T any](result T, _ *http.Response, err error) T {
+	if err != nil {
+		log.Panic(err)
+	}
+	return result
+}
+
+func expect[T comparable](got, want T) {
+	if got != want {
+		log.Panicf("got %v, want %v", got, want)
+	}
+}
+
+func main() {
+	config := tidemark.NewConfiguration()
+	config.Servers = tidemark.ServerConfigurations{{URL: os.Args[1]}}
+	client := tidemark.NewAPIClient(config)
+	ctx := context.Background()
+
+	request := tidemark.GenerateRequest{}
+	request.SetNamespace("go")
+	request.SetRef("order-1")
+	expect(must(client.IDsAPI.GenerateIds(ctx).GenerateRequest(request).Execute()).GetId(), "INV-001")
+
+	reason := tidemark.Reason{}
+	reason.SetReason("sent back")
+	must(client.IDsAPI.CancelDocument(ctx, "go", "order-1").Reason(reason).Execute())
+	documents := must(client.IDsAPI.ListDocuments(ctx, "go").Execute()).GetDocuments()
+	expect(len(documents), 1)
+	expect(documents[0].GetState(), "cancelled")
+
+	gaps := must(client.NamespacesAPI.ListGaps(ctx, "go").Execute()).GetGaps()
+	expect(len(gaps), 1)
+	expect(gaps[0].GetReason(), "sent back")
+
+	// The client sends an omitted body as null.
+	expect(len(must(client.IDsAPI.GenerateIds(ctx).Execute()).GetId()), 36)
+	expect(must(client.TransactionsAPI.OpenTransaction(ctx).Execute()).GetState(), "open")
+}
