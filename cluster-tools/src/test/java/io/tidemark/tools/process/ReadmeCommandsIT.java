@@ -102,7 +102,7 @@ final class ReadmeCommandsIT {
   @Test
   void everyCommandThatIsShownWorks() throws Exception {
     start();
-    requireDone("namespace", "put", "invoices", "kind=sequence", "mode=monotonic", "start=1000");
+    requireDone("namespace", "put", "shipments", "kind=sequence", "mode=monotonic", "start=1000");
     List<String> typed = typed();
     assertTrue(typed.size() > 10, typed::toString);
     for (String line : typed) {
