@@ -1,5 +1,6 @@
 package io.tidemark.node.imports;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
@@ -7,6 +8,11 @@ import io.tidemark.core.registry.ImportCheck;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
@@ -28,6 +34,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -116,6 +123,14 @@ public final class ImportService implements Imports {
     if (!faults.isEmpty()) {
       return refused(Problem.Code.ID_INVALID, faults);
     }
+    Optional<String> foreign =
+        state.read(view -> foreignTransaction(view, context, namespace, rows));
+    if (foreign.isPresent()) {
+      return refused(
+          Problem.Code.NOT_ALLOWED,
+          "importing would end transaction %s, which was open in the backup; use a key that may issue in all of its namespaces"
+              .formatted(foreign.get()));
+    }
     Problem noRoom = lackOfRoom(namespace, rows);
     if (dryRun || noRoom != null) {
       Result<Imported> checked = check(namespace, parsed, places);
@@ -133,6 +148,30 @@ public final class ImportService implements Imports {
             outcome instanceof RegistryOutcome.Imported(int imported, _)
                 ? new Imported(imported, places)
                 : null);
+  }
+
+  /**
+   * Returns an undecided transaction of the rows that the caller could not commit. Only a restore
+   * makes a transaction undecided, so none can appear between this check and the import.
+   */
+  private static Optional<String> foreignTransaction(
+      View view, RequestContext context, NamespaceRecord namespace, List<Row> rows) {
+    return rows.stream()
+        .map(Row::transaction)
+        .filter(TransactionKey::isId)
+        .map(
+            id ->
+                view.table(TransactionRecord.TABLE).get(new TransactionKey(namespace.tenant(), id)))
+        .filter(Objects::nonNull)
+        .filter(known -> known.state() == TransactionState.UNKNOWN)
+        .filter(
+            known ->
+                known.items().stream()
+                    .map(TransactionItem::namespace)
+                    .filter(name -> !name.equals(namespace.name()))
+                    .anyMatch(name -> !context.caller().may(Permission.ISSUE, name)))
+        .map(TransactionRecord::id)
+        .findFirst();
   }
 
   private Result<Imported> check(

@@ -6,6 +6,11 @@ import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
+import io.tidemark.access.Principal;
+import io.tidemark.access.Role;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.namespace.Kind;
@@ -14,9 +19,15 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.QuorumRead;
@@ -24,12 +35,15 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.Imports.Imported;
 import io.tidemark.node.service.Imports.Place;
 import io.tidemark.node.service.Imports.Row;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ImportServiceTest {
@@ -87,6 +101,44 @@ class ImportServiceTest {
     assertEquals(imported(1, place), send(false, row("2025-17", "a", "2025-03-01")));
     assertEquals(imported(0, place), send(true, row("2025-0017", "a", "2025-03-01")));
     assertEquals(imported(0, place), send(false, row("2025-0017", "a", "2025-03-01")));
+  }
+
+  @Test
+  void endingAnUndecidedTransactionNeedsAllItsNamespaces() {
+    node.put(NAME.value(), GAPLESS);
+    node.put("receipts", GAPLESS);
+    TransactionCommand.Place place =
+        new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY);
+    node.outcomeOf(
+        new TransactionCommand.Reserve(
+            "t1",
+            Stream.of(NAME, new NamespaceName("receipts"))
+                .map(name -> new TransactionCommand.Wanted(name, 1, false, place))
+                .toList(),
+            "",
+            50_000));
+    node.log
+        .store()
+        .writeOnly(
+            tables -> {
+              ClusterRecord running = tables.cluster();
+              new Restoration("restored", 0, 0, node.clock.millis(), 0).applyTo(tables);
+              tables.putCluster(running); // So that the node stays registered.
+            });
+    Row row = new Row("7", "", "", ImportRow.State.UNSTATED, "t1");
+    Grants grants =
+        new Grants(List.of(new Grant(Role.ADMIN, List.of(new NamePattern(NAME.value())))));
+    RequestContext restricted =
+        new RequestContext(
+            new Caller(
+                Principal.ANONYMOUS, TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED),
+            "r-1");
+
+    Result<Imported> refused =
+        get(later(() -> service.importDocuments(restricted, NAME, List.of(row), false)));
+
+    assertEquals(Problem.Code.NOT_ALLOWED, problem(refused).code());
+    assertEquals(imported(1, new Place("7", "", 7)), send(false, row));
   }
 
   @Test
