@@ -15,7 +15,7 @@ final class Dice {
 
   private final SplittableRandom random;
   private final List<NamespaceKey> namespaces = new ArrayList<>();
-  private final List<Format> formats = new ArrayList<>();
+  private final List<Format> family;
   private NamespaceKey focus;
   private String lastTransaction = "t0";
 
@@ -30,9 +30,7 @@ final class Dice {
               percent(75) ? tenant : pick(TenantId.DEFAULT, OTHER_TENANT),
               new NamespaceName(pick("inv", "orders", "orders", "default"))));
     }
-    formats.addAll(pick(Format.FAMILIES));
-    formats.add(pick(pick(Format.FAMILIES)));
-    formats.add(pick(pick(Format.FAMILIES)));
+    family = pick(Format.FAMILIES);
   }
 
   int below(int bound) {
@@ -64,7 +62,8 @@ final class Dice {
 
   /** Turns the following steps to a namespace of their own, whose rule is not frozen yet. */
   void focusOnNew() {
-    focus = new NamespaceKey(tenant(), new NamespaceName("new" + below(100)));
+    focus = new NamespaceKey(tenant(), new NamespaceName("new" + namespaces.size()));
+    namespaces.add(focus);
   }
 
   NamespaceKey namespace() {
@@ -75,8 +74,9 @@ final class Dice {
     return focus.tenant();
   }
 
+  /** Returns a format, mostly of this script's family. */
   Format format() {
-    return pick(formats);
+    return pick(percent(75) ? family : pick(Format.FAMILIES));
   }
 
   String ref() {

@@ -47,7 +47,7 @@ final class MarkSteps {
   static Step continueAfter(Dice dice) {
     NamespaceKey key = dice.namespace();
     Particulars particulars = Particulars.of(dice);
-    boolean beforeStart = dice.percent(40);
+    boolean beforeStart = dice.percent(50);
     long chosen = value(dice);
     return client -> {
       NamespaceRecord namespace = client.cluster().namespace(key).orElse(null);

@@ -117,6 +117,15 @@ final class RuleSteps {
     return put(dice, UnaryOperator.identity(), changes);
   }
 
+  /** Changes to a format of any family, which mostly has other periods. */
+  static Step changePeriods(Dice dice) {
+    return put(dice, UnaryOperator.identity(), formatOf(dice.pick(dice.pick(Format.FAMILIES))));
+  }
+
+  static Step changeStart(Dice dice, long start) {
+    return put(dice, UnaryOperator.identity(), Map.of("sequence.start", start));
+  }
+
   static Step changeField(Dice dice) {
     Field field =
         dice.pick(dice.pick(List.of(OF_SEQUENCES, OF_SEQUENCES, OF_SEQUENCES, OF_ALL_KINDS)));

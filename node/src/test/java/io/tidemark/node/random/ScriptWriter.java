@@ -22,6 +22,15 @@ final class ScriptWriter {
           RuleSteps::putAgain,
           RuleSteps::delete);
 
+  /** Changes that only a rule that is not frozen accepts. */
+  private static final List<Function<Dice, Step>> REWRITES =
+      List.of(
+          RuleSteps::changePeriods,
+          RuleSteps::changePeriods,
+          RuleSteps::putOtherKind,
+          dice -> RuleSteps.changeStart(dice, 1),
+          RuleSteps::changeField);
+
   private static final List<Function<Dice, Step>> ISSUING =
       List.of(
           IssueSteps::plain,
@@ -124,6 +133,7 @@ final class ScriptWriter {
                   this::mixed,
                   this::promised,
                   this::unused,
+                  this::unused,
                   this::deleted,
                   this::committed,
                   this::busy,
@@ -156,6 +166,7 @@ final class ScriptWriter {
 
   /** The rule changes while numbers are only promised, and again when they no longer are. */
   private void promised() {
+    mostlyNewSequence();
     String id = dice.newTransaction();
     steps.add(TransactionSteps.promise(dice, id));
     steps.add(RuleSteps.changeFormat(dice));
@@ -166,14 +177,28 @@ final class ScriptWriter {
             TransactionSteps.annul(dice, id),
             TransactionSteps.commit(dice),
             NodeSteps.pass(dice)));
-    add(RULES, 1 + dice.below(3));
+    add(REWRITES, 1);
+    add(ISSUING, dice.below(3));
+    add(RULES, 1 + dice.below(2));
   }
 
   /** The rule changes after a request that may have moved no mark. */
   private void unused() {
-    steps.add(dice.percent(60) ? MarkSteps.continueAfter(dice) : dice.pick(MARKS).apply(dice));
-    add(RULES, 1 + dice.below(3));
+    mostlyNewSequence();
+    if (dice.percent(60)) {
+      steps.add(RuleSteps.changeStart(dice, 3));
+    }
+    steps.add(dice.percent(75) ? MarkSteps.continueAfter(dice) : dice.pick(MARKS).apply(dice));
+    add(REWRITES, 1);
+    add(RULES, dice.below(2));
     add(ISSUING, 2);
+  }
+
+  private void mostlyNewSequence() {
+    if (dice.percent(75)) {
+      dice.focusOnNew();
+      steps.add(RuleSteps.putSequence(dice));
+    }
   }
 
   /** Requests reach a deleted namespace, which then returns, perhaps in a new tenant. */
