@@ -66,9 +66,14 @@ public final class SecondClusterGuard {
   /** Refuses a directory that was found to hold a second cluster. */
   public void requireNoVerdict() throws IOException, StartRefusedException {
     Optional<String> other = directory.otherClusterId();
-    if (other.isPresent() && directory.identity().isPresent()) {
+    Optional<Identity> identity = directory.identity();
+    if (other.isEmpty() || identity.isEmpty()) {
+      return;
+    }
+    if (!identity.get().clusterId().equals(other.get())) {
       throw new StartRefusedException(Kind.CONFLICT, formedAgain(other.get()));
     }
+    directory.forgetOtherCluster(); // The lost files were put back.
   }
 
   /** Listens before an empty node takes part in forming a cluster; records one that has called. */

@@ -95,6 +95,14 @@ final class SecondClusterGuardTest {
   }
 
   @Test
+  void aFounderWhoseFilesWerePutBackStarts() throws Exception {
+    directory.recordOtherCluster(OWN);
+    serve(false);
+    assertRuns();
+    assertEquals(Optional.empty(), directory.otherClusterId());
+  }
+
+  @Test
   void callsFromItsOwnClusterNeverStopAFounder() throws Exception {
     calls.record(new MemberCall(OWN, "n4", FROM_LEADER, ADDRESS));
     serve(false);
