@@ -48,7 +48,7 @@ final class EncodedLog implements ReplicatedLog, StateReader, FaultHandler {
 
   /**
    * @param store a new or a restored state
-   * @param applied is told of every command
+   * @param applied receives every command
    */
   EncodedLog(Store store, BiConsumer<Envelope, Outcome> applied) {
     this.store = store;

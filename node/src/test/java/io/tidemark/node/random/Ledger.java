@@ -93,18 +93,27 @@ final class Ledger {
     acknowledge(namespace, id, owner, !repeated);
   }
 
-  /** Records a document that an import has reported as new. */
-  void imported(NamespaceRecord namespace, String id, Owner owner) {
+  /**
+   * Records a document that an import has reported as new, and binds its ref. A row that only
+   * commits the early number of an undecided transaction binds none: that ref is a note.
+   */
+  void imported(NamespaceRecord namespace, String id, Owner owner, long sinceMillis) {
     Claim known = claims.get(key(namespace, id));
     boolean settles =
         known != null
             && !owner.transaction().isEmpty()
             && known.owner().transaction().equals(owner.transaction());
-    if (known != null && known.status() == Status.ACKNOWLEDGED && !settles) {
+    boolean hasOwner = known != null && known.status() == Status.ACKNOWLEDGED;
+    if (hasOwner && !settles) {
       throw new Violation(
           ONE_OWNER, "%s was imported for %s, but is %s".formatted(id, owner, describe(known)));
     }
-    put(namespace, id, owner, Status.ACKNOWLEDGED);
+    if (!hasOwner) {
+      put(namespace, id, owner, Status.ACKNOWLEDGED);
+      if (!owner.ref().isEmpty()) {
+        bind(new Ref(namespace.key(), owner.ref()), id, sinceMillis);
+      }
+    }
   }
 
   /** Records an ID that the cluster has promised not to issue. */

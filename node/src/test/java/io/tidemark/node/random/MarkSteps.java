@@ -135,10 +135,10 @@ final class MarkSteps {
     for (int i = 0; i < rows.size(); i++) {
       Imports.Row row = rows.get(i);
       String id = result.places().get(i).id();
-      client.ledger().imported(namespace, id, new Ledger.Owner(row.ref(), row.transaction(), ""));
-      if (!row.ref().isEmpty()) {
-        client.ledger().bind(new Ledger.Ref(key, row.ref()), id, beforeMillis);
-      }
+      client
+          .ledger()
+          .imported(
+              namespace, id, new Ledger.Owner(row.ref(), row.transaction(), ""), beforeMillis);
     }
   }
 
