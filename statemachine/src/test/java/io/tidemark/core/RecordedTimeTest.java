@@ -172,7 +172,7 @@ final class RecordedTimeTest {
 
     List.of("n1", "n2", "n3").forEach(old::start);
 
-    assertEquals(FeatureLevel.REGISTRY, old.cluster().featureLevel());
+    assertEquals(FeatureLevel.LATEST, old.cluster().featureLevel());
     assertEquals(4, rows(old, EventRecord.TABLE).size());
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * The Secret {@code NAME-identity}: a copy of the recorded cluster id. A restore begins with the
  * deletion of the record and the volumes. This Secret stays, so that an install which then lacks
- * the restore isn't taken for the first one, whoever supplies the keys and certificates.
+ * the restore isn't taken for the first one, wherever the keys and certificates come from.
  */
 record ClusterIdCopy(Release release) {
   private static final String SUFFIX = "identity";

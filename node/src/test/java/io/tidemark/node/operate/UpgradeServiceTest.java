@@ -50,7 +50,7 @@ final class UpgradeServiceTest {
 
   private static final RequestContext CONTEXT =
       new RequestContext(TenantId.DEFAULT, "ops", "request-1");
-  private static final UpgradeState UPGRADED = new UpgradeState(6, true, false);
+  private static final UpgradeState UPGRADED = new UpgradeState(FeatureLevel.LATEST, true, false);
 
   private final TestingTicker ticker = new TestingTicker();
   private final FakeLog log = new FakeLog(ticker, "n1");
@@ -78,16 +78,16 @@ final class UpgradeServiceTest {
     upgraded();
     Upgrades service = start(manual);
     assertEquals(5, level());
-    assertEquals(Result.of(new Upgrades.Finished(5, 6)), service.finish(CONTEXT));
+    assertEquals(Result.of(new Upgrades.Finished(5, FeatureLevel.LATEST)), service.finish(CONTEXT));
     start(manual);
-    assertEquals(6, level());
+    assertEquals(FeatureLevel.LATEST, level());
   }
 
   @Test
   void theLevelRisesWhenTheLastManualVoterRestartsAsAutomatic() {
     upgraded();
     start(LevelAnnouncement.LATEST);
-    assertEquals(6, level());
+    assertEquals(FeatureLevel.LATEST, level());
   }
 
   @Test
@@ -107,16 +107,18 @@ final class UpgradeServiceTest {
   @Test
   void aMemberOfALaterReleasePreventsAFinishAtALowerLevel() {
     Upgrades service = upgraded();
-    listener(MemberStatus.State.UP, new UpgradeState(7, true, false));
-    assertRefused(service, "n1 supports only feature level 6");
+    listener(MemberStatus.State.UP, new UpgradeState(FeatureLevel.LATEST + 1, true, false));
+    assertRefused(service, "n1 supports only feature level " + FeatureLevel.LATEST);
   }
 
   @Test
   void aRepeatedFinishSucceedsWithoutAnEntryEvenIfAMemberIsDown() {
     Upgrades service = upgraded();
-    assertEquals(Result.of(new Upgrades.Finished(5, 6)), service.finish(CONTEXT));
+    assertEquals(Result.of(new Upgrades.Finished(5, FeatureLevel.LATEST)), service.finish(CONTEXT));
     listener(MemberStatus.State.DOWN, null);
-    assertEquals(Result.of(new Upgrades.Finished(6, 6)), service.finish(CONTEXT));
+    assertEquals(
+        Result.of(new Upgrades.Finished(FeatureLevel.LATEST, FeatureLevel.LATEST)),
+        service.finish(CONTEXT));
     assertEquals(1, log.submitted(IncarnationCommand.FinishUpgrade.class).size());
   }
 
