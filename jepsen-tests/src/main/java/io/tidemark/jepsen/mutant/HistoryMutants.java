@@ -57,8 +57,12 @@ final class HistoryMutants {
                         + " (isCorruption(e)) return null; throw e; }"),
                 new Edit(
                     STORE + "RocksDatabase.java",
-                    "iterator.status();",
-                    "if (false) iterator.status();"))),
+                    "iterator.status();\n        return null;",
+                    "if (false) iterator.status(); return null;"),
+                new Edit(
+                    STORE + "RocksDatabase.java",
+                    "return true;\n        }\n        throw failed(directory, e);",
+                    "return true; } return false;"))),
         new Mutant(
             "restore-ignores-the-checkpoint",
             "refs",
