@@ -205,8 +205,7 @@ class CheckpointCatchUpTest {
     cluster.startAll();
     LocalNode leader = cluster.leader();
     assertEquals(
-        FeatureLevel.REGISTRY,
-        leader.member().<Integer>read(view -> view.cluster().featureLevel()));
+        FeatureLevel.LATEST, leader.member().<Integer>read(view -> view.cluster().featureLevel()));
     commit(
         leader,
         leader.entry(
