@@ -1,6 +1,6 @@
 import type { CompensationPage } from '#api';
 import { api, newSequence, openTransaction } from './support/cluster';
-import { answer, button, card, dialog, expect, fact, field, link, open, rows, test } from './support/console';
+import { answer, button, card, dialog, expect, fact, field, link, open, rows, test, visit } from './support/console';
 
 test('the list shows open transactions, and others by state', async ({ page }) => {
   await open(page, '/transactions');
@@ -40,7 +40,7 @@ test('a committed transaction can be cancelled from its document, which calls no
   await button(page, 'Cancel transaction').click();
   await expect(dialog(page)).toContainText('No compensation is called');
 
-  await open(page, `/documents/${namespace}`);
+  await visit(page, `/documents/${namespace}`);
   await button(page, `Cancel ${namespace}-0001`).click();
   await expect(dialog(page)).toContainText('No compensation is called');
   await answer(page, 'Cancel document', { Reason: 'Refunded' });
