@@ -3,6 +3,8 @@ package io.tidemark.period;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.time.temporal.IsoFields;
 import java.util.Optional;
 
@@ -179,6 +181,11 @@ public record Period(Recurrence recurrence, LocalDate firstDay, int hour) {
       case QUARTERLY -> new Period(recurrence, firstDay.plusMonths(3), 0);
       case YEARLY -> new Period(recurrence, firstDay.plusYears(1), 0);
     };
+  }
+
+  /** Returns the first local time after the period. Even the last supported period has one. */
+  public LocalDateTime end() {
+    return LocalDateTime.ofEpochSecond(endMillisInUtc() / 1_000, 0, ZoneOffset.UTC);
   }
 
   /** Returns whether the period could begin at this Unix time in some zone. */

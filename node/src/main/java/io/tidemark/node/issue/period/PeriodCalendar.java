@@ -78,7 +78,7 @@ public final class PeriodCalendar {
     LocalDateTime local = LocalDateTime.ofInstant(Instant.ofEpochMilli(millis), offsetAt(millis));
     if (period != null) {
       LocalDateTime first = period.firstDay().atTime(period.hour(), 0);
-      LocalDateTime last = period.next().firstDay().atTime(period.next().hour(), 0).minusHours(1);
+      LocalDateTime last = period.end().minusHours(1);
       local = local.isBefore(first) ? first : local.isAfter(last) ? last : local;
     }
     LocalDateTime midnight = local.toLocalDate().atStartOfDay();
@@ -107,14 +107,18 @@ public final class PeriodCalendar {
     return zone.getOffset(Instant.ofEpochMilli(millis));
   }
 
-  /** Returns the span of a period, which is empty if the period doesn't exist in local time. */
+  /**
+   * Returns the span of a period, which is empty if the period doesn't exist in local time. East of
+   * UTC, the first periods of 1970 are cut off where Unix time begins.
+   */
   public PeriodSpan spanOf(Period period) {
-    return new PeriodSpan(period, new TimeWindow(begin(period), begin(period.next())));
+    long start = firstInstant(period.firstDay().atTime(period.hour(), 0));
+    long end = firstInstant(period.end());
+    return new PeriodSpan(period, new TimeWindow(Math.max(0, start), Math.max(0, end)));
   }
 
-  /** Returns the first instant whose local time is not before the period. */
-  private long begin(Period period) {
-    LocalDateTime local = period.firstDay().atTime(period.hour(), 0);
+  /** Returns the first instant whose local time is not before the given one. */
+  private long firstInstant(LocalDateTime local) {
     ZoneOffsetTransition transition = zone.getTransition(local);
     if (transition == null) {
       return local.toInstant(zone.getOffset(local)).toEpochMilli();

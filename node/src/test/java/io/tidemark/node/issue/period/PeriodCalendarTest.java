@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.period.Period;
+import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
+import io.tidemark.period.YearStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -27,6 +29,21 @@ class PeriodCalendarTest {
 
   private static long at(String instant) {
     return Instant.parse(instant).toEpochMilli();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "YEARLY, Europe/Berlin, 1970, PT8759H",
+    "HOURLY, Asia/Tokyo, 1970-01-01T00, PT0S",
+    "YEARLY, UTC, 9999, PT8760H",
+    "WEEKLY, Europe/Berlin, 9999-W52, PT168H",
+    "HOURLY, America/New_York, 9999-12-31T23, PT1H"
+  })
+  void theFirstAndLastPeriodsThatARequestCanNameHaveSpans(
+      Reset reset, String zone, String label, Duration length) {
+    Period period = Period.parse(new Recurrence(reset, YearStart.JANUARY_1), label).orElseThrow();
+    PeriodSpan span = calendar(reset, zone).spanOf(period);
+    assertEquals(length.toMillis(), span.window().endMillis() - span.window().startMillis());
   }
 
   @ParameterizedTest
