@@ -8,6 +8,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
@@ -29,6 +30,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,6 +62,9 @@ public final class Proposer {
 
   /** The weight of one public key of a token issuer, which has up to a kilobyte. */
   private static final int JWK_WEIGHT = 3;
+
+  /** This many generated IDs count as one plain command. */
+  private static final int IDS_PER_WEIGHT = 4;
 
   /** This much padding counts as one plain command. */
   private static final int PADDING_BYTES_PER_WEIGHT = 256;
@@ -294,15 +299,31 @@ public final class Proposer {
     return switch (command) {
       case NamespaceCommand.PutNamespace _ -> TEXT_COMMAND_WEIGHT;
       case CompensationCommand.Register c -> TEXT_COMMAND_WEIGHT + c.scope().size() / 2;
-      case TransactionCommand.Reserve c -> 1 + TEXT_COMMAND_WEIGHT * c.compensations().size();
+      case TransactionCommand.Reserve c ->
+          1
+              + TEXT_COMMAND_WEIGHT * c.compensations().size()
+              + weightOf(c.wanted(), wanted -> wanted.place().ids().size());
+      case TransactionCommand.Commit c ->
+          1 + c.scope().patterns().size() / 2 + weightOf(c.places(), place -> place.ids().size());
       case TransactionCommand c -> 1 + c.scope().patterns().size() / 2;
       case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
       case TokenCommand.RenewIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
       case RegistryCommand.Import c -> 1 + c.rows().size();
       case RegistryCommand.Resume c -> 1 + c.marks().size();
       case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
+      case IdempotentCommand.Execute c -> weightOf(c.command());
+      case IdempotentCommand.KeepIds c -> 1 + c.ids().size() / IDS_PER_WEIGHT;
       default -> 1;
     };
+  }
+
+  /** Returns what the items of a transaction add to the weight of its command. */
+  private static <T> int weightOf(List<T> items, ToIntFunction<T> idCount) {
+    int ids = 0;
+    for (T item : items) {
+      ids += idCount.applyAsInt(item);
+    }
+    return items.size() / 2 + ids / IDS_PER_WEIGHT;
   }
 
   private void submit(List<Pending> batch, long tick) {

@@ -9,6 +9,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
@@ -16,14 +17,23 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionCommand.Place;
+import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +41,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProposerTest {
 
@@ -206,6 +218,37 @@ final class ProposerTest {
     log.release(0);
     assertTrue(entrySizes().getLast() <= 20, "commands with text: " + entrySizes().getLast());
     log.releaseAll();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reserve", "commit", "keep"})
+  void commandsWithManyGeneratedIdsFitTheirEntry(String type) {
+    NamespaceName name = new NamespaceName("a");
+    List<String> ids = Collections.nCopies(IdempotentCommand.KeepIds.IDS_MAX, "x".repeat(90));
+    Place place = new Place(PeriodLabel.NONE, TimeWindow.EMPTY, DocumentDetails.NONE, false, ids);
+    Wanted wanted = new Wanted(name, ids.size(), true, place);
+    RequestHash hash = RequestHash.of(List.of("key"));
+    int items = TransactionCommand.ITEMS_MAX;
+    Command large =
+        switch (type) {
+          case "reserve" ->
+              new TransactionCommand.Reserve("t", Collections.nCopies(items, wanted), "", 1_000);
+          case "commit" -> new TransactionCommand.Commit("t", Collections.nCopies(items, place));
+          default ->
+              new IdempotentCommand.Execute(
+                  hash, hash, new IdempotentCommand.KeepIds(name, 1, ids));
+        };
+    register("p");
+    var _ = stall(CLOCK);
+    for (int i = 0; i < 500; i++) {
+      var _ = proposer.propose(large, RequestContext.ofNode());
+    }
+    log.release(0);
+    proposer.tick();
+
+    Entry entry = log.submitted().getLast();
+    assertEquals(large, entry.envelopes().getLast().command());
+    assertTrue(EntryEncoding.encode(entry).length < EntryEncoding.ENTRY_BYTES_MAX / 4);
   }
 
   private static int sum(List<Integer> sizes) {
