@@ -37,6 +37,7 @@ public final class ExchangeClient implements AutoCloseable {
   static {
     // A node creates its first client before its Raft server, so this covers Ratis' channels too.
     GuardedPickFirst.install();
+    FailedLookups.install();
   }
 
   private final Map<HostPort, ManagedChannel> channels = new ConcurrentHashMap<>();

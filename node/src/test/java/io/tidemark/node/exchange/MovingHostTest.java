@@ -2,6 +2,8 @@ package io.tidemark.node.exchange;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -14,6 +16,10 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.logging.Filter;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
@@ -65,6 +71,24 @@ class MovingHostTest {
 
       await().during(Duration.ofMillis(500)).untilAsserted(this::assertReachable);
     }
+  }
+
+  @Test
+  void anUnknownNameIsLoggedOnceAMinuteHoweverOftenItIsDialled() {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    AtomicLong nanos = new AtomicLong();
+    Filter installed = assertInstanceOf(FailedLookups.class, FailedLookups.GRPC.getFilter());
+    FailedLookups.GRPC.setFilter(new FailedLookups(lines::add, nanos::get));
+    try {
+      for (int seconds : List.of(0, 1, 59, 60, 61)) {
+        nanos.set(Duration.ofSeconds(seconds).toNanos());
+        assertThrows(CompletionException.class, probe()::join);
+        client.disconnect(new HostPort(HOST, 7400));
+      }
+    } finally {
+      FailedLookups.GRPC.setFilter(installed);
+    }
+    assertEquals(2, lines.stream().filter(line -> line.contains(HOST)).count(), lines.toString());
   }
 
   private void assertReachable() {
