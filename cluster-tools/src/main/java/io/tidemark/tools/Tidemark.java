@@ -77,6 +77,7 @@ public final class Tidemark implements Runnable {
     // Numbers in messages look the same on every machine.
     Locale.setDefault(Locale.ROOT);
     System.setErr(RedactingStream.around(System.err));
+    DnsCache.shorten();
     System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
   }
 
