@@ -36,7 +36,7 @@ public final class ImportedDocument {
     return with("state", Document.State.CANCELLED.word());
   }
 
-  /** Records this transaction as committed with the ID, so that its retry gets no second number. */
+  /** Records this transaction with the ID, so that its retry gets no second number. */
   public ImportedDocument transaction(String id) {
     return with("transaction", id);
   }

@@ -79,10 +79,11 @@ public final class ImportCheck {
    */
   public static Findings faults(View view, NamespaceRecord namespace, List<ImportRow> rows) {
     long now = view.cluster().replicatedTimeMillis();
+    int featureLevel = view.cluster().featureLevel();
     List<FieldFault> faults = new ArrayList<>();
     int unchanged = 0;
     for (int i = 0; i < rows.size(); i++) {
-      Verdict verdict = verdict(view, namespace, rows.get(i), now);
+      Verdict verdict = verdict(view, namespace, rows.get(i), now, featureLevel);
       if (verdict instanceof Verdict.Conflict conflict) {
         faults.add(conflict.at(i));
       } else if (verdict instanceof Verdict.Unchanged) {
@@ -92,7 +93,8 @@ public final class ImportCheck {
     return new Findings(faults, unchanged);
   }
 
-  static Verdict verdict(View view, NamespaceRecord namespace, ImportRow row, long nowMillis) {
+  static Verdict verdict(
+      View view, NamespaceRecord namespace, ImportRow row, long nowMillis, int featureLevel) {
     ForeignValue number = row.number();
     String invalid = number.invalidIn(namespace, nowMillis);
     if (invalid != null) {
@@ -119,7 +121,11 @@ public final class ImportCheck {
         row.transaction().isEmpty()
             ? null
             : ImportedTransactions.obstacle(
-                view, new TransactionKey(namespace.tenant(), row.transaction()), namespace.name());
+                view,
+                new TransactionKey(namespace.tenant(), row.transaction()),
+                namespace.name(),
+                row.state() == ImportRow.State.CANCELLED,
+                featureLevel);
     if (obstacle != null) {
       return new Verdict.Conflict("transaction", obstacle);
     }

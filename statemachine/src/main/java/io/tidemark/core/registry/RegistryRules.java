@@ -76,7 +76,11 @@ public final class RegistryRules {
           Objects.requireNonNull(
               NamespaceRules.live(transition, envelope.tenant(), command.namespace()));
       switch (ImportCheck.verdict(
-          transition.view(), namespace, row, transition.replicatedTimeMillis())) {
+          transition.view(),
+          namespace,
+          row,
+          transition.replicatedTimeMillis(),
+          transition.featureLevel())) {
         case Verdict.Conflict conflict -> faults.add(conflict.at(i));
         case Verdict.Unchanged _ -> {}
         case Verdict.Settles(TransactionRecord unknown) -> {
@@ -136,7 +140,8 @@ public final class RegistryRules {
             number.details(),
             RegisterEntry.of(1, "", row.transaction(), envelope.principal()));
     RefRecords.add(transition, namespace, key, record);
-    if (row.state() == ImportRow.State.CANCELLED) {
+    boolean cancelled = row.state() == ImportRow.State.CANCELLED;
+    if (cancelled) {
       RefRecords.cancel(transition, namespace, key, "", envelope.principal());
     }
     if (!row.transaction().isEmpty()) {
@@ -156,7 +161,8 @@ public final class RegistryRules {
               row.epoch(),
               number.details(),
               List.of(),
-              DocumentIndex.NO_SERIAL));
+              DocumentIndex.NO_SERIAL),
+          cancelled);
     }
     return null;
   }

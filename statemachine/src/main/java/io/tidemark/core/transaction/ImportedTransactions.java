@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,18 +17,26 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the transactions that imported rows name as committed, so that a retry gets no second
- * number. Each imported value is an item of its own.
+ * Records the transactions that imported rows name, so that a retry gets no second number. Each
+ * imported value is an item of its own.
+ *
+ * <p>A transaction is cancelled if all its documents were imported as cancelled, and otherwise
+ * committed. Rows arrive in any order and in any number of commands, so an issued row corrects a
+ * cancellation that earlier rows implied.
  */
 public final class ImportedTransactions {
 
   /** Bounds the size of a transaction's row. */
   private static final int ITEMS_MAX = 1_000;
 
+  /** The reason that marks a cancellation as implied by rows. It is stored, so it can't change. */
+  private static final String IMPLIED_REASON = "its documents were imported as cancelled";
+
   private ImportedTransactions() {}
 
   /** Returns why an import can't add a value to the transaction, or null if it can. */
-  public static @Nullable String obstacle(View view, TransactionKey key, NamespaceName namespace) {
+  public static @Nullable String obstacle(
+      View view, TransactionKey key, NamespaceName namespace, boolean cancelled, int featureLevel) {
     TransactionRecord known = view.table(TransactionRecord.TABLE).get(key);
     if (known == null) {
       return null;
@@ -37,16 +46,29 @@ public final class ImportedTransactions {
         switch (state) {
           case UNKNOWN -> true;
           case EXPIRED -> known.saga().isEmpty() || !isBeingUndone(view, key, known);
-          case COMMITTED ->
-              known.origin() == TransactionRecord.Origin.IMPORTED
-                  && known.items().size() < ITEMS_MAX
-                  && !hasAllItsNumbersEarly(known, namespace);
-          case OPEN, VOIDED, CANCELLED -> false;
+          case COMMITTED -> mayGrow(known, namespace);
+          case CANCELLED ->
+              featureLevel >= FeatureLevel.CANCELLED_IMPORTS
+                  && mayGrow(known, namespace)
+                  && (cancelled || isCancelledByImport(known));
+          case OPEN, VOIDED -> false;
         };
     return accepts
         ? null
         : "transaction %s is %s here, without this number"
             .formatted(key.id(), state.name().toLowerCase(Locale.ROOT));
+  }
+
+  private static boolean mayGrow(TransactionRecord known, NamespaceName namespace) {
+    return known.origin() == TransactionRecord.Origin.IMPORTED
+        && known.items().size() < ITEMS_MAX
+        && !hasAllItsNumbersEarly(known, namespace);
+  }
+
+  /** A caller may give the same reason, and early IDs are cancelled only through this record. */
+  private static boolean isCancelledByImport(TransactionRecord known) {
+    return known.reason().equals(IMPLIED_REASON)
+        && known.items().stream().noneMatch(TransactionItem::early);
   }
 
   /** Such a transaction was settled by another row, and can't have had a further number here. */
@@ -82,7 +104,11 @@ public final class ImportedTransactions {
 
   /** Adds a value to a transaction that has no {@link #obstacle}. */
   public static void add(
-      Transition transition, Envelope envelope, TransactionKey key, TransactionItem numbered) {
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionItem numbered,
+      boolean cancelled) {
     TransactionRecord known = TransactionEnds.current(transition, key);
     if (known != null && isFormerAttempt(known, numbered)) {
       // The original cluster has run its compensations, so they are dropped as in a commit.
@@ -111,12 +137,22 @@ public final class ImportedTransactions {
     if (known.state() == TransactionState.UNKNOWN) {
       known = settle(transition, envelope, key, known);
     }
-    commit(
-        transition,
-        envelope,
-        key,
-        known,
-        including(known.items(), TransactionItems.index(transition, key, numbered)));
+    TransactionRecord grown =
+        commit(
+            transition,
+            envelope,
+            key,
+            known,
+            including(known.items(), TransactionItems.index(transition, key, numbered)));
+    if (!cancelled || transition.featureLevel() < FeatureLevel.CANCELLED_IMPORTS) {
+      return;
+    }
+    boolean isFirst = known.items().stream().noneMatch(TransactionItem::isAssigned);
+    if (isFirst || known.state() == TransactionState.CANCELLED) {
+      String reason = isFirst ? IMPLIED_REASON : known.reason();
+      TransactionEnds.replace(
+          transition, key, grown, TransactionState.CANCELLED, grown.items(), reason, known.by());
+    }
   }
 
   /**

@@ -43,7 +43,7 @@ public record TransactionRecord(
     OPENED,
     /** It was voided before it was opened. */
     EARLY_VOID,
-    /** An import recorded it as committed. */
+    /** An import recorded it as committed or cancelled. */
     IMPORTED;
 
     /** Returns the origin of a row that doesn't state one. */

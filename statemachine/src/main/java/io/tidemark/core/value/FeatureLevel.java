@@ -36,6 +36,9 @@ public final class FeatureLevel {
   /** Enables the caller's scope in commits, cancellations and new compensations. */
   public static final int SCOPED_COMMANDS = 7;
 
+  /** Enables importing a transaction as cancelled. */
+  public static final int CANCELLED_IMPORTS = 7;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 7;
 

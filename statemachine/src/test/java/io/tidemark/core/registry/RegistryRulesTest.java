@@ -22,6 +22,7 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -210,6 +211,77 @@ final class RegistryRulesTest {
     GapRecord gap =
         cluster.read(view -> Objects.requireNonNull(view.table(GapRecord.TABLE).get(first)));
     assertEquals(1, gap.details().templateVersion());
+  }
+
+  @Test
+  void aCancelledTransactionIsImportedAsCancelledAcrossBatchesAndNamespaces() {
+    cluster.create("credits", gapless("C-{seq:4}"));
+    cluster.imported("invoices", cancelled(1, "t"), cancelled(2, "t"));
+    cluster.refused(RejectionReason.TRANSACTION_ENDED, RegistryCluster.commit(INVOICES, "t"));
+    cluster.serve(500 * DAY);
+
+    assertEquals(
+        new RegistryOutcome.Imported(1, 1),
+        cluster.imported("invoices", cancelled(2, "t"), cancelled(3, "t")));
+    cluster.imported("credits", cancelled(1, "t"));
+
+    cluster.refused(RejectionReason.TRANSACTION_ENDED, RegistryCluster.commit(INVOICES, "t"));
+    assertEquals(TransactionState.CANCELLED, reopened("t").state());
+    assertEquals(4, reopened("t").items().size());
+  }
+
+  @Test
+  void aTransactionWithAnIssuedDocumentIsImportedAsCommittedInAnyOrder() {
+    cluster.imported("invoices", cancelled(1, "t"), INVOICES.row(2, "", "u"));
+    cluster.imported("invoices", INVOICES.row(3, "", "t"), cancelled(4, "u"));
+
+    assertEquals(TransactionState.COMMITTED, reopened("t").state());
+    assertEquals(TransactionState.COMMITTED, reopened("u").state());
+    assertEquals(
+        List.of(true, false, false, true),
+        cluster.documents("invoices").stream().map(Document::cancelled).toList());
+  }
+
+  @Test
+  void aTransactionThatACallerCancelledTakesOnlyCancelledRows() {
+    cluster.imported("invoices", INVOICES.row(1, "", "t"));
+    cluster.transaction(new TransactionCommand.Cancel("t", "returned"));
+    cluster.imported("invoices", cancelled(2, "t"));
+
+    cluster.refused(
+        RejectionReason.IMPORT_CONFLICT,
+        cluster.importing("invoices", List.of(INVOICES.row(3, "", "t"))));
+    assertEquals("returned", reopened("t").reason());
+  }
+
+  @Test
+  void aTransactionThatWasOpenInTheBackupIsImportedAsCancelled() {
+    cluster.transaction(RegistryCluster.open(INVOICES, "t", false));
+    cluster.backUp();
+    cluster.restore(0, List.of(), "invoices");
+    cluster.imported("invoices", cancelled(1, "t"));
+
+    assertEquals(TransactionState.CANCELLED, reopened("t").state());
+  }
+
+  @Test
+  void anEarlierLevelImportsEveryTransactionAsCommitted(@TempDir Path directory) {
+    cluster = new RegistryCluster(directory, FeatureLevel.CANCELLED_IMPORTS - 1);
+    cluster.create("invoices", gapless("INV-{seq:4}"));
+    cluster.imported("invoices", cancelled(1, "t"));
+    assertEquals(TransactionState.COMMITTED, reopened("t").state());
+
+    cluster.transaction(new TransactionCommand.Cancel("t", ""));
+    cluster.refused(
+        RejectionReason.IMPORT_CONFLICT, cluster.importing("invoices", List.of(cancelled(2, "t"))));
+  }
+
+  private static ImportRow cancelled(long value, String transaction) {
+    return new ImportRow(INVOICES.value(value), 0, "", transaction, ImportRow.State.CANCELLED);
+  }
+
+  private TransactionRecord reopened(String id) {
+    return cluster.transaction(RegistryCluster.open(INVOICES, id, false));
   }
 
   private Command dated(String ref, String date) {
