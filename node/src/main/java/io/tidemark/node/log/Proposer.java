@@ -69,6 +69,12 @@ public final class Proposer {
   /** This much padding counts as one plain command. */
   private static final int PADDING_BYTES_PER_WEIGHT = 256;
 
+  /**
+   * Bounds the size of an entry's replies. However small a command is, its reply carries the whole
+   * transaction, of up to 256 KiB, and a follower accepts a response of 64 MiB.
+   */
+  private static final int ENTRY_TRANSACTIONS_MAX = 200;
+
   private final ReplicatedLog log;
   private final NodeName self;
   private final InstantSource wall;
@@ -295,7 +301,15 @@ public final class Proposer {
     return batch;
   }
 
-  private static int weightOf(Command command) {
+  private int weightOf(Command command) {
+    int replyWeight =
+        command instanceof TransactionCommand
+            ? Math.ceilDiv(limits.entryCommandsMax(), ENTRY_TRANSACTIONS_MAX)
+            : 1;
+    return Math.max(requestWeightOf(command), replyWeight);
+  }
+
+  private static int requestWeightOf(Command command) {
     return switch (command) {
       case NamespaceCommand.PutNamespace _ -> TEXT_COMMAND_WEIGHT;
       case CompensationCommand.Register c -> TEXT_COMMAND_WEIGHT + c.scope().size() / 2;
@@ -311,7 +325,7 @@ public final class Proposer {
       case RegistryCommand.Import c -> 1 + c.rows().size();
       case RegistryCommand.Resume c -> 1 + c.marks().size();
       case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
-      case IdempotentCommand.Execute c -> weightOf(c.command());
+      case IdempotentCommand.Execute c -> requestWeightOf(c.command());
       case IdempotentCommand.KeepIds c -> 1 + c.ids().size() / IDS_PER_WEIGHT;
       default -> 1;
     };

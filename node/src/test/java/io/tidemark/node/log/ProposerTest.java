@@ -251,6 +251,22 @@ final class ProposerTest {
     assertTrue(EntryEncoding.encode(entry).length < EntryEncoding.ENTRY_BYTES_MAX / 4);
   }
 
+  @Test
+  void smallCommandsThatReturnWholeTransactionsAreSpreadOverEntries() {
+    Command cancel = new TransactionCommand.Cancel("t", "");
+    register("p");
+    var _ = stall(CLOCK);
+    for (int i = 0; i < 1_000; i++) {
+      var _ = proposer.propose(cancel, RequestContext.ofNode());
+    }
+    log.release(0);
+    proposer.tick();
+
+    Entry entry = log.submitted().getLast();
+    assertEquals(cancel, entry.envelopes().getLast().command());
+    assertEquals(200, entry.envelopes().size());
+  }
+
   private static int sum(List<Integer> sizes) {
     return sizes.stream().mapToInt(size -> size).sum();
   }
