@@ -29,7 +29,7 @@ final class BackupVolume {
     long bytes() throws IOException;
   }
 
-  /** Writes a whole backup, or leaves no file. */
+  /** Writes a whole backup, or leaves no file. A failure to write names the file. */
   interface Download {
     void to(Path file) throws IOException;
   }
@@ -50,12 +50,13 @@ final class BackupVolume {
     List<Path> backups = files(BACKUP);
     long expectedBytes = backups.isEmpty() ? 0 : Files.size(backups.getLast());
     makeRoom(expectedBytes, expectedBytes + expectedBytes / 4);
+    Path file = directory.resolve("tidemark-%s.snapshot".formatted(TIME.format(now)));
     while (true) {
       try {
-        download.to(directory.resolve("tidemark-%s.snapshot".formatted(TIME.format(now))));
+        download.to(file);
         return;
       } catch (IOException e) {
-        if (!FULL.matcher(String.valueOf(e.getMessage())).find()) {
+        if (!isOutOfSpace(file, e)) {
           throw e;
         }
         if (!makeRoom(expectedBytes, 2 * free.bytes() + 1)) {
@@ -66,6 +67,13 @@ final class BackupVolume {
         }
       }
     }
+  }
+
+  /** A node reports its own full disk in the same words, but never learns the file's name. */
+  private static boolean isOutOfSpace(Path file, IOException failure) {
+    return String.valueOf(failure.getMessage())
+        .lines()
+        .anyMatch(line -> line.contains(file.toString()) && FULL.matcher(line).find());
   }
 
   /** Deletes all but the newest backups, and returns those. */

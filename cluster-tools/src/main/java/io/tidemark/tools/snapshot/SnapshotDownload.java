@@ -131,11 +131,12 @@ final class SnapshotDownload {
       whole = true;
       return new Result.Saved(temporary);
     } catch (IOException e) {
+      // Scheduled backups recognize their own full volume by the file's name.
       return new Result.Failed(
           Failure.of(
               ExitCode.FAILED,
-              "the copy from %s broke off: %s; nothing was saved"
-                  .formatted(endpoint, e.getMessage())));
+              "the copy from %s broke off: %s; nothing was saved to %s"
+                  .formatted(endpoint, e.getMessage(), file)));
     } finally {
       if (!whole) {
         Files.deleteIfExists(temporary);

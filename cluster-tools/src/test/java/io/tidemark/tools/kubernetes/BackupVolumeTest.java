@@ -46,7 +46,7 @@ final class BackupVolumeTest {
               file -> {
                 downloads++;
                 if (bytes > freeBytes()) {
-                  throw new IOException("the copy broke off: No space left on device");
+                  throw new IOException("No space left on device; nothing was saved to " + file);
                 }
                 Files.write(file, new byte[bytes]);
               });
@@ -106,6 +106,17 @@ final class BackupVolumeTest {
                       }));
     }
     assertEquals(List.of(301L, 302L), sizes());
+  }
+
+  @Test
+  void theFullDiskOfANodeDeletesNothing() throws IOException {
+    save(100, 101, 102);
+    BackupVolume.Download refused =
+        _ -> {
+          throw new IOException("the node can't take a snapshot: No space left on device");
+        };
+    assertThrows(IOException.class, () -> volume().add(now, refused));
+    assertEquals(List.of(100L, 101L, 102L), sizes());
   }
 
   @Test

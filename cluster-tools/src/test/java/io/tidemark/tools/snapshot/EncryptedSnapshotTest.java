@@ -145,7 +145,7 @@ final class EncryptedSnapshotTest {
     CommandRun saved = save(key);
 
     assertEquals(1, saved.exit(), saved::toString);
-    assertTrue(saved.err().contains("nothing was saved"), saved::toString);
+    assertTrue(saved.err().contains("nothing was saved to " + directory), saved::toString);
     assertEquals(Set.of("plain", "backup.key"), Set.of(directory.toFile().list()));
   }
 
