@@ -102,6 +102,13 @@ final class LauncherIT {
         usual.out());
   }
 
+  @Test
+  void theCacheFitsTheInitialHeapOfASmallMachine() throws Exception {
+    Finished finished = serverWith("-XX:AOTMode=on -XX:MaxRAM=256m");
+
+    assertTrue(finished.out().contains("--data-dir"), finished.out() + finished.err());
+  }
+
   private Finished serverWith(String jvmOptions) throws IOException, InterruptedException {
     return run(
         DISTRIBUTION,
