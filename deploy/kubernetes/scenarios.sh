@@ -53,9 +53,16 @@ scenario_reinstall() {
   expect "the cluster's id" "$id" "$(cluster_field .cluster_id)"
 }
 
+is_uninstalled() {
+  local left
+  left=$(kubectl get statefulsets,deployments,cronjobs,services -o name) && echo "$left" && [ -z "$left" ]
+}
+
 uninstall() {
   helm get values tidemark -o yaml >"$state/home/values.yaml"
-  helm uninstall tidemark --cascade foreground --wait >/dev/null
+  # Helm 4's --wait can fail within seconds, because a resource is still terminating.
+  helm uninstall tidemark --cascade foreground >/dev/null
+  await "the release's objects to be deleted" 120 is_uninstalled
   await "the nodes to stop" 120 has_ready_pods tidemark/serves-clients 0
 }
 
