@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the cluster has told its clients.
@@ -74,6 +75,10 @@ final class Ledger {
    */
   void acknowledge(NamespaceRecord namespace, String id, Owner owner, boolean fresh) {
     Claim known = claims.get(key(namespace, id));
+    if (known == null && !fresh) {
+      // A tenant's default replays its UUIDs even after it got a rule of another kind.
+      known = acknowledged(namespace.key(), id).orElse(null);
+    }
     if (known != null && !(fresh ? isForgiven(known, namespace) : isRepeat(known, owner))) {
       throw new Violation(
           ONE_OWNER, "%s went to %s, but is %s".formatted(id, owner, describe(known)));
@@ -153,6 +158,12 @@ final class Ledger {
 
   List<Claim> claims(NamespaceKey namespace, Status status) {
     return claims(status).stream().filter(claim -> claim.namespace().equals(namespace)).toList();
+  }
+
+  Optional<Claim> acknowledged(NamespaceKey namespace, String id) {
+    return claims(namespace, Status.ACKNOWLEDGED).stream()
+        .filter(claim -> claim.id().equals(id))
+        .findFirst();
   }
 
   Map<Ref, Binding> refs() {

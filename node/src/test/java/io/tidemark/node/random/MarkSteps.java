@@ -127,14 +127,17 @@ final class MarkSteps {
                 "import %s %s%s".formatted(key.name(), rows, dryRun ? " dry_run" : ""),
                 context -> client.node().imports.importDocuments(context, key.name(), rows, dryRun))
             .orElse(null);
-    // The response doesn't say which rows were new, unless all were.
-    if (result == null || dryRun || result.imported() < rows.size()) {
+    if (result == null || dryRun || result.imported() == 0) {
       return;
     }
     NamespaceRecord namespace = client.cluster().namespace(key).orElseThrow();
     for (int i = 0; i < rows.size(); i++) {
       Imports.Row row = rows.get(i);
       String id = result.places().get(i).id();
+      // The response only counts the unchanged rows. They are those whose IDs have an owner.
+      if (result.imported() < rows.size() && client.ledger().acknowledged(key, id).isPresent()) {
+        continue;
+      }
       client
           .ledger()
           .imported(
