@@ -19,8 +19,8 @@
     <module>statemachine</module>
     <module>node</module>
     <module>http-api</module>
-    <module>client</module>
-    <module>spring-boot-starter</module>
+    <module>clients/java</module>
+    <module>clients/spring-boot-starter</module>
     <module>cluster-tools</module>
     <module>jepsen-tests</module>
     <module>benchmarks</module>
@@ -78,7 +78,7 @@
     <kafka.version>4.4.0</kafka.version>
     <jakarta-validation.version>3.1.1</jakarta-validation.version>
     <jspecify.version>1.0.0</jspecify.version>
-    <!-- Served to browsers. console-tests/package.json has the first two in the same versions. -->
+    <!-- Served to browsers. integration-tests/console/package.json has the first two in the same versions. -->
     <lit-html.version>3.3.2</lit-html.version>
     <uplot.version>1.6.30</uplot.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
@@ -101,7 +101,7 @@
     <authorization-server.version>4.2.0</authorization-server.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <vertx-openapi.version>5.2.3</vertx-openapi.version>
-    <!-- Fetched by build/check-generated-clients. -->
+    <!-- Fetched by packaging/check-generated-clients. -->
     <openapi-generator.version>7.27.0</openapi-generator.version>
 
     <!-- Benchmarks. -->
@@ -435,7 +435,7 @@
             </execution>
           </executions>
         </plugin>
-        <!-- build/release and build/package call the next three. -->
+        <!-- packaging/release and packaging/package call the next three. -->
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.3.1</version>
@@ -675,7 +675,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <argument>${project.build.directory}/google-java-format.jar</argument>
-                <argument>${project.basedir}/build/FormatSources.java</argument>
+                <argument>${project.basedir}/packaging/FormatSources.java</argument>
                 <argument>${format}</argument>
                 <argument>${project.basedir}</argument>
               </arguments>

@@ -147,7 +147,7 @@
             <!--
               RocksDB's jar holds 15 native libraries. The distribution gets its classes, and the
               unpacked libraries of both stores for Linux and macOS on x86-64 and arm64.
-              build/own-runtime keeps those of one platform.
+              packaging/own-runtime keeps those of one platform.
             -->
             <id>native-libraries</id>
             <phase>package</phase>

@@ -14,15 +14,15 @@ FROM --platform=$BUILDPLATFORM maven:3.9-eclipse-temurin-25 AS sources
 ARG REVISION=unknown
 WORKDIR /sources
 COPY pom.xml tidemark ./
-COPY build build
+COPY packaging packaging
 COPY statemachine statemachine
 COPY node node
 COPY http-api http-api
-COPY client client
+COPY clients/java clients/java
 COPY cluster-tools/pom.xml cluster-tools/
 COPY cluster-tools/src cluster-tools/src
 # Maven needs all modules to be present, even those that it does not build.
-COPY spring-boot-starter/pom.xml spring-boot-starter/
+COPY clients/spring-boot-starter/pom.xml clients/spring-boot-starter/
 COPY jepsen-tests/pom.xml jepsen-tests/
 COPY benchmarks/pom.xml benchmarks/
 RUN --mount=type=cache,target=/root/.m2 \
@@ -38,7 +38,7 @@ FROM ${DISTRIBUTION} AS distribution
 
 FROM eclipse-temurin:25-jdk AS image
 COPY --from=distribution /distribution /opt/tidemark
-COPY docker/conf docker/pack build/own-runtime /pack/
+COPY docker/conf docker/pack packaging/own-runtime /pack/
 RUN sh /pack/pack
 
 # ---- The final image: the C and C++ libraries, and no shell ----

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Upgrades a cluster with documents under load with {@code upgrade: manual}, rolls it back,
  * upgrades it again and finishes. {@code -Dtidemark.it.previous=DIR} names the distribution that it
- * begins with; {@code build/check-upgrade} sets that.
+ * begins with; {@code packaging/check-upgrade} sets that.
  */
 @ExtendWith(ClusterLogs.class)
 @Tag("release")

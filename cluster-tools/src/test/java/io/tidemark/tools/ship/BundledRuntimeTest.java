@@ -22,7 +22,7 @@ final class BundledRuntimeTest {
   void theRuntimeIncludesTheModuleOfTheClass(String name)
       throws IOException, ClassNotFoundException {
     List<String> modules =
-        Files.readAllLines(Path.of("..", "build", "own-runtime")).stream()
+        Files.readAllLines(Path.of("..", "packaging", "own-runtime")).stream()
             .filter(line -> line.startsWith("modules="))
             .flatMap(line -> List.of(line.split("[=,]", -1)).stream())
             .toList();

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A user's project, which build/check-release builds against the released Maven repository. -->
+<!-- A user's project, which packaging/check-release builds against the released Maven repository. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
 

@@ -37,12 +37,14 @@ final class FormatSources {
 
   private static List<String> sourcesUnder(Path root) throws IOException {
     List<String> sources = new ArrayList<>();
-    try (Stream<Path> children = Files.list(root)) {
-      for (Path child : children.sorted().toList()) {
-        collect(child.resolve("src"), sources);
+    for (Path parent : List.of(root, root.resolve("clients"))) {
+      try (Stream<Path> modules = Files.list(parent)) {
+        for (Path module : modules.sorted().toList()) {
+          collect(module.resolve("src"), sources);
+        }
       }
     }
-    collect(root.resolve("build"), sources);
+    collect(root.resolve("packaging"), sources);
     return sources;
   }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example in docs/guides/java-client.md and compiles the page's other snippets. */
 final class JavaClientDocumentTest {
-  private static final Path DOCUMENT = Path.of("..", "docs", "guides", "java-client.md");
+  private static final Path DOCUMENT = Path.of("..", "..", "docs", "guides", "java-client.md");
   private static final Pattern BLOCK = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   private static String program() throws IOException {

@@ -1,4 +1,4 @@
-// Calls a node through the generated Go client. Run by build/check-generated-clients.
+// Calls a node through the generated Go client. Run by packaging/check-generated-clients.
 package main
 
 import (

@@ -8,7 +8,7 @@ import type * as RuleFields from '../../http-api/src/main/resources/console/page
 
 /** By its path, a file without a package.json above it would be loaded as CommonJS. */
 function load(module: string) {
-  const source = readFileSync(new URL(`../../http-api/src/main/resources/console/${module}`, import.meta.url));
+  const source = readFileSync(new URL(`../../../http-api/src/main/resources/console/${module}`, import.meta.url));
   return import(`data:text/javascript;base64,${source.toString('base64')}`);
 }
 
