@@ -19,9 +19,11 @@
     <module>statemachine</module>
     <module>node</module>
     <module>http-api</module>
+    <module>server</module>
     <module>clients/java</module>
     <module>clients/spring-boot-starter</module>
     <module>cluster-tools</module>
+    <module>integration-tests</module>
     <module>jepsen-tests</module>
     <module>benchmarks</module>
   </modules>
@@ -48,6 +50,8 @@
     <excludedGroups>slow,release</excludedGroups>
     <!-- Quick tests end before the optimizing compiler pays off. -->
     <test.jvm.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.flags>
+    <!-- "package" in a module whose test classes other modules use. -->
+    <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
     <aot.skip>true</aot.skip>
     <!-- Whether the integration tests run at full scale. -->
@@ -145,6 +149,11 @@
       <dependency>
         <groupId>io.tidemark</groupId>
         <artifactId>tidemark-http-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.tidemark</groupId>
+        <artifactId>tidemark-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -468,6 +477,21 @@
           <configuration>
             <skipIfEmpty>true</skipIfEmpty>
           </configuration>
+          <executions>
+            <execution>
+              <!-- Built even when empty: Maven resolves test dependencies in a build without tests. -->
+              <id>test-fixtures</id>
+              <phase>${test-fixtures.phase}</phase>
+              <goals>
+                <goal>test-jar</goal>
+              </goals>
+              <configuration>
+                <skip>false</skip>
+                <skipIfEmpty>false</skipIfEmpty>
+                <archive combine.self="override"/>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>

@@ -12,10 +12,14 @@
   <name>Tidemark cluster-tools</name>
   <description>The tidemark command, and the distribution</description>
 
+  <properties>
+    <test-fixtures.phase>package</test-fixtures.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-http-api</artifactId>
+      <artifactId>tidemark-server</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -24,10 +28,6 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
       <groupId>org.apache.commons</groupId>
@@ -55,48 +55,17 @@
       <version>0.9.6</version>
       <scope>provided</scope>
     </dependency>
-    <!-- A broker to ship to. -->
     <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka_2.13</artifactId>
+      <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-server</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-client</artifactId>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.f4b6a3</groupId>
-      <artifactId>uuid-creator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.f4b6a3</groupId>
-      <artifactId>ulid-creator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>redis.clients</groupId>
-      <artifactId>jedis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-data-redis</artifactId>
-      <version>${spring-boot.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -198,22 +167,6 @@
               </target>
             </configuration>
           </execution>
-          <execution>
-            <id>aot-cache</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${aot.skip}</skip>
-              <target>
-                <!-- The tests run the packaged distribution. -->
-                <exec executable="${project.build.directory}/tidemark/tidemark" failonerror="true">
-                  <arg value="aot-cache"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -225,23 +178,6 @@
           <outputFormat>json</outputFormat>
           <projectType>application</projectType>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <systemPropertyVariables>
-                <tidemark.distribution>${project.build.directory}/tidemark</tidemark.distribution>
-                <tidemark.it.full>${tidemark.it.full}</tidemark.it.full>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -18,11 +18,13 @@ COPY packaging packaging
 COPY statemachine statemachine
 COPY node node
 COPY http-api http-api
+COPY server server
 COPY clients/java clients/java
 COPY cluster-tools/pom.xml cluster-tools/
 COPY cluster-tools/src cluster-tools/src
 # Maven needs all modules to be present, even those that it does not build.
 COPY clients/spring-boot-starter/pom.xml clients/spring-boot-starter/
+COPY integration-tests/pom.xml integration-tests/
 COPY jepsen-tests/pom.xml jepsen-tests/
 COPY benchmarks/pom.xml benchmarks/
 RUN --mount=type=cache,target=/root/.m2 \

@@ -12,6 +12,10 @@
   <name>Tidemark node</name>
   <description>A running cluster member: formation, proposals, reserved ranges and ID issuing</description>
 
+  <properties>
+    <test-fixtures.phase>package</test-fixtures.phase>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>

@@ -1,5 +1,9 @@
 package io.tidemark.tools;
 
+import io.tidemark.server.IssuerCommand;
+import io.tidemark.server.Member;
+import io.tidemark.server.ServerCommand;
+import io.tidemark.server.ServingMember;
 import io.tidemark.tools.access.AccessCommand;
 import io.tidemark.tools.access.KeyCommand;
 import io.tidemark.tools.access.TokenCommand;
@@ -27,10 +31,6 @@ import io.tidemark.tools.namespace.NamespaceCommand;
 import io.tidemark.tools.output.RedactingStream;
 import io.tidemark.tools.saga.DestinationCommand;
 import io.tidemark.tools.saga.SagaCommand;
-import io.tidemark.tools.server.IssuerCommand;
-import io.tidemark.tools.server.Member;
-import io.tidemark.tools.server.ServerCommand;
-import io.tidemark.tools.server.ServingMember;
 import io.tidemark.tools.ship.ShipCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import io.tidemark.tools.tenant.TenantCommand;

@@ -1,15 +1,15 @@
 package io.tidemark.tools;
 
 import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.server.ExitCode;
+import io.tidemark.server.HealthProbe;
+import io.tidemark.server.Member;
+import io.tidemark.server.Umask;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.demo.DemoDirectory;
-import io.tidemark.tools.server.HealthProbe;
-import io.tidemark.tools.server.Member;
-import io.tidemark.tools.server.Umask;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,7 +1,7 @@
 package io.tidemark.tools;
 
 import io.tidemark.node.identity.StartRefusedException;
-import io.tidemark.tools.server.Member;
+import io.tidemark.server.Member;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Map;

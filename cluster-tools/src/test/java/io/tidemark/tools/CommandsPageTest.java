@@ -2,7 +2,7 @@ package io.tidemark.tools;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.tools.server.Member;
+import io.tidemark.server.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

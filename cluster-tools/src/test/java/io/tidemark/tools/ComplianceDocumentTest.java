@@ -21,7 +21,10 @@ final class ComplianceDocumentTest {
 
   private static Set<String> tests() throws IOException {
     Set<String> tests = new TreeSet<>();
-    for (String module : new String[] {"statemachine", "node", "http-api", "cluster-tools"}) {
+    for (String module :
+        new String[] {
+          "statemachine", "node", "http-api", "server", "cluster-tools", "integration-tests"
+        }) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
         files.map(file -> file.getFileName().toString().replace(".java", "")).forEach(tests::add);
       }

@@ -3,7 +3,7 @@ package io.tidemark.tools;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.tools.server.Member;
+import io.tidemark.server.Member;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,8 @@ package io.tidemark.tools;
 
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.identity.StartRefusedException;
-import io.tidemark.tools.server.Member;
+import io.tidemark.server.FakeNode;
+import io.tidemark.server.Member;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

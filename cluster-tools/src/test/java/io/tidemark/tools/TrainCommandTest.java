@@ -1,6 +1,6 @@
 package io.tidemark.tools;
 
-import io.tidemark.tools.server.Umask;
+import io.tidemark.server.Umask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.tidemark.tools.access;
 
 import io.tidemark.http.api.access.Key;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
 import picocli.CommandLine.Model.CommandSpec;
 

@@ -2,10 +2,10 @@ package io.tidemark.tools.access;
 
 import io.tidemark.http.api.access.Token;
 import io.tidemark.http.api.access.TokenRequest;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;

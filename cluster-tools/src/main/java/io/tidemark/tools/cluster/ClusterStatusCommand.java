@@ -1,11 +1,11 @@
 package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ClientOptions.Output;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Watch;

@@ -1,10 +1,10 @@
 package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.ArrayList;

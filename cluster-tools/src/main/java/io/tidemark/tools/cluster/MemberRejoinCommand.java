@@ -1,7 +1,7 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;

@@ -1,7 +1,8 @@
 package io.tidemark.tools.config;
 
 import io.tidemark.node.config.LoadedConfig;
-import io.tidemark.tools.client.ExitCode;
+import io.tidemark.server.ExitCode;
+import io.tidemark.server.NodeOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.tidemark.tools.document;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.document.csv.Column;
 import io.tidemark.tools.document.csv.DateOrder;

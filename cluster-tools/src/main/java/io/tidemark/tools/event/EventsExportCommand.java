@@ -1,9 +1,9 @@
 package io.tidemark.tools.event;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.BufferedWriter;

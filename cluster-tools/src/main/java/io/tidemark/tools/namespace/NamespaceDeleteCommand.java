@@ -1,8 +1,8 @@
 package io.tidemark.tools.namespace;
 
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.ConfirmationPrompt;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.output;
 
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiResult;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;

@@ -1,11 +1,11 @@
 package io.tidemark.tools.output;
 
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Endpoint;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.server.ExitCode;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import java.io.EOFException;
 import java.io.FileOutputStream;

@@ -2,12 +2,12 @@ package io.tidemark.tools.snapshot;
 
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.server.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.UncheckedIOException;

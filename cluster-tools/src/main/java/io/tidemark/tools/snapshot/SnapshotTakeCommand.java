@@ -2,10 +2,10 @@ package io.tidemark.tools.snapshot;
 
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Snapshot;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

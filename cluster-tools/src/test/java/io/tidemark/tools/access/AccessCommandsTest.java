@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.KeyText;
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FakeNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

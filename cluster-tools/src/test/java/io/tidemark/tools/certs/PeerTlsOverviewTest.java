@@ -3,8 +3,8 @@ package io.tidemark.tools.certs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FakeNode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;

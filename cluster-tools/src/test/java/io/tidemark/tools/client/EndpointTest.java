@@ -3,7 +3,8 @@ package io.tidemark.tools.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.tidemark.tools.TestCertificate;
+import io.tidemark.server.TestCertificate;
+import io.tidemark.server.Trust;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;

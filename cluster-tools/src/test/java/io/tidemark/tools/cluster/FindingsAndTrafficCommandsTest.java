@@ -2,8 +2,8 @@ package io.tidemark.tools.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FakeNode;
 import org.junit.jupiter.api.Test;
 
 final class FindingsAndTrafficCommandsTest {

@@ -3,9 +3,9 @@ package io.tidemark.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.tools.FakeNode;
+import io.tidemark.server.ExitCode;
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.ExitCode;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.util.concurrent.TimeUnit;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FakeNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

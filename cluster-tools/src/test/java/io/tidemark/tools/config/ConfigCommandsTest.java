@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.server.TestCertificate;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEException;
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FakeNode;
 import io.tidemark.tools.Modes;
 import java.io.IOException;
 import java.nio.file.Files;

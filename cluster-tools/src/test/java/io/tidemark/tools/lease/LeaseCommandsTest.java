@@ -4,7 +4,7 @@ import static io.tidemark.tools.CommandRun.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.tools.FakeNode;
+import io.tidemark.server.FakeNode;
 import org.junit.jupiter.api.Test;
 
 /** Tests the lease commands against a fake node. */

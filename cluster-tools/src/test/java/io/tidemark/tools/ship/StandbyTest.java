@@ -3,7 +3,7 @@ package io.tidemark.tools.ship;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.nimbusds.jose.JOSEException;
-import io.tidemark.tools.FakeNode;
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.event.EventChainSample;
 import java.io.IOException;

@@ -4,8 +4,8 @@ import static io.tidemark.tools.CommandRun.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.FakeNode;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.tidemark.tools.cluster.reconcile;
 
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.TransferRequest;
+import io.tidemark.server.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.Endpoint;
-import io.tidemark.tools.client.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.client.MemberCalls;
 import java.net.HttpURLConnection;

@@ -1,5 +1,0 @@
-/** {@code tidemark server}: runs one node as a process, from startup to shutdown. */
-@NullMarked
-package io.tidemark.tools.server;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,210 @@
+package io.tidemark.integration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.tools.CommandRun;
+import io.tidemark.tools.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.params.SetParams;
+
+/** Tests the Redis port of a real issuer, whose voter has none and enforces access control. */
+@Tag("slow")
+final class IssuerRedisIT {
+
+  /** Differs from the address that the issuer calls the voter from. */
+  private static final String CLIENT_HOST = "127.0.0.7";
+
+  private static RealCluster cluster;
+  private static RealProcess issuer;
+  private static int redisPort;
+
+  @BeforeAll
+  static void startAVoterAndAnIssuer() throws IOException {
+    cluster = RealCluster.of(1);
+    Path rootKey = cluster.directory().resolve("root.key");
+    assertEquals(0, CommandRun.run("access", "draw", rootKey.toString()).exit());
+    voter().flags().addAll(List.of("--root-key-file", rootKey.toString()));
+    voter().show(Files.readString(rootKey).strip());
+    cluster.startAll();
+    redisPort = FreePorts.row(2);
+    issuer =
+        RealProcess.start(
+            cluster.directory().resolve("issuer.log"),
+            Map.of("TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1"),
+            List.of(
+                "issuer",
+                "--name",
+                "i1",
+                "--peers",
+                cluster.peers(),
+                "--redis",
+                "127.0.0.1:" + redisPort,
+                "--http",
+                "127.0.0.1:" + (redisPort + 1)));
+    cluster.awaitAllReady();
+    Awaitility.await("the issuer reports that it has loaded")
+        .atMost(RealCluster.PATIENCE)
+        .ignoreExceptions()
+        .until(
+            () -> {
+              try (Jedis redis = connect(voter().key())) {
+                return redis.info().contains("loading:0") && redis.exists("default");
+              }
+            });
+  }
+
+  @AfterAll
+  static void stop() {
+    try (var _ = cluster;
+        var _ = issuer) {
+      issuer.terminate();
+      assertEquals(0, issuer.exitCode(), issuer::output);
+    }
+  }
+
+  @Test
+  void keysAreCreatedReadAndIncremented() {
+    try (Jedis redis = connect(voter().key())) {
+      assertNull(redis.get("order:id"));
+      assertFalse(redis.exists("order:id"));
+      assertEquals(1, redis.incr("order:id"));
+      assertEquals(11, redis.incrBy("order:id", 10));
+      assertEquals(
+          "12",
+          voter()
+              .call(
+                  "POST",
+                  "/generate",
+                  RealNode.showing(voter().key()),
+                  "{\"namespace\":\"order.id\"}")
+              .json()
+              .path("id")
+              .asText());
+      assertEquals("12", redis.get("order:id"));
+      assertEquals("string", redis.type("order:id"));
+
+      assertEquals("OK", redis.set("invoice", "48211"));
+      assertNull(redis.set("invoice", "7", SetParams.setParams().nx()));
+      assertEquals(48_212, redis.incr("invoice"));
+      assertError("ERR namespace invoice exists", () -> redis.set("invoice", "7"));
+      assertError("WRONGTYPE", () -> redis.incr("default"));
+    }
+  }
+
+  @Test
+  void transactionsWork() {
+    try (Jedis redis = connect(voter().key());
+        var transaction = redis.multi()) {
+      transaction.set("dated", "0", SetParams.setParams().nx());
+      transaction.incrBy("dated", 5);
+      transaction.expire("dated", 60);
+      transaction.get("dated");
+      assertEquals(List.of("OK", 5L, 1L, "5"), transaction.exec());
+    }
+  }
+
+  @Test
+  void aDeletedKeyContinuesAboveItsNumbers() {
+    try (Jedis redis = connect(voter().key())) {
+      assertEquals(5, redis.incrBy("deleted", 5));
+      assertEquals(6, redis.incr("deleted"));
+      assertTrue(
+          voter()
+              .call("DELETE", "/v1/namespaces/deleted", RealNode.showing(voter().key()), null)
+              .ok());
+      assertFalse(redis.exists("deleted"));
+      assertEquals(7, redis.incr("deleted"));
+    }
+  }
+
+  @Test
+  void aKeyThatMayOnlyIssueUsesExistingCounters() {
+    cluster.put("ranged", "{\"kind\":\"sequence\"}");
+    try (Jedis redis = connect(newKey("--role", "issuer"))) {
+      assertEquals("OK", redis.set("ranged", "0"));
+      assertEquals(1, redis.incr("ranged"));
+      assertEquals(1, redis.expire("ranged", 60));
+      assertEquals(-1, redis.ttl("ranged"));
+      assertError("NOPERM", () -> redis.get("ranged"));
+      assertError("NOPERM", () -> redis.incr("missing"));
+    }
+    try (Jedis redis = new Jedis("127.0.0.1", redisPort)) {
+      assertError("NOAUTH", () -> redis.incr("ranged"));
+    }
+  }
+
+  @Test
+  void theVoterSeesTheTenantAndTheAddressOfTheClient() throws IOException {
+    assertTrue(voter().put("/v1/tenants/acme", "{}").ok());
+    String key = newKey("--role", "admin", "--tenant", "acme", "--network", CLIENT_HOST + "/32");
+    try (Socket socket =
+            new Socket(
+                InetAddress.getLoopbackAddress(),
+                redisPort,
+                InetAddress.ofLiteral(CLIENT_HOST),
+                0);
+        Jedis redis = new Jedis(() -> socket)) {
+      redis.auth(key);
+      assertEquals(1, redis.incr("theirs"));
+    }
+    assertTrue(voter().get("/v1/namespaces/theirs?tenant=acme").ok());
+    assertFalse(voter().get("/v1/namespaces/theirs").ok());
+  }
+
+  private static RealNode voter() {
+    return cluster.node(0);
+  }
+
+  private static Jedis connect(String key) {
+    return new Jedis(
+        new HostAndPort("127.0.0.1", redisPort),
+        DefaultJedisClientConfig.builder()
+            .password(key)
+            .timeoutMillis((int) RealCluster.PATIENCE.toMillis())
+            .build());
+  }
+
+  private static String newKey(String... options) {
+    List<String> arguments =
+        new ArrayList<>(
+            List.of(
+                "key",
+                "create",
+                "-o",
+                "plain",
+                "--endpoints",
+                "127.0.0.1:" + voter().httpPort(),
+                "--api-key-file",
+                cluster.directory().resolve("root.key").toString()));
+    arguments.addAll(List.of(options));
+    CommandRun run = CommandRun.run(arguments.toArray(String[]::new));
+    assertEquals(0, run.exit(), run.err());
+    return run.out().strip();
+  }
+
+  private static void assertError(String prefix, Executable command) {
+    String error = assertThrows(JedisDataException.class, command).getMessage();
+    assertTrue(error.startsWith(prefix), error);
+  }
+}

@@ -1,0 +1,188 @@
+package io.tidemark.integration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.api.sync.RedisCommands;
+import io.tidemark.tools.CommandRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.ValueOperations;
+import org.springframework.data.redis.support.atomic.RedisAtomicLong;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Redis {@code INCR} returns cluster-wide unique numbers through every client library. */
+@UsesSharedCluster
+@Tag("slow")
+final class RedisIT {
+
+  private static final String KEY = "Order:Id";
+  private static final int SINGLE = Scale.of(40, 200);
+  private static final int RUN = 10;
+
+  private final RealCluster cluster = SharedCluster.get();
+  private final int firstPort = SharedCluster.firstRedisPort();
+  private final ConcurrentSkipListSet<Long> seen = new ConcurrentSkipListSet<>();
+
+  /** A client that requests {@link #SINGLE} single numbers and then a range. */
+  private interface Client {
+
+    /** Returns the responses in order. */
+    List<Long> ask(int port) throws Exception;
+  }
+
+  @TestFactory
+  Stream<DynamicTest> numbersAreUniqueAndIncreaseAcrossTheCluster() {
+    return Stream.of(
+        dynamicTest("Jedis", () -> onAllNodes(RedisIT::incrementWithJedis)),
+        dynamicTest("Lettuce", () -> onAllNodes(RedisIT::incrementWithLettuce)),
+        dynamicTest("Spring Data Redis", () -> onAllNodes(RedisIT::incrementWithSpring)),
+        dynamicTest("redis-cli", () -> onAllNodes(RedisPrograms.command(KEY, SINGLE, RUN)::ask)),
+        dynamicTest("redis-py", () -> onAllNodes(RedisPrograms.python(KEY, SINGLE, RUN)::ask)),
+        dynamicTest("ioredis", () -> onAllNodes(RedisPrograms.node(KEY, SINGLE, RUN)::ask)),
+        dynamicTest("MULTI in Jedis", () -> RedisTransactions.jedis(firstPort)),
+        dynamicTest("MULTI in Lettuce", () -> RedisTransactions.lettuce(firstPort)),
+        dynamicTest("MULTI in Spring Data Redis", () -> RedisTransactions.spring(firstPort)),
+        dynamicTest("MULTI in redis-py", () -> RedisTransactions.python(firstPort)),
+        dynamicTest("MULTI in ioredis", () -> RedisTransactions.node(firstPort)),
+        dynamicTest("a new dated key on all nodes", () -> RedisTransactions.race(firstPort, 3)),
+        dynamicTest("the advice after a refused SET", this::followTheAdviceAfterARefusedSet));
+  }
+
+  private void followTheAdviceAfterARefusedSet() {
+    try (Jedis jedis = new Jedis("127.0.0.1", firstPort)) {
+      jedis.incr("moved");
+      String error =
+          assertThrows(JedisDataException.class, () -> jedis.set("moved", "48211")).getMessage();
+      String advice = error.substring(error.indexOf("run: tidemark ") + "run: tidemark ".length());
+
+      CommandRun raise =
+          CommandRun.run(
+              (advice + " --endpoints http://127.0.0.1:" + cluster.node(0).httpPort())
+                  .split(" ", -1));
+
+      assertEquals(0, raise.exit(), raise.err());
+      assertEquals(48_212, jedis.incr("moved"));
+    }
+  }
+
+  @Test
+  void aSpringCounterContinuesFromItsStartValue() {
+    String key = "invoice:id";
+    List<Long> numbers =
+        bySpring(
+            firstPort,
+            redis -> {
+              ValueOperations<String, String> values = redis.opsForValue();
+              assertEquals(true, values.setIfAbsent(key, "48211"));
+              assertEquals(false, values.setIfAbsent(key, "7"));
+              RedisAtomicLong counter =
+                  new RedisAtomicLong(key, redis.getRequiredConnectionFactory());
+              return List.of(
+                  counter.get(),
+                  counter.incrementAndGet(),
+                  counter.addAndGet(RUN),
+                  Long.valueOf(values.get(key)));
+            });
+    assertEquals(List.of(48_211L, 48_212L, 48_222L, 48_222L), numbers);
+  }
+
+  private void onAllNodes(Client client) throws Exception {
+    long before = seen.isEmpty() ? 0 : seen.last();
+    List<Future<List<Long>>> asked = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 3; i++) {
+        int port = firstPort + i;
+        asked.add(threads.submit(() -> client.ask(port)));
+      }
+    }
+    for (Future<List<Long>> answer : asked) {
+      List<Long> numbers = answer.get();
+      assertEquals(SINGLE + 1, numbers.size());
+      assertTrue(numbers.getFirst() > before, "larger than all that anybody had");
+      assertEquals(numbers.stream().sorted().toList(), numbers);
+      long last = numbers.removeLast();
+      LongStream.rangeClosed(last - RUN + 1, last).forEach(numbers::add);
+      for (long number : numbers) {
+        assertTrue(seen.add(number), () -> number + " was issued twice");
+      }
+    }
+  }
+
+  private static List<Long> incrementWithJedis(int port) {
+    try (Jedis jedis = new Jedis("127.0.0.1", port)) {
+      List<Long> numbers = new ArrayList<>();
+      for (int i = 0; i < SINGLE / 2; i++) {
+        numbers.add(jedis.incr(KEY));
+      }
+      try (Pipeline pipeline = jedis.pipelined()) {
+        List<Response<Long>> answers = new ArrayList<>();
+        for (int i = SINGLE / 2; i < SINGLE; i++) {
+          answers.add(pipeline.incr(KEY));
+        }
+        answers.add(pipeline.incrBy(KEY, RUN));
+        pipeline.sync();
+        answers.forEach(answer -> numbers.add(answer.get()));
+      }
+      return numbers;
+    }
+  }
+
+  private static List<Long> incrementWithLettuce(int port) {
+    try (io.lettuce.core.RedisClient client =
+            io.lettuce.core.RedisClient.create(RedisURI.create("127.0.0.1", port));
+        StatefulRedisConnection<String, String> connection = client.connect()) {
+      RedisCommands<String, String> commands = connection.sync();
+      List<Long> numbers = new ArrayList<>();
+      for (int i = 0; i < SINGLE; i++) {
+        numbers.add(commands.incr(KEY));
+      }
+      numbers.add(commands.incrby(KEY, RUN));
+      return numbers;
+    }
+  }
+
+  private static List<Long> incrementWithSpring(int port) {
+    return bySpring(
+        port,
+        redis -> {
+          ValueOperations<String, String> values = redis.opsForValue();
+          List<Long> numbers = new ArrayList<>();
+          for (int i = 0; i < SINGLE; i++) {
+            numbers.add(values.increment(KEY));
+          }
+          numbers.add(values.increment(KEY, RUN));
+          return numbers;
+        });
+  }
+
+  static List<Long> bySpring(int port, Function<StringRedisTemplate, List<Long>> asks) {
+    LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", port);
+    connections.start();
+    try {
+      return asks.apply(new StringRedisTemplate(connections));
+    } finally {
+      connections.destroy();
+    }
+  }
+}

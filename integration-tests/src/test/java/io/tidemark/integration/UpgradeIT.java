@@ -1,0 +1,343 @@
+package io.tidemark.integration;
+
+import static io.tidemark.integration.DocumentHistory.ok;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.snapshot.SnapshotFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Upgrades a cluster with documents under load with {@code upgrade: manual}, rolls it back,
+ * upgrades it again and finishes. {@code -Dtidemark.it.previous=DIR} names the distribution that it
+ * begins with; {@code packaging/check-upgrade} sets that.
+ */
+@ExtendWith(ClusterLogs.class)
+@Tag("release")
+@EnabledIfSystemProperty(named = "tidemark.it.previous", matches = ".+")
+final class UpgradeIT {
+
+  private static final String UPGRADE = "/v1/cluster/upgrade";
+  private static final long LOAD_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  private final Path previous =
+      Path.of(System.getProperty("tidemark.it.previous"), "tidemark").toAbsolutePath();
+  private final DocumentHistory history = new DocumentHistory();
+
+  @AutoClose private final RealCluster cluster = RealCluster.of(3);
+  @AutoClose private final RealCluster restored = RealCluster.of(1);
+
+  private final RealNode n1 = cluster.node(0);
+  private final RealNode n2 = cluster.node(1);
+  private final RealNode n3 = cluster.node(2);
+
+  /** The feature level of the previous release. */
+  private int level;
+
+  @Test
+  void documentsSurviveAnUpgradeARollbackAndARestore() throws Exception {
+    cluster.nodes().forEach(this::usePreviousVersion);
+    cluster.startAll();
+    cluster.awaitAllReady();
+    cluster.putNamespaces();
+    awaitDocuments();
+    history.write(n1, "old");
+    Map<String, String> backedUp = history.documents();
+    Path backup = saveBackupWithPreviousVersion();
+
+    ScheduledExecutorService documents = startDocumentLoad();
+    try (documents;
+        BalancedLoad load =
+            new BalancedLoad(
+                cluster.nodes(),
+                LOAD_PAUSE_NANOS,
+                IdKind.SEQUENCE,
+                IdKind.MONOTONIC,
+                IdKind.SNOWFLAKE)) {
+      upgradeAndHold();
+      rollBackAndUpgradeAgain();
+      finishAndKillDuringTheMigration();
+      load.stop();
+      Measured.print("upgrade_requests", (double) load.served());
+      assertEquals(List.of(), load.wrong());
+      assertEquals(List.of(), load.failures());
+    }
+    history.write(n3, "finished");
+    history.verify(n3);
+    DocumentHistory.verifyDocuments(n1, history.documents());
+    Measured.print("upgrade_documents", (double) history.documents().size());
+    cluster.killAll();
+    restore(backup, backedUp);
+  }
+
+  @Test
+  void encryptionLeavesNoClearDataOfThePreviousRelease() throws Exception {
+    cluster.nodes().forEach(this::usePreviousVersion);
+    cluster.startAll();
+    cluster.awaitAllReady();
+    awaitDocuments();
+    ClusterEncryption encryption = new ClusterEncryption(cluster);
+    try (Markers markers = new Markers(cluster)) {
+      markers.writeLevel5();
+      encryption.takeSnapshot(n2);
+      history.write(n1, "old");
+      cluster.killAll();
+      markers.assertAllFoundIn(cluster.nodes());
+
+      MasterKey key = MasterKey.generate();
+      markers.learn(key);
+      encryption.useKeys(key);
+      cluster.nodes().forEach(this::useThisVersion);
+      cluster.startAll();
+      cluster.awaitAllReady();
+      ok(n1.call("POST", UPGRADE + "/finish", RealNode.showing(n1.key()), null));
+      encryption.enable();
+      encryption.awaitComplete();
+      cluster.nodes().forEach(markers::verify);
+      history.verify(n2);
+      cluster.killAll();
+      markers.assertNoneFoundIn(cluster.nodes());
+    }
+  }
+
+  private void awaitDocuments() {
+    assumeTrue(
+        !n1.get("/v1/namespaces/default/gaps").code().equals("path_not_found"),
+        "the previous release has no documents");
+    // The release of level 5 doesn't report its level.
+    level =
+        n1.get(UPGRADE).ok()
+            ? ok(n1.get(UPGRADE)).path("target_level").asInt()
+            : FeatureLevel.ACCESS;
+    Awaitility.await("feature level " + level)
+        .atMost(RealCluster.PATIENCE)
+        .until(
+            () -> n1.put("/v1/namespaces/" + DocumentHistory.NAMESPACE, DocumentHistory.RULE).ok());
+  }
+
+  private void upgradeAndHold() {
+    restart(n3, this::useThisVersion);
+    String halfway = cluster.run("upgrade", "status");
+    assertTrue(halfway.contains("n1 supports only feature level " + level), halfway);
+    restart(n2, this::useThisVersion);
+    restart(n1, this::useThisVersion);
+    JsonNode status = ok(n1.get(UPGRADE));
+    assertEquals(level, status.path("feature_level").asInt());
+    assertTrue(status.path("rollback_possible").asBoolean());
+    assertEquals(0, status.path("obstacles").size(), status::toString);
+    history.write(n1, "held");
+  }
+
+  /** One node returns with a snapshot that this version wrote, and one replays what it logged. */
+  private void rollBackAndUpgradeAgain() {
+    takeSnapshot(n2);
+    stop(n2);
+    assertFinishIsRefused("n2 is not reachable");
+    restart(n2, this::usePreviousVersion);
+    restart(n3, this::usePreviousVersion);
+    assertFinishIsRefused("n2 supports only feature level " + level);
+    history.write(n2, "rolled-back");
+    history.verify(n2);
+    history.verify(n3);
+    restart(n2, this::useThisVersion);
+    // One manual voter is enough to hold the level.
+    restart(n3, node -> node.launchBy(RealProcess.launcher()));
+    assertEquals(level, ok(n3.get(UPGRADE)).path("feature_level").asInt());
+  }
+
+  private void finishAndKillDuringTheMigration() throws IOException {
+    cluster.nodes().forEach(this::takeSnapshot);
+    ok(n1.call("POST", "/v1/cluster/transfer-leader", Map.of(), "{\"to\":\"n1\"}"));
+    CompletableFuture<Void> killed =
+        level < FeatureLevel.REGISTRY
+            ? CompletableFuture.runAsync(() -> killInSnapshot(n3), Thread.ofPlatform()::start)
+            : CompletableFuture.completedFuture(null);
+    String finished = cluster.run("upgrade", "finish", "--yes");
+    assertTrue(
+        finished.contains("rose from %d to %d".formatted(level, FeatureLevel.LATEST)), finished);
+    killed.join();
+    if (level >= FeatureLevel.REGISTRY) {
+      stop(n3); // It has nothing to migrate.
+    }
+
+    usePreviousVersion(n3);
+    cluster.start(n3);
+    assertNotEquals(0, n3.process().exitCode());
+    assertTrue(n3.logText().contains("upgrade this node"), n3::logText);
+
+    useThisVersion(n3);
+    boolean migrates = hasLogicalSnapshot(n3);
+    cluster.start(n3);
+    if (migrates) {
+      killInSnapshot(n3);
+      Measured.print("upgrade_killed_before_migrated", hasLogicalSnapshot(n3) ? 1.0 : 0.0);
+      cluster.start(n3);
+    }
+    n3.awaitReady(RealCluster.PATIENCE);
+    awaitMigrated(n3);
+    assertEquals(FeatureLevel.LATEST, ok(finish(n3)).path("previous_level").asInt());
+    String events = n1.get("/v1/events?limit=1000").body();
+    assertEquals(1, events.split("\"cluster.upgraded\"", -1).length - 1, events);
+  }
+
+  /** The restore raises the level of the backup, to record its bound on {@code early}. */
+  private void restore(Path backup, Map<String, String> documents) {
+    RealNode node = restored.node(0);
+    restored.run(
+        "snapshot",
+        "restore",
+        backup.toString(),
+        "--data-dir",
+        node.dataDir().toString(),
+        "--name",
+        node.name(),
+        "--peers",
+        restored.peers(),
+        "--clock-error-at-most",
+        "1",
+        "--reserved-at-most",
+        "1000000",
+        "--old-cluster-stopped");
+    useThisVersion(node);
+    restored.start(node);
+    node.awaitReady(RealCluster.PATIENCE);
+    assertTrue(ok(finish(node)).path("previous_level").asInt() >= Math.max(level, 6));
+    awaitMigrated(node);
+    DocumentHistory.verifyDocuments(node, documents);
+  }
+
+  private Path saveBackupWithPreviousVersion() {
+    Path backup = cluster.directory().resolve("backup.snap");
+    try (RealProcess save =
+        RealProcess.start(
+            previous,
+            cluster.directory().resolve("save.log"),
+            Map.of("TIDEMARK_ENDPOINTS", "http://127.0.0.1:" + n1.httpPort()),
+            List.of("snapshot", "save", backup.toString()))) {
+      assertEquals(0, save.exitCode(), save::output);
+    }
+    return backup;
+  }
+
+  /** A document that one node fails to number is requested from the next, as a client would. */
+  private ScheduledExecutorService startDocumentLoad() {
+    ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    AtomicInteger next = new AtomicInteger();
+    Runnable document =
+        () -> {
+          int number = next.getAndIncrement();
+          for (int i = 0; i < 3; i++) {
+            if (history.tryDocument(cluster.node((number + i) % 3), "load-" + number)) {
+              return;
+            }
+          }
+        };
+    var _ = thread.scheduleWithFixedDelay(document, 0, LOAD_PAUSE_NANOS, TimeUnit.NANOSECONDS);
+    return thread;
+  }
+
+  /** The previous release refuses the setting, like any that it doesn't know. */
+  private void usePreviousVersion(RealNode node) {
+    node.launchBy(previous);
+    node.variables().remove("TIDEMARK_UPGRADE");
+    node.variables().put("TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+  }
+
+  private void useThisVersion(RealNode node) {
+    node.launchBy(RealProcess.launcher());
+    node.variables().put("TIDEMARK_UPGRADE", "manual");
+  }
+
+  private void restart(RealNode node, Consumer<RealNode> version) {
+    stop(node);
+    version.accept(node);
+    cluster.start(node);
+    node.awaitReady(RealCluster.PATIENCE);
+  }
+
+  private static void stop(RealNode node) {
+    if (node.isAlive()) {
+      node.process().terminate();
+      node.process().exitCode();
+    }
+  }
+
+  private void takeSnapshot(RealNode node) {
+    ok(n1.call("POST", "/v1/cluster/members/%s/snapshot".formatted(node), Map.of(), null));
+  }
+
+  private static Answer finish(RealNode node) {
+    return node.call("POST", UPGRADE + "/finish", Map.of(), null);
+  }
+
+  private void assertFinishIsRefused(String reason) {
+    Answer refused = finish(n1);
+    assertEquals(409, refused.status(), refused::body);
+    assertTrue(refused.body().contains(reason), refused::body);
+  }
+
+  private static void awaitMigrated(RealNode node) {
+    Awaitility.await("every member has migrated")
+        .atMost(RealCluster.PATIENCE)
+        .pollInterval(Duration.ofMillis(500))
+        .untilAsserted(
+            () -> {
+              JsonNode status = ok(node.get(UPGRADE));
+              assertFalse(status.path("rollback_possible").asBoolean());
+              status
+                  .path("members")
+                  .forEach(
+                      member -> assertTrue(member.path("migrated").asBoolean(), status::toString));
+            });
+  }
+
+  /** Kills a node as soon as it adds a file to its checkpoints. */
+  private static void killInSnapshot(RealNode node) {
+    Path checkpoints = node.dataDir().resolve("replica/checkpoints");
+    Set<String> before = names(checkpoints);
+    Awaitility.await("%s writes a checkpoint".formatted(node))
+        .atMost(RealCluster.PATIENCE)
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(2))
+        .until(() -> !before.containsAll(names(checkpoints)));
+    node.kill();
+  }
+
+  private static boolean hasLogicalSnapshot(RealNode node) throws IOException {
+    Path snapshots = node.dataDir().resolve("replica/snapshots");
+    for (String name : names(snapshots)) {
+      if (SnapshotFile.claimedManifest(snapshots.resolve(name)).isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static Set<String> names(Path directory) {
+    String[] names = directory.toFile().list();
+    return names == null ? Set.of() : Set.of(names);
+  }
+}

@@ -1,0 +1,18 @@
+package io.tidemark.integration;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Marks a test class that uses the {@link SharedCluster}. These classes run last, so that the
+ * cluster takes no CPU time from the others.
+ */
+@Target(ElementType.TYPE)
+@Retention(RetentionPolicy.RUNTIME)
+@ExtendWith({SharedCluster.class, ClusterLogs.class})
+@Order(Integer.MAX_VALUE)
+@interface UsesSharedCluster {}

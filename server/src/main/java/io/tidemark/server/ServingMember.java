@@ -1,0 +1,211 @@
+package io.tidemark.server;
+
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tidemark.http.HttpServer;
+import io.tidemark.http.console.ConsoleConfig;
+import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.resource.cluster.Release;
+import io.tidemark.node.IssuerNode;
+import io.tidemark.node.Node;
+import io.tidemark.node.config.ConfigReport;
+import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.process.Build;
+import io.tidemark.node.process.ElapsedTime;
+import io.tidemark.node.service.NodeServices;
+import io.tidemark.redis.RedisServer;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/** A node together with its HTTP and Redis servers. */
+public final class ServingMember implements Member {
+
+  /** How long in-flight HTTP requests may continue after the node has drained. */
+  private static final long HTTP_DRAIN_MILLIS_MAX = 1_000;
+
+  private final Member node;
+  private final HttpServer http;
+  private final @Nullable RedisServer redis;
+  private final JvmGcMetrics gc;
+
+  /** Where and how a node serves its clients, and its settings for diagnostics. */
+  private record Ports(
+      HostPort http,
+      @Nullable HostPort redis,
+      @Nullable TlsFiles tls,
+      SortedSet<String> corsOrigins,
+      boolean console,
+      NodeLimits limits,
+      Map<String, String> values) {}
+
+  private ServingMember(
+      Member node, HttpServer http, @Nullable RedisServer redis, JvmGcMetrics gc) {
+    this.node = node;
+    this.http = http;
+    this.redis = redis;
+    this.gc = gc;
+  }
+
+  /**
+   * Starts a member. HTTP starts first, so that the node can report that it is waiting for peers.
+   */
+  public static Member start(NodeConfig config) throws StartRefusedException, InterruptedException {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Node node =
+        new Node(
+            config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
+    Ports ports =
+        new Ports(
+            config.http(),
+            config.redis(),
+            config.tls(),
+            config.corsOrigins(),
+            config.console(),
+            config.limits(),
+            ConfigReport.values(config));
+    return start(
+        ports,
+        registry,
+        node,
+        () -> {
+          node.run();
+          return node::drain;
+        });
+  }
+
+  /**
+   * Starts an issuer, which registers in the background.
+   *
+   * @param values its settings, for diagnostics
+   */
+  public static Member startIssuer(IssuerConfig config, Map<String, String> values)
+      throws StartRefusedException, InterruptedException {
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    IssuerNode node =
+        new IssuerNode(
+            config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
+    Ports ports =
+        new Ports(
+            config.http(),
+            config.redis(),
+            config.tls(),
+            config.corsOrigins(),
+            config.console(),
+            config.limits(),
+            values);
+    return start(
+        ports,
+        registry,
+        node,
+        () -> {
+          node.start();
+          return node::drain;
+        });
+  }
+
+  private static Member start(
+      Ports ports, PrometheusMeterRegistry registry, NodeServices node, MemberRun.Launch launch)
+      throws StartRefusedException, InterruptedException {
+    JvmGcMetrics gc = bindProcess(registry);
+    HttpServer http = serve(ports, registry, node);
+    RedisServer redis = null;
+    boolean started = false;
+    try {
+      redis = serveRedis(ports, registry, node);
+      Member running = launch.start();
+      started = true;
+      return new ServingMember(running, http, redis, gc);
+    } finally {
+      if (!started) {
+        if (redis != null) {
+          redis.stop();
+        }
+        http.stop(0);
+        gc.close();
+      }
+    }
+  }
+
+  @Override
+  public boolean drain() {
+    boolean inTime = node.drain();
+    if (redis != null) {
+      redis.stop();
+    }
+    http.stop(HTTP_DRAIN_MILLIS_MAX);
+    gc.close();
+    return inTime;
+  }
+
+  private static HttpServer serve(Ports ports, PrometheusMeterRegistry registry, NodeServices node)
+      throws StartRefusedException {
+    Build build = Build.current();
+    HttpServer.Dependencies content =
+        new HttpServer.Dependencies(
+            node,
+            registry,
+            new Release(build.version(), build.commit()),
+            new ProcessDiagnostics(ports.values()),
+            new SecureRandom(),
+            InstantSource.system(),
+            System::nanoTime,
+            new BlockingLimit(ports.limits().waitersMax()));
+    try {
+      return HttpServer.start(
+          content,
+          ports.http(),
+          ports.tls(),
+          new CorsPolicy(ports.corsOrigins()),
+          new ConsoleConfig(ports.console()));
+    } catch (IOException e) {
+      throw new StartRefusedException(
+          StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static @Nullable RedisServer serveRedis(
+      Ports ports, PrometheusMeterRegistry registry, NodeServices node)
+      throws StartRefusedException {
+    HostPort address = ports.redis();
+    if (address == null) {
+      return null;
+    }
+    try {
+      return RedisServer.start(
+          new RedisServer.Dependencies(
+              node,
+              registry,
+              new SecureRandom(),
+              System::nanoTime,
+              new BlockingLimit(ports.limits().waitersMax())),
+          address,
+          ports.tls());
+    } catch (IOException e) {
+      throw new StartRefusedException(
+          StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);
+    }
+  }
+
+  private static JvmGcMetrics bindProcess(PrometheusMeterRegistry registry) {
+    new JvmMemoryMetrics().bindTo(registry);
+    new JvmThreadMetrics().bindTo(registry);
+    new ProcessorMetrics().bindTo(registry);
+    JvmGcMetrics gc = new JvmGcMetrics();
+    gc.bindTo(registry);
+    return gc;
+  }
+}
