@@ -26,7 +26,6 @@ import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
-import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingRules;
@@ -42,7 +41,7 @@ import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.mark.MarkService;
-import io.tidemark.node.member.RaftMember;
+import io.tidemark.node.member.LocalMember;
 import io.tidemark.node.meter.SequenceMeters;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
@@ -114,7 +113,7 @@ public final class Serving {
 
   private final ExtraClockReports extraReports;
   private final Issuance issuance;
-  private final IssuerService issuerNodes;
+  private final LocalMember member;
 
   private final AccessComponents access;
   private final CompensationComponents compensations;
@@ -127,7 +126,7 @@ public final class Serving {
 
   Serving(
       NodeConfig config,
-      RaftMember member,
+      LocalMember member,
       EncryptionComponents encryption,
       AppliedWatch applied,
       Environment environment,
@@ -140,9 +139,9 @@ public final class Serving {
     this.faults = environment.faults();
     this.wall = environment.wall();
     this.nanos = environment.nanos();
-    this.issuerNodes = member.issuers();
+    this.member = member;
     this.scheduler = scheduler;
-    this.state = member::read;
+    this.state = member;
     this.applied = applied;
     this.encryption = encryption;
     SecureRandom random = new SecureRandom();
@@ -430,7 +429,7 @@ public final class Serving {
         "keep replicated time current",
         Issuance.TICK_MILLIS,
         () -> extraReports.poll(issuance.periodClock().majorityMillis()));
-    access.start(scheduler, proposer, issuerNodes::takeStale);
+    access.start(scheduler, proposer, member::takeStale);
     compensations.start(scheduler, registry);
     encryption.start(proposer, registry);
     issuance.open(opened, true, scheduler);

@@ -1,5 +1,6 @@
 package io.tidemark.node.member;
 
+import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.fault.FaultHandler;
@@ -18,7 +19,6 @@ import io.tidemark.node.feed.IssuerService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
-import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.member.read.AppliedWaits;
@@ -61,7 +61,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running member of the Raft group. Thread-safe. @see MemberStart */
-public final class RaftMember implements ReplicatedLog, AutoCloseable {
+public final class RaftMember implements LocalMember, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
 
@@ -320,14 +320,12 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     return division.self();
   }
 
-  /**
-   * Returns the random nonce, already on disk, with which this process registers its incarnation.
-   */
+  @Override
   public String processNonce() {
     return directory.identity().orElseThrow().processNonce();
   }
 
-  /** Returns the root key that the founding nodes agreed on, or null if there is none. */
+  @Override
   public @Nullable RootKey rootKey() {
     return directory.identity().orElseThrow().rootKey();
   }
@@ -337,7 +335,7 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     directory.update(identity -> identity.withIncarnation(number.value()));
   }
 
-  /** Returns the interface for membership changes. */
+  @Override
   public MembershipChanger roster() {
     return changes;
   }
@@ -377,9 +375,14 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     keyReporter = reporter;
   }
 
-  /** See {@link ReplicaStateMachine#openBackup}. */
+  @Override
   public LogicalBackup openBackup(Path work) throws IOException {
     return stateMachine.openBackup(work);
+  }
+
+  @Override
+  public boolean takeStale(IssuerName tokenIssuer) {
+    return issuers().takeStale(tokenIssuer);
   }
 
   /** Returns the service for issuer nodes. */
@@ -387,12 +390,12 @@ public final class RaftMember implements ReplicatedLog, AutoCloseable {
     return issuers;
   }
 
-  /** Returns the interface for requests to other members. */
+  @Override
   public Peers peers() {
     return peers;
   }
 
-  /** Runs a query on the applied state. For a linearizable read, obtain a read point first. */
+  @Override
   public <R> R read(Function<? super View, R> query) {
     return stateMachine.read(query);
   }
