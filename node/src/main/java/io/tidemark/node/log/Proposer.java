@@ -75,7 +75,7 @@ public final class Proposer {
    */
   private static final int ENTRY_TRANSACTIONS_MAX = 200;
 
-  private final ReplicatedLog log;
+  private final LogWriter log;
   private final NodeName self;
   private final InstantSource wall;
   private final NodeLimits limits;
@@ -103,7 +103,7 @@ public final class Proposer {
    * @param firstNonce a random number; later nonces count up from it
    */
   public Proposer(
-      ReplicatedLog log,
+      LogWriter log,
       NodeName self,
       InstantSource wall,
       NodeLimits limits,
@@ -138,13 +138,13 @@ public final class Proposer {
     return nonce == 0 ? nextNonce() : nonce;
   }
 
-  /** Proposes a command with a new nonce. */
+  /** Proposes a command with a new nonce. May block, like {@link LogWriter#submit}. */
   public CompletableFuture<Proposal> propose(Command command, RequestContext context) {
     return propose(command, nextNonce(), context);
   }
 
   /**
-   * Proposes a command.
+   * Proposes a command. May block, like {@link LogWriter#submit}.
    *
    * @param nonce from {@link #nextNonce}; a retry reuses the nonce of the earlier attempt
    * @param context the requester; {@link RequestContext#ofNode()} for the node's own commands

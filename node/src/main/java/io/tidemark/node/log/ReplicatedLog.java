@@ -1,6 +1,5 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.command.Entry;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import java.util.concurrent.CompletableFuture;
@@ -9,20 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's access to the replicated log, wherever the leader is.
  *
- * <p>Thread-safe. No method blocks. Futures complete on the log's threads, so their callbacks must
- * be short.
+ * <p>Thread-safe. Only {@link #submit} may block. Futures complete on the log's threads, so their
+ * callbacks must be short.
  */
-public interface ReplicatedLog {
-
-  /**
-   * Submits an entry. Every call creates a new log entry, even with an equal argument: there is no
-   * deduplication and no hidden retry.
-   *
-   * @param timeoutMillis shortly after this, the result is {@link Submission.Unknown}; the entry
-   *     may still be committed later
-   * @return always completes normally
-   */
-  CompletableFuture<Submission> submit(Entry entry, long timeoutMillis);
+public interface ReplicatedLog extends LogWriter {
 
   /**
    * Starts a linearizable read, which completes once this node has applied everything that was

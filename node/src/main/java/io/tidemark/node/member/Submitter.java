@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * rejects before appending it is {@link Submission.Refused}. {@code NotLeaderException} does not
  * qualify: Ratis also returns it for entries that a deposed leader has already appended, and that
  * its successor may still commit.
+ *
+ * <p>Every reply passes through here on the leader, whichever node proposed the entry.
  */
 final class Submitter {
 

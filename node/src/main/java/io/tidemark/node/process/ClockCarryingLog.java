@@ -1,19 +1,18 @@
 package io.tidemark.node.process;
 
 import io.tidemark.core.command.Entry;
-import io.tidemark.core.value.NodeName;
+import io.tidemark.node.log.LogWriter;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the voters' clocks to every entry, so that replicated time is current when the entry is
  * applied. Only the first entries after a pause wait for the clocks to be read.
  */
-public final class ClockCarryingLog implements ReplicatedLog {
+public final class ClockCarryingLog implements LogWriter {
 
   private final ReplicatedLog log;
   private final VoterClocks clocks;
@@ -47,20 +46,5 @@ public final class ClockCarryingLog implements ReplicatedLog {
 
   private CompletableFuture<Submission> withClocks(Entry entry, long timeoutMillis) {
     return log.submit(new Entry(entry.envelopes(), clocks.readings()), timeoutMillis);
-  }
-
-  @Override
-  public CompletableFuture<ReadPoint> readPoint(long timeoutMillis) {
-    return log.readPoint(timeoutMillis);
-  }
-
-  @Override
-  public @Nullable NodeName leader() {
-    return log.leader();
-  }
-
-  @Override
-  public long leaderlessSinceNanos() {
-    return log.leaderlessSinceNanos();
   }
 }
