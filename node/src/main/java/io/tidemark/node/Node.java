@@ -39,7 +39,6 @@ import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.ClusterObservation.Health;
 import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.ForwardingKey;
-import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
@@ -286,16 +285,16 @@ public final class Node implements NodeServices {
 
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
-    return switch (served(open -> Result.of(open.issuing()))) {
-      case Result.Success<IdIssuing>(IdIssuing issuing) -> issuing.issue(request, blocking);
-      case Result.Failure<IdIssuing>(Problem problem) ->
-          CompletableFuture.completedFuture(Result.failure(problem));
-    };
+    Serving open = servingIfInitialized();
+    return open == null || draining
+        ? CompletableFuture.completedFuture(Result.failure(notServing()))
+        : open.issuing().issue(request, blocking);
   }
 
   @Override
   public Result<ServingNode> serving() {
-    return served(open -> Result.of(open.services()));
+    Serving open = servingIfInitialized();
+    return open == null || draining ? Result.failure(notServing()) : Result.of(open.services());
   }
 
   @Override
@@ -330,12 +329,8 @@ public final class Node implements NodeServices {
     return open == null || !open.isAccessInitialized() ? null : open;
   }
 
-  private <T> Result<T> served(Function<Serving, Result<T>> call) {
-    Serving open = servingIfInitialized();
-    if (draining) {
-      return Result.failure(Issuance.STOPPING);
-    }
-    return open == null ? Result.failure(notReady()) : call.apply(open);
+  private Problem notServing() {
+    return draining ? Issuance.STOPPING : notReady();
   }
 
   private Problem notReady() {

@@ -1,134 +1,188 @@
 package io.tidemark.node.issue;
 
-import io.tidemark.node.issue.IdempotentIssuer.Submission;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.node.issue.IdempotentStep.CatchUp;
+import io.tidemark.node.issue.IdempotentStep.Finish;
+import io.tidemark.node.issue.IdempotentStep.Generate;
+import io.tidemark.node.issue.IdempotentStep.Propose;
+import io.tidemark.node.issue.IdempotentStep.Verdict;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.ReservationResult;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.template.Template;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes one idempotent request until it has a result. {@link IdempotentIssuer} builds the
- * command and interprets its outcome.
+ * Takes one request with a ref or an idempotency key through its {@linkplain IdempotentStep steps}.
+ * {@link IdempotentCommands} builds the command, and {@link IdempotentOutcomes} reads its outcome.
  *
- * @param plain issues as if the request were not idempotent; blocks
- * @param fromMemory the same without blocking; returns null if that is not possible
- * @param unresolved the problem to report if the rule is missing or stale even after catching up
+ * <ol>
+ *   <li>IDs are returned only if the replicated state has recorded them. Sequence values are
+ *       reserved by the command that records them; other IDs are returned only if their command
+ *       won.
+ *   <li>A command whose result was lost can therefore be proposed again, by any node, any number of
+ *       times.
+ *   <li>IDs are formatted from the stored record, identically on every node.
+ * </ol>
+ *
+ * <p>One thread at a time works on a request.
  */
-record IdempotentRequest(
-    IssueRequest request,
-    IdempotentIssuer issuer,
-    QuorumRead quorumRead,
-    Supplier<Result<List<String>>> plain,
-    Supplier<@Nullable List<String>> fromMemory,
-    Supplier<Problem> unresolved) {
+final class IdempotentRequest {
 
   private static final long RETRY_NANOS = 20_000_000;
 
-  /** Starts the request. In the common case no thread waits, and the first proposal settles it. */
-  CompletableFuture<Result<IssuedIds>> start(BlockingRunner blocking) {
-    IssuingContext context = issuer.context();
-    long begun = context.nanos().getAsLong();
-    return submit(blocking)
-        .whenComplete(
-            (result, _) -> {
-              if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
-                context.metrics().committed(context.nanos().getAsLong() - begun);
-              }
-            });
+  /** Formatting more IDs takes too long for the threads that deliver the log's results. */
+  private static final int ASYNC_COUNT_MAX = 10;
+
+  private final IssueRequest request;
+  private final IssuingContext context;
+  private final IdempotentCommands commands;
+  private final IdempotentOutcomes outcomes;
+  private final FreshIdGenerator generator;
+  private final QuorumRead quorumRead;
+  private final long deadlineNanos;
+
+  /** Whether it was proposed before it got a thread, and so may have taken effect or still may. */
+  private boolean proposedAsync;
+
+  /** Whether this node has applied everything that was committed before the request arrived. */
+  private boolean caughtUp;
+
+  IdempotentRequest(IssueRequest request, FreshIdGenerator generator) {
+    this.request = request;
+    this.context = generator.issuers().context();
+    this.commands = generator.issuers().idempotentCommands();
+    this.outcomes = new IdempotentOutcomes(context, request);
+    this.generator = generator;
+    this.quorumRead = generator.quorumRead();
+    this.deadlineNanos = context.sight().changeDeadlineNanos();
   }
 
-  private CompletableFuture<Result<IssuedIds>> submit(BlockingRunner blocking) {
-    IssuingContext context = issuer.context();
-    long deadline = context.sight().changeDeadlineNanos();
-    Submission submission = issuer.prepareWithoutBlocking(request, fromMemory);
-    if (submission == null) {
-      return blocking.run(() -> complete(deadline, false));
+  /** Starts the request. In the common case no thread waits, and the first proposal settles it. */
+  CompletableFuture<Result<IssuedIds>> start(BlockingRunner blocking) {
+    long begun = context.nanos().getAsLong();
+    Optional<Propose> ready = prepareWithoutBlocking();
+    CompletableFuture<Result<IssuedIds>> issued =
+        ready.isPresent() ? proposeAsync(ready.get()) : blocking.run(this::run);
+    return issued.whenComplete(
+        (result, _) -> {
+          if (result instanceof Result.Success<IssuedIds>(IssuedIds ids) && !ids.replayed()) {
+            context.metrics().committed(context.nanos().getAsLong() - begun);
+          }
+        });
+  }
+
+  /** Returns the command to propose, or empty if the request needs a thread. */
+  private Optional<Propose> prepareWithoutBlocking() {
+    if (request.date() != null || request.count() > ASYNC_COUNT_MAX) {
+      return Optional.empty();
     }
+    NamespaceRecord namespace = commands.namespaceOf(request);
+    if (namespace == null || isSlowlyPrinted(namespace)) {
+      return Optional.empty();
+    }
+    IdempotentStep step = commands.firstStep(request, namespace);
+    if (step instanceof Generate generate
+        && request.idempotency() instanceof Idempotency.ByRef
+        && generator.fromMemory(request, new IdText())
+            instanceof Result.Success<IdText>(IdText text)) {
+      step = commands.carrying(request, generate, text.ids());
+    }
+    return step instanceof Propose propose && commands.lackOfRoom(request, propose) == null
+        ? Optional.of(propose)
+        : Optional.empty();
+  }
+
+  /** Proposes the command once. If that doesn't settle the request, it continues on a thread. */
+  private CompletableFuture<Result<IssuedIds>> proposeAsync(Propose step) {
+    proposedAsync = true;
     return context
         .proposer()
-        .proposeAsync(submission.command(), request.context())
+        .proposeAsync(step.command(), request.context())
         .thenCompose(
             proposal -> {
-              Result<IssuedIds> result =
-                  proposal instanceof Proposal.Decided decided && submission.isSettledBy(decided)
-                      ? submission.resultOf(decided)
-                      : null;
-              return result != null && !IdempotentIssuer.UNPRINTABLE.equals(result)
-                  ? CompletableFuture.completedFuture(result)
-                  : CompletableFuture.supplyAsync(
-                      () -> complete(deadline, true), Thread::startVirtualThread);
+              if (proposal instanceof Proposal.Decided decided
+                  && IdempotentOutcomes.isFinal(step, decided)
+                  && outcomes.verdict(step, decided) instanceof Finish(var result)) {
+                return CompletableFuture.completedFuture(result);
+              }
+              return CompletableFuture.supplyAsync(this::run, Thread::startVirtualThread);
             });
   }
 
   /**
    * Attempts the request, and once more after a linearizable read if this node is behind. Blocks.
-   *
-   * @param proposed whether it was already proposed, so that it may have taken effect or still may
    */
-  private Result<IssuedIds> complete(long deadline, boolean proposed) {
-    Result<IssuedIds> result = attempt(deadline, proposed, false);
-    boolean unprintable = IdempotentIssuer.UNPRINTABLE.equals(result);
-    if (result != null && !unprintable) {
-      return result;
-    }
-    Problem unconfirmed = quorumRead.confirm(deadline);
-    if (unconfirmed != null) {
-      return Result.failure(
-          proposed || unprintable
-              ? Problem.unknown(unconfirmed.code(), unconfirmed.detail(), true)
-              : unconfirmed);
-    }
-    result = attempt(deadline, proposed, true);
-    return result != null ? result : Result.failure(unresolved.get());
-  }
-
-  /**
-   * Returns null if this node must catch up first, because it lacks the namespace, its latest rule,
-   * or possibly an earlier record of the request.
-   *
-   * @param caughtUp whether this node has applied everything committed before the request arrived
-   */
-  private @Nullable Result<IssuedIds> attempt(long deadline, boolean proposed, boolean caughtUp) {
-    return switch (issuer.prepare(request, plain)) {
-      case null -> null;
-      case Result.Failure<Submission>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Submission>(Submission submission) -> {
-        Problem noRoom = proposed ? null : issuer.lackOfRoom(submission);
-        if (noRoom != null) {
-          yield caughtUp ? Result.failure(noRoom) : null;
-        }
-        yield decide(submission, deadline, proposed, caughtUp);
+  private Result<IssuedIds> run() {
+    Verdict verdict = attempt();
+    if (verdict instanceof CatchUp reason) {
+      Problem unconfirmed = quorumRead.confirm(deadlineNanos);
+      if (unconfirmed != null) {
+        return Result.failure(
+            proposedAsync || reason == CatchUp.TO_FORMAT
+                ? Problem.unknown(unconfirmed.code(), unconfirmed.detail(), true)
+                : unconfirmed);
       }
+      caughtUp = true;
+      verdict = attempt();
+    }
+    return switch (verdict) {
+      case Finish(var result) -> result;
+      case CatchUp.TO_PROPOSE -> Result.failure(generator.unresolved(request));
+      case CatchUp.TO_FORMAT -> Result.failure(issuedUnderUnknownRule());
     };
   }
 
-  /** Proposes the command until it has an outcome. Returns null as {@link #attempt} does. */
-  private @Nullable Result<IssuedIds> decide(
-      Submission submission, long deadline, boolean proposed, boolean caughtUp) {
-    IssuingContext context = issuer.context();
-    boolean unknown = proposed;
+  private Verdict attempt() {
+    return switch (commands.firstStep(request, commands.namespaceOf(request))) {
+      case Generate step -> generateAndPropose(step);
+      case Propose step -> proposeIfRoom(step);
+      case Verdict verdict -> verdict;
+    };
+  }
+
+  private Verdict generateAndPropose(Generate step) {
+    return switch (generator.generate(request)) {
+      case Result.Success<List<String>>(var ids) ->
+          proposeIfRoom(commands.carrying(request, step, ids));
+      case Result.Failure<List<String>>(var problem) -> Finish.with(problem);
+    };
+  }
+
+  private Verdict proposeIfRoom(Propose step) {
+    Problem noRoom = proposedAsync ? null : commands.lackOfRoom(request, step);
+    if (noRoom == null) {
+      return proposeUntilDecided(step);
+    }
+    // A replay needs no room, and this node may not have applied the request's record yet.
+    return caughtUp ? Finish.with(noRoom) : CatchUp.TO_PROPOSE;
+  }
+
+  private Verdict proposeUntilDecided(Propose step) {
+    boolean unknown = proposedAsync;
     while (true) {
-      Proposal proposal =
-          context.proposer().propose(submission.command(), request.context()).join();
+      Proposal proposal = context.proposer().propose(step.command(), request.context()).join();
       if (request.date() == null
           && ReservationResult.isUntimely(proposal, context.periodClock())
           && !caughtUp) {
-        return null; // The entry itself showed that the period has ended; try the next one.
+        return CatchUp.TO_PROPOSE; // The entry showed that the period has ended; try the next one.
       }
       String detail;
       switch (proposal) {
         case Proposal.Decided decided -> {
-          return submission.resultOf(decided);
+          return outcomes.verdict(step, decided);
         }
         case Proposal.Refused(String why) -> detail = why;
         case Proposal.Unknown(String why) -> {
@@ -136,8 +190,8 @@ record IdempotentRequest(
           unknown = true;
         }
       }
-      if (context.sight().isLost() || context.sight().millisUntil(deadline) <= 0) {
-        return Result.failure(
+      if (context.sight().isLost() || context.sight().millisUntil(deadlineNanos) <= 0) {
+        return Finish.with(
             unknown
                 ? Problem.unknown(Problem.Code.NO_QUORUM, detail, true)
                 : Problem.unavailable(Problem.Code.NO_QUORUM, detail));
@@ -145,5 +199,19 @@ record IdempotentRequest(
       // The command is idempotent, so it is safe to retry.
       LockSupport.parkNanos(RETRY_NANOS);
     }
+  }
+
+  /** Returns whether IDs are encrypted, which is too slow for the threads that deliver results. */
+  private static boolean isSlowlyPrinted(NamespaceRecord namespace) {
+    SequenceRule rule = namespace.rule().sequence();
+    Template template = rule == null ? null : rule.compiled();
+    return template != null && template.isOpaque();
+  }
+
+  private static Problem issuedUnderUnknownRule() {
+    return Problem.unknown(
+        Problem.Code.NO_QUORUM,
+        "the number was issued under a rule that this node does not know yet; retry the request",
+        true);
   }
 }

@@ -49,7 +49,7 @@ public final class Issuers {
   private final IssuingContext context;
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
   private final DatedNumbers dated;
-  private final IdempotentIssuer idempotent;
+  private final IdempotentCommands idempotentCommands;
   private final TimeLine timeLine;
   private final ConcurrentHashMap<WorkerSource, WorkerLine> workerLines = new ConcurrentHashMap<>();
   private final Map<Kind, Issuer> builtIn;
@@ -90,7 +90,7 @@ public final class Issuers {
     this.context = context;
     this.rules = rules;
     this.dated = new DatedNumbers(context, this, rules);
-    this.idempotent = new IdempotentIssuer(context, rules);
+    this.idempotentCommands = new IdempotentCommands(context, rules);
     this.timeLine = new TimeLine(context, originMillis);
     Map<Kind, Issuer> issuers = new EnumMap<>(Kind.class);
     for (Kind kind : Kind.values()) {
@@ -117,9 +117,12 @@ public final class Issuers {
     return dated;
   }
 
-  /** Returns the issuer for idempotent requests. */
-  public IdempotentIssuer idempotent() {
-    return idempotent;
+  IssuingContext context() {
+    return context;
+  }
+
+  IdempotentCommands idempotentCommands() {
+    return idempotentCommands;
   }
 
   /** Returns the issuer of a namespace, or null if this node doesn't know the namespace. */

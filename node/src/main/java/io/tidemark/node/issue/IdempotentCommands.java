@@ -1,0 +1,206 @@
+package io.tidemark.node.issue;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.IdempotencyRecordKey;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.IdempotentStep.CatchUp;
+import io.tidemark.node.issue.IdempotentStep.Finish;
+import io.tidemark.node.issue.IdempotentStep.Generate;
+import io.tidemark.node.issue.IdempotentStep.Propose;
+import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.issue.period.Placement;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Validates idempotent requests and builds their commands. Thread-safe; never blocks. */
+final class IdempotentCommands {
+
+  private final Fingerprints fingerprints = new Fingerprints();
+  private final IssuingContext context;
+
+  /** Caches that the cluster has reached feature level 6, which it never leaves. */
+  private volatile boolean registry;
+
+  private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
+
+  IdempotentCommands(
+      IssuingContext context, Function<NamespaceKey, @Nullable NamespaceRecord> rules) {
+    this.context = context;
+    this.rules = rules;
+  }
+
+  /** Returns the request's namespace, or null if it names none that this node knows. */
+  @Nullable NamespaceRecord namespaceOf(IssueRequest request) {
+    return request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
+        ? rules.apply(new NamespaceKey(request.tenant(), name))
+        : null;
+  }
+
+  /**
+   * Returns the step that an attempt starts with.
+   *
+   * @param namespace from {@link #namespaceOf}
+   */
+  IdempotentStep firstStep(IssueRequest request, @Nullable NamespaceRecord namespace) {
+    if (namespace == null && request.source() instanceof IssueRequest.Source.OfNamespace) {
+      return CatchUp.TO_PROPOSE;
+    }
+    if (namespace != null && namespace.rule().sequence() != null) {
+      return ofSequence(request, namespace);
+    }
+    if (request.date() != null || !request.series().isEmpty()) {
+      return Finish.with(
+          namespace == null
+              ? needsNamespace("a date or a series")
+              : DatedNumbers.notASequence(namespace, request.series()));
+    }
+    return request.idempotency() instanceof Idempotency.ByRef
+        ? ofGeneratedByRef(namespace)
+        : ofGeneratedByKey(request, namespace);
+  }
+
+  private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
+    boolean isDocument =
+        request.idempotency() instanceof Idempotency.ByRef || namespace.isGapless();
+    boolean storesDate = request.date() != null && isDocument && hasRegistry();
+    return switch (Placement.of(
+        namespace,
+        request.date(),
+        request.series(),
+        context.periodClock().replicatedMillis(),
+        storesDate)) {
+      case Result.Failure<Placement>(Problem problem) -> Finish.with(problem);
+      case Result.Success<Placement>(Placement placement) -> {
+        LineCommand.ReserveRange reservation = placement.reservation(namespace, request.count());
+        Command command =
+            request.idempotency() instanceof Idempotency.ByRef(String ref)
+                ? new IdempotentCommand.BindRef(ref, reservation)
+                : keyed(request, reservation);
+        yield new Propose(command, namespace, placement.span());
+      }
+    };
+  }
+
+  private IdempotentStep ofGeneratedByRef(@Nullable NamespaceRecord namespace) {
+    if (namespace == null) {
+      return Finish.with(needsNamespace("a ref"));
+    }
+    if (!hasRegistry()) {
+      return Finish.with(
+          Problem.refused(
+              Problem.Code.UNKNOWN_FEATURE,
+              "below feature level 6 only sequences have refs; use an Idempotency-Key, or upgrade"
+                  + " every member and finish the upgrade first"));
+    }
+    if (IssuingRules.isImplicit(namespace)) {
+      return Finish.with(
+          Problem.refused(
+              Problem.Code.NAMESPACE_NOT_FOUND,
+              "a ref needs a stored namespace; create this one with PUT /v1/namespaces/default and"
+                  + " {\"kind\":\"uuid7\"}"));
+    }
+    return new Generate(namespace);
+  }
+
+  private static IdempotentStep ofGeneratedByKey(
+      IssueRequest request, @Nullable NamespaceRecord namespace) {
+    if (request.count() > IdempotentCommand.KeepIds.IDS_MAX) {
+      return Finish.with(
+          Problem.refused(
+              Problem.Code.NOT_REPEATABLE,
+              "with an Idempotency-Key, up to %d IDs of this kind can be requested at once; sequences have no such limit"
+                  .formatted(IdempotentCommand.KeepIds.IDS_MAX)));
+    }
+    boolean stored = namespace != null && !IssuingRules.isImplicit(namespace);
+    return new Generate(stored ? namespace : null);
+  }
+
+  /** Returns the step that records the IDs which this node has generated. */
+  Propose carrying(IssueRequest request, Generate step, List<String> ids) {
+    NamespaceRecord namespace = step.namespace();
+    Command command;
+    if (namespace == null) {
+      command = keyed(request, new IdempotentCommand.KeepIds(null, 0, ids));
+    } else if (request.idempotency() instanceof Idempotency.ByRef(String ref)) {
+      command = new IdempotentCommand.BindId(ref, namespace.name(), ids.getFirst());
+    } else {
+      command =
+          keyed(
+              request,
+              new IdempotentCommand.KeepIds(namespace.name(), namespace.generation(), ids));
+    }
+    return new Propose(command, namespace, PeriodSpan.ENDLESS);
+  }
+
+  private Command keyed(IssueRequest request, Command command) {
+    if (!(request.idempotency() instanceof Idempotency.ByKey(String key))) {
+      throw new IllegalStateException("the request has no key");
+    }
+    return new IdempotentCommand.Execute(
+        Fingerprints.ofKey(request.context().principal(), key),
+        fingerprints.ofParameters(request),
+        command);
+  }
+
+  /**
+   * Returns why there is no room for the request's record, or null if there is or this node already
+   * has the record.
+   */
+  @Nullable Problem lackOfRoom(IssueRequest request, Propose step) {
+    TenantId tenant = request.tenant();
+    Problem diskFull = context.disk().refusal();
+    if (step.command() instanceof IdempotentCommand.Execute execute) {
+      return diskFull == null
+              || context.shares().exists(new IdempotencyRecordKey(tenant, execute.request()))
+          ? null
+          : diskFull;
+    }
+    NamespaceRecord namespace = namespaceOf(request);
+    if (namespace == null || !(request.idempotency() instanceof Idempotency.ByRef(String ref))) {
+      return null;
+    }
+    RefKey key = RefKey.of(namespace, ref);
+    if (diskFull != null) {
+      return context.shares().exists(TenantShares.REFS, key) ? null : diskFull;
+    }
+    return context.shares().hasRoom(TenantShares.REFS, key) ? null : shareUsedUp(tenant);
+  }
+
+  private boolean hasRegistry() {
+    if (!registry) {
+      registry = context.applied().featureLevel() >= FeatureLevel.REGISTRY;
+    }
+    return registry;
+  }
+
+  private Problem shareUsedUp(TenantId tenant) {
+    return Problem.refused(
+        Problem.Code.LIMIT_REACHED,
+        "tenant %s has used up its share of the cluster's capacity for document refs; use an Idempotency-Key, or else %s"
+            .formatted(tenant, context.shares().advice()));
+  }
+
+  /**
+   * Returns the problem for a request by format that has something which only a namespace can keep.
+   */
+  static Problem needsNamespace(String what) {
+    return Problem.refused(
+        Problem.Code.WRONG_KIND,
+        "%s needs a namespace instead of a format; create one with PUT /v1/namespaces/{name}"
+            .formatted(what));
+  }
+}
