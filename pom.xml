@@ -48,12 +48,14 @@
       "full" and "slow" choose other tiers.
     -->
     <excludedGroups>slow,release</excludedGroups>
-    <!-- Quick tests end before the optimizing compiler pays off. -->
+    <!-- Most tests end before the optimizing compiler pays off. -->
     <test.jvm.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.flags>
     <!-- "package" in a module whose test classes other modules use. -->
     <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
     <aot.skip>true</aot.skip>
+    <!-- Whether two classes of integration tests run at a time. They spend much of it waiting. -->
+    <it.concurrent>false</it.concurrent>
     <!-- Whether the integration tests run at full scale. -->
     <tidemark.it.full>false</tidemark.it.full>
 
@@ -515,11 +517,16 @@
           <version>3.6.0</version>
           <configuration>
             <!-- C1 only: this JVM generates load, and shares the cores with the nodes. -->
-            <argLine>${jvm.flags} -XX:TieredStopAtLevel=1</argLine>
+            <argLine>${jvm.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
                 junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+                junit.jupiter.execution.parallel.enabled = ${it.concurrent}
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.strategy = fixed
+                junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+                junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
                 jqwik.database = target/jqwik-database
               </configurationParameters>
             </properties>
@@ -729,7 +736,7 @@
       <id>slow</id>
       <properties>
         <aot.skip>false</aot.skip>
-        <test.jvm.flags/>
+        <it.concurrent>true</it.concurrent>
         <groups>slow</groups>
         <excludedGroups>release</excludedGroups>
         <format.skip>true</format.skip>

@@ -19,20 +19,6 @@
       <artifactId>tidemark-statemachine</artifactId>
     </dependency>
     <dependency>
-      <!-- Ensures that the distribution under test is built first. -->
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-cluster-tools</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -80,4 +80,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>slow</id>
+      <properties>
+        <!-- The simulation runs long enough for the optimizing compiler. -->
+        <test.jvm.flags>-XX:+UseParallelGC -Xms1g</test.jvm.flags>
+      </properties>
+    </profile>
+  </profiles>
 </project>

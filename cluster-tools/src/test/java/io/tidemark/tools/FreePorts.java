@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
  */
 public final class FreePorts {
   private static final int FIRST = Integer.getInteger("tidemark.test.ports", 24_000);
-  private static final int SPAN = 500;
+  private static final int SPAN = 4_000;
   private static final AtomicInteger NEXT =
       new AtomicInteger((int) (ProcessHandle.current().pid() % (SPAN / 2)));
 
