@@ -54,8 +54,8 @@ final class IdempotentRequest {
   private final QuorumRead quorumRead;
   private final long deadlineNanos;
 
-  /** Whether it was proposed before it got a thread, and so may have taken effect or still may. */
-  private boolean proposedAsync;
+  /** Whether an earlier proposal may have taken effect or still may. */
+  private boolean mayHaveEffect;
 
   /** Whether this node has applied everything that was committed before the request arrived. */
   private boolean caughtUp;
@@ -107,7 +107,7 @@ final class IdempotentRequest {
 
   /** Proposes the command once. If that doesn't settle the request, it continues on a thread. */
   private CompletableFuture<Result<IssuedIds>> proposeAsync(Propose step) {
-    proposedAsync = true;
+    mayHaveEffect = true;
     return context
         .proposer()
         .proposeAsync(step.command(), request.context())
@@ -128,12 +128,10 @@ final class IdempotentRequest {
   private Result<IssuedIds> run() {
     Verdict verdict = attempt();
     if (verdict instanceof CatchUp reason) {
+      mayHaveEffect |= reason == CatchUp.TO_FORMAT;
       Problem unconfirmed = quorumRead.confirm(deadlineNanos);
       if (unconfirmed != null) {
-        return Result.failure(
-            proposedAsync || reason == CatchUp.TO_FORMAT
-                ? Problem.unknown(unconfirmed.code(), unconfirmed.detail(), true)
-                : unconfirmed);
+        return Result.failure(withEffect(unconfirmed));
       }
       caughtUp = true;
       verdict = attempt();
@@ -157,12 +155,12 @@ final class IdempotentRequest {
     return switch (generator.generate(request)) {
       case Result.Success<List<String>>(var ids) ->
           proposeIfRoom(commands.carrying(request, step, ids));
-      case Result.Failure<List<String>>(var problem) -> Finish.with(problem);
+      case Result.Failure<List<String>>(var problem) -> Finish.with(withEffect(problem));
     };
   }
 
   private Verdict proposeIfRoom(Propose step) {
-    Problem noRoom = proposedAsync ? null : commands.lackOfRoom(request, step);
+    Problem noRoom = mayHaveEffect ? null : commands.lackOfRoom(request, step);
     if (noRoom == null) {
       return proposeUntilDecided(step);
     }
@@ -171,7 +169,6 @@ final class IdempotentRequest {
   }
 
   private Verdict proposeUntilDecided(Propose step) {
-    boolean unknown = proposedAsync;
     while (true) {
       Proposal proposal = context.proposer().propose(step.command(), request.context()).join();
       if (request.date() == null
@@ -187,18 +184,22 @@ final class IdempotentRequest {
         case Proposal.Refused(String why) -> detail = why;
         case Proposal.Unknown(String why) -> {
           detail = why;
-          unknown = true;
+          mayHaveEffect = true;
         }
       }
       if (context.sight().isLost() || context.sight().millisUntil(deadlineNanos) <= 0) {
-        return Finish.with(
-            unknown
-                ? Problem.unknown(Problem.Code.NO_QUORUM, detail, true)
-                : Problem.unavailable(Problem.Code.NO_QUORUM, detail));
+        return Finish.with(withEffect(Problem.unavailable(Problem.Code.NO_QUORUM, detail)));
       }
       // The command is idempotent, so it is safe to retry.
       LockSupport.parkNanos(RETRY_NANOS);
     }
+  }
+
+  /** A temporary failure doesn't show that an earlier proposal has had no effect. */
+  private Problem withEffect(Problem problem) {
+    return mayHaveEffect && problem.retryable()
+        ? Problem.unknown(problem.code(), problem.detail(), true)
+        : problem;
   }
 
   /** Returns whether IDs are encrypted, which is too slow for the threads that deliver results. */

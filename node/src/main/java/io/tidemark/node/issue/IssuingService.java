@@ -96,8 +96,8 @@ public final class IssuingService implements IdIssuing {
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
     if (!(state instanceof Open(var generator)) || !waiters.tryAcquire()) {
-      Problem why =
-          refusal(); // Read again: awaitIdle takes all permits once the service is closed.
+      // Read again: awaitIdle takes all permits once the service is closed.
+      Problem why = refusal();
       return failed(why != null ? why : overloaded());
     }
     CompletableFuture<Result<IssuedIds>> issued = null;

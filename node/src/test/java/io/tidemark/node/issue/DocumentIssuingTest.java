@@ -13,10 +13,13 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.DocumentDate;
@@ -101,6 +104,22 @@ final class DocumentIssuingTest {
     IssuedIds again = success(() -> issue(byRef("a")));
     assertEquals(List.of(first), again.ids());
     assertTrue(again.cancelled());
+  }
+
+  @Test
+  void anUnknownOutcomeStaysUnknownIfTheNodeThenFailsToCatchUp() {
+    node.put("n", GAPLESS.withTemplate("{seq:4}", Reset.NONE, "UTC"));
+    var outdated = node.live(new NamespaceKey(TenantId.DEFAULT, new NamespaceName("n")));
+    node.put("n", GAPLESS.withTemplate("{seq:6}", Reset.NONE, "UTC"));
+    issuing.open(new Issuers(node.context, _ -> outdated, TestingClock.START_MILLIS));
+    node.log.next(FakeLog.Fate.LOSE_ENTRY);
+    node.log.reads(
+        () -> {
+          node.ticker.advanceMillis(node.limits.changeMillisMax());
+          return new ReplicatedLog.ReadPoint.Unreachable("no quorum");
+        });
+
+    assertEquals(Problem.Effect.UNKNOWN, problem(dated("a", TODAY)).effect());
   }
 
   @Test
