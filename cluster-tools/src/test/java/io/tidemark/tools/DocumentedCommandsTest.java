@@ -1,5 +1,7 @@
 package io.tidemark.tools;
 
+import static io.tidemark.tools.Repository.ROOT;
+import static io.tidemark.tools.Repository.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -21,13 +23,16 @@ import picocli.CommandLine.ParameterException;
 
 /** Checks that the commands in documents and help texts parse. */
 final class DocumentedCommandsTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-
   /** A command line: on its own, after a prompt, or in the example of a help text. */
   private static final Pattern TYPED = Pattern.compile("\\s*(?:\\$ )?(?:\\./)?(tidemark .*)");
 
   /** A command in prose, except for the placeholder {@code tidemark COMMAND}. */
   private static final Pattern MENTIONED = Pattern.compile("`(?:\\./)?(tidemark [a-z-][^`:]*)`");
+
+  /** A command in prose without the program's name, such as {@code member add}. */
+  private static final Pattern ABBREVIATED =
+      Pattern.compile(
+          "`((?:" + String.join("|", CommandGroups.names()) + ") [a-z-]+(?: --[^`:]*)?)`");
 
   private static final Pattern CHOICE = Pattern.compile("[a-z-]+(?:\\|[a-z-]+)+");
 
@@ -41,16 +46,6 @@ final class DocumentedCommandsTest {
       config -> {
         throw new IllegalStateException("nothing is started");
       };
-
-  private static List<Path> documents() throws IOException {
-    try (Stream<Path> top = Files.list(ROOT);
-        Stream<Path> below = Files.walk(ROOT.resolve("docs"))) {
-      return Stream.concat(top, below)
-          .filter(file -> file.toString().endsWith(".md"))
-          .sorted()
-          .toList();
-    }
-  }
 
   /** Returns the commands in code blocks, with continuation lines joined. */
   private static List<String> typed(String document) {
@@ -69,7 +64,7 @@ final class DocumentedCommandsTest {
 
   private static List<String> mentioned(String document) {
     return MENTIONED
-        .matcher(document)
+        .matcher(ABBREVIATED.matcher(document).replaceAll("`tidemark $1`"))
         .results()
         .map(found -> found.group(1))
         .filter(command -> !NO_COMMANDS.contains(command))
@@ -107,7 +102,7 @@ final class DocumentedCommandsTest {
   void commandsInCodeBlocksParse() throws IOException {
     List<String> faults = new ArrayList<>();
     int commands = 0;
-    for (Path document : documents()) {
+    for (Path document : pages(ROOT)) {
       for (String line : typed(Files.readString(document))) {
         commands++;
         String fault = fault(line, true);
@@ -123,7 +118,7 @@ final class DocumentedCommandsTest {
   @Test
   void commandsMentionedInProseExist() throws IOException {
     List<String> faults = new ArrayList<>();
-    for (Path document : documents()) {
+    for (Path document : pages(ROOT)) {
       for (String line : mentioned(Files.readString(document))) {
         String fault = fault(line, false);
         if (!fault.isEmpty()) {
@@ -171,6 +166,7 @@ final class DocumentedCommandsTest {
             ./tidemark version
             ```
             """));
+    assertEquals(List.of("tidemark member adopt"), mentioned("`member adopt` or `helm install`"));
     assertEquals(List.of("a", "b c", "d"), ShellLine.words("a 'b c'  d # comment"));
     assertEquals(List.of("a", ""), ShellLine.words("a \"\" | b"));
   }

@@ -1,5 +1,12 @@
 package io.tidemark.tools;
 
+import static io.tidemark.tools.Repository.CODE_BLOCK;
+import static io.tidemark.tools.Repository.ROOT;
+import static io.tidemark.tools.Repository.SOURCE_BYTES_MAX;
+import static io.tidemark.tools.Repository.files;
+import static io.tidemark.tools.Repository.isMarkdown;
+import static io.tidemark.tools.Repository.matches;
+import static io.tidemark.tools.Repository.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,13 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks the links in all Markdown files, references to the manual, and the length of its pages.
  */
 final class ManualTest {
-  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
   private static final Path DOCS = ROOT.resolve("docs");
   private static final int WORDS_MAX = 3_000;
-  private static final long SOURCE_BYTES_MAX = 1 << 20;
-  private static final Set<String> SKIPPED_DIRECTORIES = Set.of("target", "node_modules");
 
-  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
   private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -144,34 +146,5 @@ final class ManualTest {
 
   private static String withoutCodeBlocks(Path page) throws IOException {
     return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
-  }
-
-  private static List<String> matches(Pattern pattern, int group, String text) {
-    return pattern.matcher(text).results().map(match -> match.group(group)).toList();
-  }
-
-  private static boolean isMarkdown(Path file) {
-    return file.toString().endsWith(".md");
-  }
-
-  private static List<Path> pages(Path directory) throws IOException {
-    return files(directory).stream().filter(ManualTest::isMarkdown).toList();
-  }
-
-  /** Lists files recursively, skipping build output and hidden directories other than CI's. */
-  private static List<Path> files(Path directory) throws IOException {
-    List<Path> files = new ArrayList<>();
-    try (Stream<Path> entries = Files.list(directory)) {
-      for (Path entry : entries.sorted().toList()) {
-        String name = entry.getFileName().toString();
-        boolean hidden = name.startsWith(".") && !name.equals(".ci");
-        if (Files.isRegularFile(entry)) {
-          files.add(entry);
-        } else if (Files.isDirectory(entry) && !hidden && !SKIPPED_DIRECTORIES.contains(name)) {
-          files.addAll(files(entry));
-        }
-      }
-    }
-    return files;
   }
 }
