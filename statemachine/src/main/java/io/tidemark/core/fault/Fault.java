@@ -38,7 +38,7 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
       this.exitCode = exitCode;
     }
 
-    /** Returns the process's exit code, which differs from all codes that the CLI uses. */
+    /** Returns the process's exit code. */
     public int exitCode() {
       return exitCode;
     }
