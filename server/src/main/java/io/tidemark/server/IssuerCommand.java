@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 public final class IssuerCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 
-  @Mixin private IssuerOptions options;
+  @Mixin private SettingFlags flags = SettingFlags.ofIssuer();
 
   @Mixin private NodeProcess process;
 
@@ -35,7 +35,7 @@ public final class IssuerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    LoadedIssuerConfig loaded = options.load(environment);
+    LoadedIssuerConfig loaded = flags.loadIssuer(environment);
     IssuerConfig config = loaded.config();
     if (config == null) {
       return process.refuse(ExitCode.USAGE.code(), loaded.messages());

@@ -27,7 +27,7 @@ public final class ServerCommand implements Callable<Integer> {
   private final Member.Start start;
   private final Map<String, String> environment;
 
-  @Mixin private NodeOptions node;
+  @Mixin private SettingFlags flags = SettingFlags.ofVoter();
 
   @Mixin private NodeProcess process;
 
@@ -38,7 +38,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    return switch (node.report(environment).loaded()) {
+    return switch (flags.report(environment).loaded()) {
       case LoadedConfig.Refused(List<String> faults) ->
           process.refuse(ExitCode.USAGE.code(), faults);
       case LoadedConfig.Valid(NodeConfig valid, List<String> warnings) -> {

@@ -6,7 +6,7 @@ import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.EffectiveSetting;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.server.ExitCode;
-import io.tidemark.server.NodeOptions;
+import io.tidemark.server.SettingFlags;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.Columns;
@@ -39,7 +39,7 @@ final class ConfigPrintCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 
   @Spec private CommandSpec spec;
-  @Mixin private NodeOptions node;
+  @Mixin private SettingFlags flags = SettingFlags.ofVoter();
 
   @Option(
       names = {"-o", "--output"},
@@ -53,7 +53,7 @@ final class ConfigPrintCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ConfigReport report = node.report(environment);
+    ConfigReport report = flags.report(environment);
     List<EffectiveSetting> settings = report.settings();
     List<List<String>> rows = settings.stream().map(ConfigPrintCommand::row).toList();
     CommandOutput.print(

@@ -2,7 +2,7 @@ package io.tidemark.tools.config;
 
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.server.ExitCode;
-import io.tidemark.server.NodeOptions;
+import io.tidemark.server.SettingFlags;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ConfigValidateCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 
   @Spec private CommandSpec spec;
-  @Mixin private NodeOptions node;
+  @Mixin private SettingFlags flags = SettingFlags.ofVoter();
 
   ConfigValidateCommand(Map<String, String> environment) {
     this.environment = environment;
@@ -32,7 +32,7 @@ final class ConfigValidateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return switch (node.report(environment).loaded()) {
+    return switch (flags.report(environment).loaded()) {
       case LoadedConfig.Refused(List<String> faults) ->
           CommandOutput.fail(spec, new Failure(ExitCode.USAGE, faults));
       case LoadedConfig.Valid(var config, List<String> warnings) -> {

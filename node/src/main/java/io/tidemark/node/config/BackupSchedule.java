@@ -16,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 public record BackupSchedule(
     Path directory, long intervalMillis, int retain, @Nullable Path encryptTo) {
 
-  static final String INTERVAL_DEFAULT = "6h";
-  static final int RETAIN_DEFAULT = 28;
   static final int RETAIN_MAX = 10_000;
 
   static final long INTERVAL_MILLIS_MIN = 10_000;

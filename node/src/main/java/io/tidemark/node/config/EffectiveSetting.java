@@ -23,20 +23,20 @@ public record EffectiveSetting(String key, String value, Source source, String o
     DEFAULT
   }
 
-  static EffectiveSetting of(ConfigKey key, Setting setting) {
-    return new EffectiveSetting(
-        key.path(), shown(key, setting.value()), sourceOf(setting.origin()), setting.origin());
+  static EffectiveSetting of(Setting<?> setting, String value, String origin) {
+    return new EffectiveSetting(setting.path(), shown(setting, value), sourceOf(origin), origin);
   }
 
-  static EffectiveSetting ofDefault(ConfigKey key, String value) {
-    return new EffectiveSetting(key.path(), shown(key, value), Source.DEFAULT, DEFAULT);
+  static EffectiveSetting ofDefault(Setting<?> setting, String value) {
+    return new EffectiveSetting(setting.path(), shown(setting, value), Source.DEFAULT, DEFAULT);
   }
 
   /** Returns the value with secrets redacted. */
-  static String shown(ConfigKey key, String value) {
+  static String shown(Setting<?> setting, String value) {
     boolean secret =
-        key.isSecret()
-            || (key.equals(ConfigKey.ENCRYPTION_KEY_FILE) && MasterKeyConfig.looksLikeKey(value));
+        setting.isSecret()
+            || (setting.equals(Settings.ENCRYPTION_KEY_FILE)
+                && MasterKeyConfig.looksLikeKey(value));
     return secret && !value.isEmpty() ? HIDDEN : Redaction.apply(value);
   }
 
@@ -44,6 +44,6 @@ public record EffectiveSetting(String key, String value, Source source, String o
     if (origin.startsWith("--")) {
       return Source.FLAG;
     }
-    return origin.startsWith(ConfigKey.VARIABLE_PREFIX) ? Source.VARIABLE : Source.FILE;
+    return origin.startsWith(Setting.VARIABLE_PREFIX) ? Source.VARIABLE : Source.FILE;
   }
 }

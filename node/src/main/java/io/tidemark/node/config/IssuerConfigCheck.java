@@ -1,20 +1,19 @@
 package io.tidemark.node.config;
 
+import static java.util.Objects.requireNonNull;
+
 import io.tidemark.core.value.NodeName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Builds an issuer's configuration from settings, or reports all of their errors. */
@@ -22,130 +21,76 @@ final class IssuerConfigCheck {
 
   private static final int NAME_LENGTH_MAX = 63;
 
-  /** An issuer's settings, other than the limits. */
-  private static final Set<ConfigKey> OWN =
-      Set.of(
-          ConfigKey.NAME,
-          ConfigKey.HTTP,
-          ConfigKey.ADVERTISE,
-          ConfigKey.REDIS,
-          ConfigKey.PEERS,
-          ConfigKey.ZONE,
-          ConfigKey.CORS_ORIGINS,
-          ConfigKey.CONSOLE,
-          ConfigKey.TLS_CERTIFICATE,
-          ConfigKey.TLS_KEY,
-          ConfigKey.OUTBOUND_CA_FILE,
-          ConfigKey.PEER_TLS_MODE,
-          ConfigKey.PEER_TLS_CERTIFICATE,
-          ConfigKey.PEER_TLS_KEY,
-          ConfigKey.PEER_TLS_AUTHORITY);
-
   /** The container image sets the variables of these for voters. */
-  private static final Set<ConfigKey> OF_IMAGE = Set.of(ConfigKey.DATA_DIR, ConfigKey.RAFT);
+  private static final Set<Setting<?>> OF_IMAGE = Set.of(Settings.DATA_DIR, Settings.RAFT);
 
-  private final Map<String, Setting> settings;
-  private final Set<String> misspelt;
+  private final GivenSettings given;
   private final NodeConfigCheck shared;
-  private final ConfigErrors errors;
-  private final List<String> warnings = new ArrayList<>();
 
-  /** The parameters are those of {@link NodeConfigCheck}. */
-  IssuerConfigCheck(Map<String, Setting> settings, List<String> errors, Set<String> misspelt) {
-    this.settings = settings;
-    this.misspelt = misspelt;
-    this.shared = new NodeConfigCheck(settings, errors, misspelt);
-    this.errors = shared.errors;
+  IssuerConfigCheck(GivenSettings given) {
+    this.given = given;
+    this.shared = new NodeConfigCheck(given);
   }
 
   LoadedIssuerConfig result() {
-    ConfigKey.ALL.stream().filter(key -> !isOwn(key)).forEach(this::rejectForVoters);
-    NodeName name =
-        isSet(ConfigKey.NAME)
-            ? shared.parsed(ConfigKey.NAME, NodeName::new, "--name issuer-1")
-            : nameOf(hostName());
-    HostPort http = shared.http();
+    Settings.all().stream()
+        .filter(setting -> !setting.appliesToIssuers())
+        .forEach(this::rejectForVoters);
+    NodeName name = given.isSet(Settings.NAME) ? given.parse(Settings.NAME) : nameOf(hostName());
+    HostPort http = given.parse(Settings.HTTP);
     HostPort advertised = http == null ? null : advertised(http);
-    // Any number of voters will do, so the warning about an even number doesn't apply.
-    SortedMap<NodeName, HostPort> peers =
-        new PeersCheck(settings, misspelt, errors, new ArrayList<>()).result();
+    SortedMap<NodeName, HostPort> peers = new PeersCheck(given).result(/* founders= */ false);
     if (name != null && peers.containsKey(name)) {
-      errors.add(
-          ConfigKey.NAME,
+      given.error(
+          Settings.NAME,
           "'%s' is the name of a voter; give this issuer another with --name".formatted(name));
     }
-    HostPort redis =
-        isSet(ConfigKey.REDIS)
-            ? shared.parsed(ConfigKey.REDIS, HostPort::parse, "127.0.0.1:6379")
-            : null;
+    HostPort redis = given.parse(Settings.REDIS);
     shared.requireNoCollision(redis, http, "http");
-    String zone = shared.zone(ConfigKey.ZONE);
-    NodeLimits limits = new LimitsCheck(settings, errors).limits();
-    PeerTls peerTls =
-        new PeerTlsCheck(settings, NodeConfigCheck::path, errors::add, this::warn)
-            .resultForIssuer();
+    String zone = shared.zone(Settings.ZONE);
+    NodeLimits limits = new LimitsCheck(given).limits();
+    PeerTls peerTls = new PeerTlsCheck(given).resultForIssuer();
     TlsFiles tls = shared.tls();
-    boolean console = shared.console();
-    Path outboundCaFile = shared.outboundCaFile();
-    SortedSet<String> origins =
-        isSet(ConfigKey.CORS_ORIGINS)
-            ? shared.parsed(ConfigKey.CORS_ORIGINS, WebOrigins::parse, "https://app.example.com")
-            : new TreeSet<>();
-    if (!errors.isEmpty()
-        || name == null
-        || http == null
-        || advertised == null
-        || limits == null
-        || origins == null) {
-      return new LoadedIssuerConfig(null, errors.texts(), Map.of());
+    Boolean console = given.parse(Settings.CONSOLE);
+    Path outboundCaFile = given.usableFile(Settings.OUTBOUND_CA_FILE, TlsFiles::certificates);
+    SortedSet<String> origins = shared.corsOrigins();
+    if (!given.errors.isEmpty()) {
+      return new LoadedIssuerConfig(null, given.errors, Map.of());
     }
     IssuerConfig config =
         new IssuerConfig(
-            name,
-            http,
-            advertised,
+            requireNonNull(name),
+            requireNonNull(http),
+            requireNonNull(advertised),
             peers,
             zone,
-            limits,
+            requireNonNull(limits),
             peerTls,
             tls,
             origins,
-            console,
+            requireNonNull(console),
             redis,
             outboundCaFile);
-    return new LoadedIssuerConfig(config, warnings, values(config));
-  }
-
-  private static boolean isOwn(ConfigKey key) {
-    return OWN.contains(key) || key.path().startsWith(ConfigKey.LIMITS + ".");
-  }
-
-  private boolean isSet(ConfigKey key) {
-    return settings.containsKey(key.path());
-  }
-
-  private void warn(ConfigKey key, String what) {
-    warnings.add("%s (from %s): %s".formatted(key, errors.origin(key), what));
+    return new LoadedIssuerConfig(config, given.warnings, values(config));
   }
 
   /** Variables are tolerated, because voters and issuers often share an environment. */
-  private void rejectForVoters(ConfigKey key) {
-    if (!isSet(key)) {
+  private void rejectForVoters(Setting<?> setting) {
+    if (!given.isSet(setting)) {
       return;
     }
-    if (!errors.origin(key).equals(key.variable())) {
-      errors.add(
-          key,
+    if (!given.origin(setting).equals(setting.variable())) {
+      given.error(
+          setting,
           "is a setting of 'tidemark server'; an issuer has no disk and no vote, so leave it out");
-    } else if (!OF_IMAGE.contains(key)) {
-      warn(key, "is ignored, because an issuer has no disk and no vote");
+    } else if (!OF_IMAGE.contains(setting)) {
+      given.warn(setting, "is ignored, because an issuer has no disk and no vote");
     }
   }
 
   private @Nullable HostPort advertised(HostPort http) {
-    if (isSet(ConfigKey.ADVERTISE)) {
-      return shared.parsed(
-          ConfigKey.ADVERTISE, text -> address(text, http.port()), "10.0.0.7:8080");
+    if (given.isSet(Settings.ADVERTISE)) {
+      return given.parse(Settings.ADVERTISE, text -> address(text, http.port()), "10.0.0.7:8080");
     }
     if (!http.isWildcard()) {
       return http;
@@ -194,19 +139,17 @@ final class IssuerConfigCheck {
 
   private Map<String, String> values(IssuerConfig config) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (ConfigKey key : ConfigKey.ALL) {
-      Setting given = settings.get(key.path());
-      if (OWN.contains(key)) {
-        values.put(key.path(), EffectiveSetting.shown(key, given == null ? "" : given.value()));
-      } else if (isOwn(key)) {
-        values.put(key.path(), String.valueOf(Limit.named(key).of(config.limits())));
+    for (Setting<?> setting : Settings.all()) {
+      if (setting.isLimit()) {
+        values.put(setting.path(), String.valueOf(given.parse(setting)));
+      } else if (setting.appliesToIssuers()) {
+        values.put(setting.path(), EffectiveSetting.shown(setting, given.text(setting)));
       }
     }
-    values.put(ConfigKey.NAME.path(), config.name().value());
-    values.put(ConfigKey.HTTP.path(), config.http().toString());
-    values.put(ConfigKey.ADVERTISE.path(), config.advertisedHttp().toString());
-    values.put(ConfigKey.CONSOLE.path(), String.valueOf(config.console()));
-    values.put(ConfigKey.PEER_TLS_MODE.path(), config.peerTls().mode().toString());
+    values.put(Settings.NAME.path(), config.name().value());
+    values.put(Settings.HTTP.path(), config.http().toString());
+    values.put(Settings.ADVERTISE.path(), config.advertisedHttp().toString());
+    values.put(Settings.CONSOLE.path(), String.valueOf(config.console()));
     return values;
   }
 }

@@ -5,35 +5,37 @@ import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 /**
- * The name and allowed range of each component of {@link NodeLimits}, in the same order. The unit
- * is in the name; a limit without a unit is a count.
+ * The name, default and allowed range of each component of {@link NodeLimits}, in the same order.
+ * The unit is in the name; a limit without a unit is a count.
  */
 public enum Limit {
-  REQUEST_MILLIS_MAX(10, 600_000),
-  CHANGE_MILLIS_MAX(10, 600_000),
-  LEADERLESS_MILLIS_MAX(100, 600_000),
-  HOLD_MILLIS_MAX(1_000, 86_400_000),
-  DEMAND_MILLIS(100, 600_000),
-  WINDOW_AHEAD_MILLIS(1_000, WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 1),
-  CLOCK_REPORT_MILLIS(100, 30_000),
-  PROPOSAL_MILLIS_MAX(10, 600_000),
-  ENTRY_COMMANDS_MAX(1, 10_000),
-  ENTRIES_IN_FLIGHT_MAX(1, 64),
-  QUEUED_COMMANDS_MAX(1, 10_000_000),
-  WAITERS_MAX(1, 1_000_000),
-  ELECTION_MILLIS_MIN(100, 60_000),
-  ELECTION_MILLIS_MAX(100, 60_000),
-  SNAPSHOT_ENTRIES(100, 100_000_000),
-  SNAPSHOT_BYTES(1 << 20, 1L << 40),
-  LOG_KEPT_ENTRIES(0, 100_000_000),
-  LOG_SEGMENT_BYTES(1 << 14, 1 << 26),
-  DRAIN_MILLIS_MAX(100, 600_000),
-  DISK_RESERVE_BYTES(-1, 1L << 50);
+  REQUEST_MILLIS_MAX(2_000, 10, 600_000),
+  CHANGE_MILLIS_MAX(7_000, 10, 600_000),
+  LEADERLESS_MILLIS_MAX(2_000, 100, 600_000),
+  HOLD_MILLIS_MAX(60_000, 1_000, 86_400_000),
+  DEMAND_MILLIS(10_000, 100, 600_000),
+  WINDOW_AHEAD_MILLIS(20_000, 1_000, WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 1),
+  CLOCK_REPORT_MILLIS(15_000, 100, 30_000),
+  PROPOSAL_MILLIS_MAX(1_500, 10, 600_000),
+  ENTRY_COMMANDS_MAX(1_000, 1, 10_000),
+  ENTRIES_IN_FLIGHT_MAX(4, 1, 64),
+  QUEUED_COMMANDS_MAX(100_000, 1, 10_000_000),
+  WAITERS_MAX(20_000, 1, 1_000_000),
+  ELECTION_MILLIS_MIN(600, 100, 60_000),
+  ELECTION_MILLIS_MAX(1_200, 100, 60_000),
+  SNAPSHOT_ENTRIES(2_000, 100, 100_000_000),
+  SNAPSHOT_BYTES(32 << 20, 1 << 20, 1L << 40),
+  LOG_KEPT_ENTRIES(20_000, 0, 100_000_000),
+  LOG_SEGMENT_BYTES(16 << 20, 1 << 14, 1 << 26),
+  DRAIN_MILLIS_MAX(9_000, 100, 600_000),
+  DISK_RESERVE_BYTES(-1, -1, 1L << 50);
 
+  private final long defaultValue;
   private final long min;
   private final long max;
 
-  Limit(long min, long max) {
+  Limit(long defaultValue, long min, long max) {
+    this.defaultValue = defaultValue;
     this.min = min;
     this.max = max;
   }
@@ -53,14 +55,21 @@ public enum Limit {
     return max;
   }
 
-  /** Returns the limit that a setting configures. */
-  static Limit named(ConfigKey key) {
-    for (Limit limit : values()) {
-      if (ConfigKey.of(limit).equals(key)) {
-        return limit;
+  /** Parses a value, or throws an {@link IllegalArgumentException} that names the range. */
+  long parse(String text) {
+    try {
+      long value = Long.parseLong(text.replace("_", ""));
+      if (value >= min && value <= max) {
+        return value;
       }
+    } catch (NumberFormatException e) {
+      // Reported below, together with the allowed range.
     }
-    throw new IllegalArgumentException(key + " is not a limit");
+    String example =
+        ValueSuggestions.number(this, text).map("; for example %d"::formatted).orElse("");
+    throw new IllegalArgumentException(
+        "'%s' is not a whole number within %d..%d; the default is %d%s"
+            .formatted(text, min, max, defaultValue, example));
   }
 
   /** Returns this limit's value in the given limits. */
@@ -90,7 +99,7 @@ public enum Limit {
   }
 
   public long defaultValue() {
-    return of(NodeLimits.DEFAULT);
+    return defaultValue;
   }
 
   /** Creates limits from a function, which must return a value within each limit's bounds. */

@@ -11,19 +11,17 @@ final class LimitsCheck {
   private static final long WINDOW_AND_REPORT_MILLIS_MAX =
       WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 5_000;
 
-  private final Map<String, Setting> settings;
-  private final ConfigErrors errors;
+  private final GivenSettings given;
 
-  LimitsCheck(Map<String, Setting> settings, ConfigErrors errors) {
-    this.settings = settings;
-    this.errors = errors;
+  LimitsCheck(GivenSettings given) {
+    this.given = given;
   }
 
   /** Returns the limits, or null if any is malformed or out of bounds. */
   @Nullable NodeLimits limits() {
     Map<Limit, Long> values = new EnumMap<>(Limit.class);
     for (Limit limit : Limit.values()) {
-      Long value = limitValue(limit);
+      Long value = given.parse(Settings.of(limit));
       if (value != null) {
         values.put(limit, value);
       }
@@ -37,34 +35,6 @@ final class LimitsCheck {
     return Limit.limits(limit -> values.getOrDefault(limit, limit.defaultValue()));
   }
 
-  private @Nullable Long limitValue(Limit limit) {
-    ConfigKey key = ConfigKey.of(limit);
-    Setting setting = settings.get(key.path());
-    if (setting == null) {
-      return limit.defaultValue();
-    }
-    try {
-      long value = Long.parseLong(setting.value().replace("_", ""));
-      if (value >= limit.min() && value <= limit.max()) {
-        return value;
-      }
-    } catch (NumberFormatException e) {
-      // Reported below, together with the allowed range.
-    }
-    errors.add(
-        key,
-        "'%s' is not a whole number within %d..%d; the default is %d%s"
-            .formatted(
-                setting.value(),
-                limit.min(),
-                limit.max(),
-                limit.defaultValue(),
-                ValueSuggestions.number(limit, setting.value())
-                    .map("; for example %d"::formatted)
-                    .orElse("")));
-    return null;
-  }
-
   private void requireOrder(
       Map<Limit, Long> values, Limit small, Limit large, boolean equalAllowed) {
     Long smallValue = values.get(small);
@@ -73,15 +43,15 @@ final class LimitsCheck {
       return;
     }
     if (smallValue > largeValue || (!equalAllowed && smallValue.equals(largeValue))) {
-      errors.add(
-          ConfigKey.of(small),
+      given.error(
+          Settings.of(small),
           "%d must be %s %s, which is %d (from %s); lower the one or raise the other"
               .formatted(
                   smallValue,
                   equalAllowed ? "at most" : "below",
-                  ConfigKey.of(large),
+                  Settings.of(large),
                   largeValue,
-                  errors.origin(ConfigKey.of(large))));
+                  given.origin(Settings.of(large))));
     }
   }
 
@@ -93,14 +63,14 @@ final class LimitsCheck {
     Long ahead = values.get(Limit.WINDOW_AHEAD_MILLIS);
     Long report = values.get(Limit.CLOCK_REPORT_MILLIS);
     if (ahead != null && report != null && ahead + report > WINDOW_AND_REPORT_MILLIS_MAX) {
-      errors.add(
-          ConfigKey.of(Limit.WINDOW_AHEAD_MILLIS),
+      given.error(
+          Settings.of(Limit.WINDOW_AHEAD_MILLIS),
           "%d and %s, which is %d (from %s), are together more than %d; lower one of them"
               .formatted(
                   ahead,
-                  ConfigKey.of(Limit.CLOCK_REPORT_MILLIS),
+                  Settings.of(Limit.CLOCK_REPORT_MILLIS),
                   report,
-                  errors.origin(ConfigKey.of(Limit.CLOCK_REPORT_MILLIS)),
+                  given.origin(Settings.of(Limit.CLOCK_REPORT_MILLIS)),
                   WINDOW_AND_REPORT_MILLIS_MAX));
     }
   }

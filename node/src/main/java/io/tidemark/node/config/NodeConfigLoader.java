@@ -3,8 +3,6 @@ package io.tidemark.node.config;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Loads a node's configuration. Flags override {@code TIDEMARK_*} variables, which override a YAML
@@ -21,27 +18,27 @@ import java.util.stream.Stream;
  */
 public final class NodeConfigLoader {
   /** Names the configuration file, and so can't be set in that file. */
-  private static final String FILE_VARIABLE = ConfigKey.VARIABLE_PREFIX + "CONFIG";
+  private static final String FILE_VARIABLE = Setting.VARIABLE_PREFIX + "CONFIG";
 
   /** Tidemark variables that are not node settings. */
   static final Set<String> OTHER_VARIABLES =
       Set.of(
           FILE_VARIABLE,
-          ConfigKey.VARIABLE_PREFIX + "API_KEY",
-          ConfigKey.VARIABLE_PREFIX + "API_KEY_FILE",
-          ConfigKey.VARIABLE_PREFIX + "CA_CERTIFICATE",
-          ConfigKey.VARIABLE_PREFIX + "ENDPOINTS",
-          ConfigKey.VARIABLE_PREFIX + "HOME",
-          ConfigKey.VARIABLE_PREFIX + "JAVA_OPTS",
-          ConfigKey.VARIABLE_PREFIX + "LOG",
-          ConfigKey.VARIABLE_PREFIX + "LOG_FORMAT",
-          ConfigKey.VARIABLE_PREFIX + "LOG_REQUESTS",
+          Setting.VARIABLE_PREFIX + "API_KEY",
+          Setting.VARIABLE_PREFIX + "API_KEY_FILE",
+          Setting.VARIABLE_PREFIX + "CA_CERTIFICATE",
+          Setting.VARIABLE_PREFIX + "ENDPOINTS",
+          Setting.VARIABLE_PREFIX + "HOME",
+          Setting.VARIABLE_PREFIX + "JAVA_OPTS",
+          Setting.VARIABLE_PREFIX + "LOG",
+          Setting.VARIABLE_PREFIX + "LOG_FORMAT",
+          Setting.VARIABLE_PREFIX + "LOG_REQUESTS",
           // A restart command gets these to identify its node, and the node may inherit them.
-          ConfigKey.VARIABLE_PREFIX + "NODE",
-          ConfigKey.VARIABLE_PREFIX + "NODE_HTTP",
-          ConfigKey.VARIABLE_PREFIX + "NODE_RAFT",
-          ConfigKey.VARIABLE_PREFIX + "TENANT",
-          ConfigKey.VARIABLE_PREFIX + "TRACES_TO");
+          Setting.VARIABLE_PREFIX + "NODE",
+          Setting.VARIABLE_PREFIX + "NODE_HTTP",
+          Setting.VARIABLE_PREFIX + "NODE_RAFT",
+          Setting.VARIABLE_PREFIX + "TENANT",
+          Setting.VARIABLE_PREFIX + "TRACES_TO");
 
   /**
    * Variables that Kubernetes injects into every container if a Service is named {@code tidemark}
@@ -51,16 +48,7 @@ public final class NodeConfigLoader {
       Pattern.compile(
           "TIDEMARK_(\\w+_)?(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT|PORT_\\d+_(TCP|UDP|SCTP)(_\\w+)?)");
 
-  /** The names of all settings and of their sections in the file. */
-  private static final List<String> NAMES =
-      Stream.concat(
-              ConfigKey.ALL.stream().map(ConfigKey::path),
-              Stream.of(ConfigKey.LIMITS, ConfigKey.BACKUP, ConfigKey.TLS, ConfigKey.PEER_TLS))
-          .toList();
-
-  private final List<String> errors = new ArrayList<>();
-  private final Set<String> misspelt = new HashSet<>();
-  private final Map<String, Setting> settings = new LinkedHashMap<>();
+  private final GivenSettings given = new GivenSettings();
 
   private NodeConfigLoader() {}
 
@@ -82,31 +70,36 @@ public final class NodeConfigLoader {
   public static ConfigReport report(
       String file, Map<String, String> flags, Map<String, String> environment) {
     NodeConfigLoader loader = new NodeConfigLoader();
-    String path = file.isEmpty() ? environment.getOrDefault(FILE_VARIABLE, "") : file;
-    boolean whole =
-        path.isEmpty() || loader.takeFile(path, file.isEmpty() ? FILE_VARIABLE : "--config");
-    List<String> ofFile = List.copyOf(loader.errors);
-    loader.takeVariables(environment);
-    loader.takeFlags(flags);
+    List<String> fatal = loader.takeAll(file, flags, environment);
     return ConfigReport.of(
-        loader.settings,
-        // If the file is unreadable, don't also report its settings as missing.
-        whole
-            ? new NodeConfigCheck(loader.settings, loader.errors, loader.misspelt).result()
-            : new LoadedConfig.Refused(ofFile));
+        loader.given,
+        fatal.isEmpty()
+            ? new NodeConfigCheck(loader.given).result()
+            : new LoadedConfig.Refused(fatal));
   }
 
   /** Loads and validates an issuer's configuration. The parameters are those of {@link #load}. */
   public static LoadedIssuerConfig loadIssuer(
       String file, Map<String, String> flags, Map<String, String> environment) {
     NodeConfigLoader loader = new NodeConfigLoader();
+    List<String> fatal = loader.takeAll(file, flags, environment);
+    return fatal.isEmpty()
+        ? new IssuerConfigCheck(loader.given).result()
+        : new LoadedIssuerConfig(null, fatal, Map.of());
+  }
+
+  /**
+   * Reads all sources. If the file is unreadable, returns its errors, which are then the only ones
+   * to report: its settings would all seem to be missing.
+   */
+  private List<String> takeAll(
+      String file, Map<String, String> flags, Map<String, String> environment) {
     String path = file.isEmpty() ? environment.getOrDefault(FILE_VARIABLE, "") : file;
-    if (!path.isEmpty() && !loader.takeFile(path, file.isEmpty() ? FILE_VARIABLE : "--config")) {
-      return new LoadedIssuerConfig(null, loader.errors, Map.of());
-    }
-    loader.takeVariables(environment);
-    loader.takeFlags(flags);
-    return new IssuerConfigCheck(loader.settings, loader.errors, loader.misspelt).result();
+    boolean whole = path.isEmpty() || takeFile(path, file.isEmpty() ? FILE_VARIABLE : "--config");
+    List<String> fatal = whole ? List.of() : List.copyOf(given.errors);
+    takeVariables(environment);
+    takeFlags(flags);
+    return fatal;
   }
 
   /** Returns whether the file was read to its end. */
@@ -115,95 +108,96 @@ public final class NodeConfigLoader {
     try {
       file = Path.of(path);
     } catch (InvalidPathException e) {
-      errors.add("%s: '%s' is not a path: %s".formatted(origin, path, e.getReason()));
+      given.errors.add("%s: '%s' is not a path: %s".formatted(origin, path, e.getReason()));
       return false;
     }
-    Optional<Map<String, Setting>> inFile = YamlSettings.read(file, errors);
-    Set<String> known = ConfigKey.ALL.stream().map(ConfigKey::path).collect(Collectors.toSet());
+    Optional<Map<String, GivenValue>> inFile = YamlSettings.read(file, given.errors);
     inFile
         .orElse(Map.of())
         .forEach(
-            (key, setting) -> {
-              if (known.contains(key)) {
-                settings.put(key, setting);
+            (name, value) -> {
+              Setting<?> setting = Settings.find(name);
+              if (setting != null) {
+                given.put(setting, value);
               } else {
-                errors.add(unknown(setting.origin(), key));
+                given.errors.add(unknown(value.origin(), name));
               }
             });
     return inFile.isPresent();
   }
 
   private String unknown(String origin, String key) {
-    Optional<String> meant = Spelling.closest(key, NAMES);
+    List<String> names = new ArrayList<>(Settings.sections());
+    Settings.all().forEach(setting -> names.add(setting.path()));
+    Optional<String> meant = Spelling.closest(key, names);
     if (meant.isPresent()) {
-      misspelt.add(meant.get());
+      given.misspelt.add(meant.get());
       return "%s: '%s' is not a setting; did you mean '%s'?".formatted(origin, key, meant.get());
     }
-    boolean limit = key.startsWith(ConfigKey.LIMITS + ".");
+    boolean limit = key.startsWith(Setting.LIMITS + ".");
     String known =
-        ConfigKey.ALL.stream()
-            .map(ConfigKey::path)
-            .filter(path -> path.startsWith(ConfigKey.LIMITS + ".") == limit)
+        Settings.all().stream()
+            .map(Setting::path)
+            .filter(path -> path.startsWith(Setting.LIMITS + ".") == limit)
             .collect(Collectors.joining(", "));
     return "%s: '%s' is not a setting; there are: %s%s"
-        .formatted(origin, key, known, limit ? "" : ", " + ConfigKey.LIMITS);
+        .formatted(origin, key, known, limit ? "" : ", " + Setting.LIMITS);
   }
 
   private void takeVariables(Map<String, String> environment) {
-    Map<String, String> keyByVariable =
-        ConfigKey.ALL.stream().collect(Collectors.toMap(ConfigKey::variable, ConfigKey::path));
+    Map<String, Setting<?>> byVariable =
+        Settings.all().stream().collect(Collectors.toMap(Setting::variable, setting -> setting));
     // Sorted, so that the same environment gives the same messages in the same order.
     new TreeMap<>(environment)
         .forEach(
             (variable, value) -> {
-              String key = keyByVariable.get(variable);
-              if (key == null) {
+              Setting<?> setting = byVariable.get(variable);
+              if (setting == null) {
                 rejectUnknownVariable(variable);
               } else if (value.isBlank()) {
-                errors.add("%s is empty; give it a value or unset it".formatted(variable));
+                given.errors.add("%s is empty; give it a value or unset it".formatted(variable));
               } else {
-                settings.put(key, new Setting(value.strip(), variable));
+                given.put(setting, new GivenValue(value.strip(), variable));
               }
             });
   }
 
   private void rejectUnknownVariable(String variable) {
-    if (variable.startsWith(ConfigKey.VARIABLE_PREFIX)
+    if (variable.startsWith(Setting.VARIABLE_PREFIX)
         && !OTHER_VARIABLES.contains(variable)
         && !KUBERNETES_VARIABLE.matcher(variable).matches()) {
-      Optional<ConfigKey> meant =
+      Optional<Setting<?>> meant =
           Spelling.closest(
-                  variable.substring(ConfigKey.VARIABLE_PREFIX.length()),
-                  ConfigKey.ALL.stream().map(ConfigKey::path).toList())
-              .map(ConfigKey::new);
-      meant.ifPresent(key -> misspelt.add(key.path()));
-      errors.add(
+                  variable.substring(Setting.VARIABLE_PREFIX.length()),
+                  Settings.all().stream().map(Setting::path).toList())
+              .map(Settings::find);
+      meant.ifPresent(setting -> given.misspelt.add(setting.path()));
+      given.errors.add(
           "%s is not a variable of Tidemark; unset it or correct its name. %s"
               .formatted(
                   variable,
                   meant
-                      .map(key -> "Did you mean %s?".formatted(key.variable()))
+                      .map(setting -> "Did you mean %s?".formatted(setting.variable()))
                       .orElseGet(
                           () ->
                               "There are: "
-                                  + ConfigKey.ALL.stream()
-                                      .map(ConfigKey::variable)
+                                  + Settings.all().stream()
+                                      .map(Setting::variable)
                                       .collect(Collectors.joining(", ")))));
     }
   }
 
   private void takeFlags(Map<String, String> flags) {
-    Map<String, ConfigKey> keys =
-        ConfigKey.ALL.stream().collect(Collectors.toMap(ConfigKey::path, key -> key));
     flags.forEach(
         (path, value) -> {
-          ConfigKey key = keys.get(path);
-          if (key == null) {
-            errors.add(unknown(new ConfigKey(path).flag(), path));
+          Setting<?> setting = Settings.find(path);
+          if (setting == null) {
+            given.errors.add(unknown(Setting.flagOf(path), path));
           } else if (value.isBlank()) {
-            errors.add("%s is empty; give it a value or leave it out".formatted(key.flag()));
+            given.errors.add(
+                "%s is empty; give it a value or leave it out".formatted(setting.flag()));
           } else {
-            settings.put(path, new Setting(value.strip(), key.flag()));
+            given.put(setting, new GivenValue(value.strip(), setting.flag()));
           }
         });
   }

@@ -52,8 +52,5 @@ public record NodeLimits(
     long diskReserveBytes) {
 
   /** The default limits. */
-  public static final NodeLimits DEFAULT =
-      new NodeLimits(
-          2_000, 7_000, 2_000, 60_000, 10_000, 20_000, 15_000, 1_500, 1_000, 4, 100_000, 20_000,
-          600, 1_200, 2_000, 32 << 20, 20_000, 16 << 20, 9_000, -1);
+  public static final NodeLimits DEFAULT = Limit.limits(Limit::defaultValue);
 }

@@ -33,17 +33,17 @@ final class ValueSuggestions {
    *
    * @param otherwise returned if there is no plausible guess
    */
-  static String of(ConfigKey key, String typed, String otherwise) {
-    if (key.equals(ConfigKey.NAME)) {
+  static String of(Setting<?> setting, String typed, String otherwise) {
+    if (setting.equals(Settings.NAME)) {
       return name(typed);
     }
-    if (key.equals(ConfigKey.HTTP) || key.equals(ConfigKey.RAFT)) {
+    if (setting.equals(Settings.HTTP) || setting.equals(Settings.RAFT)) {
       return address(typed, otherwise);
     }
-    if (key.equals(ConfigKey.BACKUP_INTERVAL)) {
-      return interval(typed, BackupSchedule.INTERVAL_DEFAULT);
+    if (setting.equals(Settings.BACKUP_INTERVAL)) {
+      return interval(typed, otherwise);
     }
-    if (key.equals(ConfigKey.BACKUP_RETAIN)) {
+    if (setting.equals(Settings.BACKUP_RETAIN)) {
       return count(typed)
           .filter(count -> count >= 1 && count <= BackupSchedule.RETAIN_MAX)
           .map(String::valueOf)

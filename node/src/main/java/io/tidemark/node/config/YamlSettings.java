@@ -29,17 +29,16 @@ final class YamlSettings {
   private static final YAMLFactory YAML =
       YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
-  private static final Set<String> SECTIONS =
-      Set.of(ConfigKey.LIMITS, ConfigKey.BACKUP, ConfigKey.TLS, ConfigKey.PEER_TLS);
+  private static final Set<String> SECTIONS = Settings.sections();
 
   /** The names whose values are validated here. */
   private static final Set<String> KNOWN =
-      Stream.concat(SECTIONS.stream(), ConfigKey.ALL.stream().map(ConfigKey::path))
+      Stream.concat(SECTIONS.stream(), Settings.all().stream().map(Setting::path))
           .collect(Collectors.toUnmodifiableSet());
 
   private final Path file;
   private final List<String> errors;
-  private final Map<String, Setting> settings = new LinkedHashMap<>();
+  private final Map<String, GivenValue> settings = new LinkedHashMap<>();
 
   private YamlSettings(Path file, List<String> errors) {
     this.file = file;
@@ -53,7 +52,7 @@ final class YamlSettings {
    * @return the settings, including unknown ones; empty if the file can't be read to its end, in
    *     which case missing settings can't be determined
    */
-  static Optional<Map<String, Setting>> read(Path file, List<String> errors) {
+  static Optional<Map<String, GivenValue>> read(Path file, List<String> errors) {
     YamlSettings reading = new YamlSettings(file, errors);
     try {
       if (Files.isDirectory(file)) {
@@ -103,10 +102,10 @@ final class YamlSettings {
       String path = prefix + parser.currentName();
       String origin = file + ":" + parser.currentTokenLocation().getLineNr();
       JsonToken value = parser.nextToken();
-      if (path.equals(ConfigKey.PEERS.path()) && value.isStructStart()) {
-        settings.put(path, new Setting(peers(parser, value, origin), origin));
-      } else if (path.equals(ConfigKey.CORS_ORIGINS.path()) && value == JsonToken.START_ARRAY) {
-        settings.put(path, new Setting(list(parser, path, origin), origin));
+      if (path.equals(Settings.PEERS.path()) && value.isStructStart()) {
+        settings.put(path, new GivenValue(peers(parser, value, origin), origin));
+      } else if (path.equals(Settings.CORS_ORIGINS.path()) && value == JsonToken.START_ARRAY) {
+        settings.put(path, new GivenValue(list(parser, path, origin), origin));
       } else if (SECTIONS.contains(path) && value == JsonToken.START_OBJECT) {
         object(parser, path + ".");
       } else {
@@ -119,7 +118,7 @@ final class YamlSettings {
       throws IOException {
     if (!KNOWN.contains(path)) {
       parser.skipChildren();
-      settings.put(path, new Setting("", origin));
+      settings.put(path, new GivenValue("", origin));
     } else if (value.isStructStart()) {
       parser.skipChildren();
       errors.add("%s (%s) must be a single value, not a list or a map".formatted(path, origin));
@@ -129,7 +128,7 @@ final class YamlSettings {
       errors.add(
           "%s (%s) must have 'key: value' lines below it, not a value".formatted(path, origin));
     } else {
-      settings.put(path, new Setting(parser.getText().strip(), origin));
+      settings.put(path, new GivenValue(parser.getText().strip(), origin));
     }
   }
 

@@ -30,15 +30,15 @@ final class NodeConfigLoaderTest {
   @Test
   void secretSettingsAreNeverShown() {
     for (String secret : List.of("auth.token", "tls.key_password", "cluster_secret", "api_key")) {
-      ConfigKey key = new ConfigKey(secret);
-      assertEquals("(hidden)", EffectiveSetting.of(key, new Setting("s", "--x")).value(), secret);
+      Setting<?> key = new Setting<>(secret, "TEXT", text -> text);
+      assertEquals("(hidden)", EffectiveSetting.of(key, "s", "--x").value(), secret);
       assertEquals(
           "", EffectiveSetting.ofDefault(key, "").value(), "an unset secret is not masked");
     }
-    for (ConfigKey key : ConfigKey.ALL) {
+    for (Setting<?> key : Settings.all()) {
       assertEquals(
-          key.equals(ConfigKey.ENCRYPTION_KEY_COMMAND) ? "(hidden)" : "v",
-          EffectiveSetting.of(key, new Setting("v", "--x")).value());
+          key.equals(Settings.ENCRYPTION_KEY_COMMAND) ? "(hidden)" : "v",
+          EffectiveSetting.of(key, "v", "--x").value());
     }
   }
 
@@ -457,7 +457,7 @@ final class NodeConfigLoaderTest {
       long value = limit.defaultValue();
       assertTrue(value >= limit.min() && value <= limit.max(), limit::key);
     }
-    assertEquals(NodeLimits.DEFAULT, Limit.limits(Limit::defaultValue));
+    assertEquals(NodeLimits.DEFAULT, Limit.limits(limit -> limit.of(NodeLimits.DEFAULT)));
   }
 
   private static LoadedConfig.Valid valid(

@@ -1,0 +1,68 @@
+package io.tidemark.node.config;
+
+import io.tidemark.core.value.LogPosition;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Parses and formats the values of settings whose types can't do so themselves. */
+final class SettingText {
+  private static final Pattern POSITION = Pattern.compile("(\\d{1,18}):(\\d{1,18})");
+
+  private SettingText() {}
+
+  static Path parsePath(String text) {
+    try {
+      return Path.of(text).toAbsolutePath().normalize();
+    } catch (InvalidPathException e) {
+      String why =
+          text.chars().allMatch(letter -> letter < 128)
+              ? "'%s' is not a path"
+              : "'%s' has characters that file names can't have in this locale; set LC_ALL=C.UTF-8";
+      throw new IllegalArgumentException(why.formatted(text), e);
+    }
+  }
+
+  static String parseJoin(String text) {
+    if (text.equals(NodeConfig.JOIN_EXISTING)
+        || text.equals(NodeConfig.JOIN_AUTO)
+        || Discovery.isClusterId(text)) {
+      return text;
+    }
+    throw new IllegalArgumentException(
+        "'%s' is neither '%s', '%s' nor a cluster id, which 'tidemark cluster status -o json' prints"
+            .formatted(text, NodeConfig.JOIN_AUTO, NodeConfig.JOIN_EXISTING));
+  }
+
+  static boolean parseBoolean(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true" -> true;
+      case "false" -> false;
+      default ->
+          throw new IllegalArgumentException("'%s' is neither true nor false".formatted(text));
+    };
+  }
+
+  static LogPosition parsePosition(String text) {
+    Matcher matcher = POSITION.matcher(text);
+    if (!matcher.matches()) {
+      throw new IllegalArgumentException("'%s' is not TERM:INDEX of an entry".formatted(text));
+    }
+    return new LogPosition(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
+  }
+
+  static String formatPosition(LogPosition position) {
+    return position.term() + ":" + position.index();
+  }
+
+  /** Leaves out a node that is only among the peers because it advertises an address. */
+  static String formatPeers(NodeConfig config) {
+    return config.peers().entrySet().stream()
+        .filter(peer -> config.discovery().founder() || !peer.getKey().equals(config.name()))
+        .map(peer -> peer.getKey() + "=" + peer.getValue())
+        .collect(Collectors.joining(","));
+  }
+}
