@@ -114,7 +114,11 @@ final class TlsCommandsTest {
     String clearText = endpoint.replace("https://", "http://");
     for (String[] command :
         new String[][] {
-          {"generate"}, {"cluster", "status"}, {"cluster", "transfer-leader"},
+          {"generate"},
+          {"cluster", "status"},
+          {"cluster", "transfer-leader"},
+          {"cluster", "limits", "set", "--documents=5000"},
+          {"namespace", "set", "orders", "max=9"},
         }) {
       String[] all = Arrays.copyOf(command, command.length + 2);
       all[command.length] = "--endpoints";
@@ -124,6 +128,19 @@ final class TlsCommandsTest {
       String advice = "%s: it speaks HTTPS; write %s\n".formatted(clearText, endpoint);
       assertTrue(run.err().contains(advice), run.err());
     }
+  }
+
+  @Test
+  void aPatchFailsOverAfterTheWrongScheme() {
+    String both = endpoint.replace("https://", "http://") + "," + endpoint;
+    requireSuccess(
+        CommandRun.run(
+            "cluster",
+            "limits",
+            "set",
+            "--documents=5000000",
+            "--endpoints=" + both,
+            "--ca-certificate=" + files.certificate()));
   }
 
   @Test

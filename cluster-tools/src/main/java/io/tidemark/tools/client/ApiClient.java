@@ -3,15 +3,18 @@ package io.tidemark.tools.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.net.http.HttpConnectTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,20 +46,9 @@ public final class ApiClient {
     CallOutcome outcome = new CallOutcome(call);
     ApiResult.Response unavailable = null;
     for (Endpoint endpoint : endpoints) {
-      HttpURLConnection connection;
       try {
-        connection = connect(endpoint, call);
-      } catch (IOException e) {
-        reasons.add(reason(endpoint, e));
-        continue;
-      }
-      try {
-        ApiResult.Response response = exchange(endpoint, connection, sent(call));
-        if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && sent(call) != null) {
-          // HttpURLConnection discards the body of a 401 to a streamed request, and with it the
-          // reason. The request was refused, so sending it again can't make it happen twice.
-          response = SingleRequest.send(endpoint, call, "application/json");
-        }
+        ApiResult.Response response =
+            call.method().equals("PATCH") ? patch(endpoint, call) : send(endpoint, call);
         boolean failOver =
             (response.status() == HttpURLConnection.HTTP_UNAVAILABLE
                     || CallOutcome.isProxyFailure(response))
@@ -66,6 +58,8 @@ public final class ApiClient {
         }
         outcome.received(response);
         unavailable = unavailable == null ? response : unavailable;
+      } catch (NotSentException e) {
+        reasons.add(reason(endpoint, e.failure));
       } catch (IOException e) {
         // A request sent with the wrong scheme can't have been processed.
         if (WrongScheme.corrected(endpoint, e) == null) {
@@ -75,13 +69,53 @@ public final class ApiClient {
           outcome.lost(reason(endpoint, e));
         }
         reasons.add(reason(endpoint, e));
-      } finally {
-        connection.disconnect();
       }
     }
     return unavailable == null
         ? outcome.endedBy(new ApiResult.Unreachable(reasons))
         : outcome.endedBy(unavailable);
+  }
+
+  /** No connection was established, so the request had no effect. */
+  private static final class NotSentException extends Exception {
+    private static final long serialVersionUID = 1;
+    private final IOException failure;
+
+    NotSentException(IOException failure) {
+      super(failure);
+      this.failure = failure;
+    }
+  }
+
+  private static ApiResult.Response send(Endpoint endpoint, ApiCall call)
+      throws NotSentException, IOException {
+    HttpURLConnection connection;
+    try {
+      connection = connect(endpoint, call);
+    } catch (IOException e) {
+      throw new NotSentException(e);
+    }
+    try {
+      ApiResult.Response response = exchange(endpoint, connection, sent(call));
+      if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED && sent(call) != null) {
+        // HttpURLConnection discards the body of a 401 to a streamed request, and with it the
+        // reason. The request was refused, so sending it again can't make it happen twice.
+        response = SingleRequest.send(endpoint, call, "application/json");
+      }
+      return response;
+    } finally {
+      connection.disconnect();
+    }
+  }
+
+  /** {@code HttpURLConnection} doesn't support this method. */
+  private static ApiResult.Response patch(Endpoint endpoint, ApiCall call)
+      throws NotSentException, IOException {
+    try {
+      return SingleRequest.send(endpoint, call, "application/merge-patch+json");
+    } catch (ConnectException | HttpConnectTimeoutException | SSLHandshakeException e) {
+      throw new NotSentException(e);
+    }
   }
 
   /** Opens the connection. Once this returns, the request may have been sent. */

@@ -9,14 +9,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 /** Sends one request with {@code java.net.http}, for what {@code HttpURLConnection} can't do. */
-public final class SingleRequest {
+final class SingleRequest {
 
   private static final Duration CONNECT_MAX = Duration.ofSeconds(2);
 
   private SingleRequest() {}
 
   /** Sends the request once, and returns the response whatever its status. */
-  public static ApiResult.Response send(Endpoint endpoint, ApiCall call, String contentType)
+  static ApiResult.Response send(Endpoint endpoint, ApiCall call, String contentType)
       throws IOException {
     HttpClient.Builder client =
         HttpClient.newBuilder()

@@ -3,7 +3,6 @@ package io.tidemark.tools.cluster;
 import io.tidemark.http.api.cluster.LimitsRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.PatchClient;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -52,7 +51,6 @@ final class LimitsSetCommand implements Callable<Integer> {
             "PATCH",
             LimitsCommand.PATH,
             new LimitsRequest(documents, transactions, idempotencyRecords));
-    return LimitsCommand.print(
-        spec, client, new PatchClient(client.endpoints()).send(client.addressed(call)));
+    return LimitsCommand.print(spec, client, client.call(call));
   }
 }

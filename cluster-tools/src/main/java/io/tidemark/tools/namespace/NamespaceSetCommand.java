@@ -3,7 +3,6 @@ package io.tidemark.tools.namespace;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.client.PatchClient;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +61,6 @@ final class NamespaceSetCommand implements Callable<Integer> {
     if (generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }
-    return RuleOutput.print(
-        spec, client, new PatchClient(client.endpoints()).send(client.addressed(call)));
+    return RuleOutput.print(spec, client, client.call(call));
   }
 }

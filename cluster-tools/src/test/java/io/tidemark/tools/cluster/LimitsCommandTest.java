@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class LimitsCommandTest {
@@ -32,5 +34,20 @@ final class LimitsCommandTest {
       assertTrue(sent.endsWith(" {\"idempotency_records\":300}"), sent);
       assertEquals(2, run("cluster", "limits", "set", "--endpoints", node.url()).exit());
     }
+  }
+
+  @Test
+  void aChangeFailsOverOnlyIfItWasNotSent() throws IOException {
+    try (FakeNode node = FakeNode.answering(200, LIMITS);
+        FakeNode silent = FakeNode.hangingUp()) {
+      assertEquals(7, setThrough(silent.url(), node.url()).exit());
+      assertEquals(List.of(), node.calls());
+      assertEquals(0, setThrough(FakeNode.nobody(), node.url()).exit());
+      assertEquals(1, node.calls().size());
+    }
+  }
+
+  private static CommandRun setThrough(String first, String second) {
+    return run("cluster", "limits", "set", "--documents=100", "--endpoints", first + "," + second);
   }
 }
