@@ -4,10 +4,11 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.config.LoadedIssuerConfig;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfigLoader;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.server.Member;
 import io.tidemark.server.ServingMember;
@@ -21,8 +22,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -89,9 +90,9 @@ final class TrainingCluster implements AutoCloseable {
   boolean start() throws InterruptedException {
     List<Callable<Member>> starts = new ArrayList<>();
     configs.forEach(config -> starts.add(() -> start.start(config)));
-    for (Future<Member> start : threads.invokeAll(starts, START_SECONDS_MAX, TimeUnit.SECONDS)) {
-      if (start.state() == Future.State.SUCCESS) {
-        members.add(start.resultNow());
+    for (Future<Member> started : threads.invokeAll(starts, START_SECONDS_MAX, TimeUnit.SECONDS)) {
+      if (started.state() == Future.State.SUCCESS) {
+        members.add(started.resultNow());
       }
     }
     return members.size() == NODES;
@@ -132,22 +133,14 @@ final class TrainingCluster implements AutoCloseable {
    */
   Endpoint startIssuer() throws IOException, InterruptedException, StartRefusedException {
     HostPort http = freeAddresses().getFirst();
-    IssuerConfig config =
-        new IssuerConfig(
-            new NodeName("issuer"),
-            http,
-            http,
-            configs.getFirst().peers(),
-            "",
-            NodeLimits.DEFAULT,
-            PeerTls.OFF,
-            null,
-            new TreeSet<>(),
-            true,
-            null,
-            null);
+    NodeConfig voter = configs.getFirst();
+    Map<String, String> flags =
+        Map.of(
+            "name", "issuer", "http", http.toString(), "peers", voter.name() + "=" + voter.raft());
+    LoadedIssuerConfig loaded = NodeConfigLoader.loadIssuer("", flags, Map.of());
+    IssuerConfig config = Objects.requireNonNull(loaded.config(), loaded.messages().toString());
     // It stops first, while it can still return its IDs.
-    members.addFirst(ServingMember.startIssuer(config, Map.of()));
+    members.addFirst(ServingMember.startIssuer(config, loaded.values()));
     return Endpoint.parse(http.toString());
   }
 }

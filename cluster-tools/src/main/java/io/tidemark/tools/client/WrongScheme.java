@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WrongScheme {
 
-  private static final int MILLIS_MAX = 1_000;
+  private static final int PROBE_MILLIS_MAX = 1_000;
 
   private WrongScheme() {}
 
@@ -48,8 +48,8 @@ final class WrongScheme {
               URI.create("http://" + base.getRawAuthority() + "/health/liveness")
                   .toURL()
                   .openConnection();
-      connection.setConnectTimeout(MILLIS_MAX);
-      connection.setReadTimeout(MILLIS_MAX);
+      connection.setConnectTimeout(PROBE_MILLIS_MAX);
+      connection.setReadTimeout(PROBE_MILLIS_MAX);
       connection.setInstanceFollowRedirects(false);
       try {
         return connection.getResponseCode() > 0;
@@ -65,8 +65,8 @@ final class WrongScheme {
   private static boolean speaksTls(URI base) {
     int port = base.getPort() < 0 ? 80 : base.getPort();
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(base.getHost(), port), MILLIS_MAX);
-      socket.setSoTimeout(MILLIS_MAX);
+      socket.connect(new InetSocketAddress(base.getHost(), port), PROBE_MILLIS_MAX);
+      socket.setSoTimeout(PROBE_MILLIS_MAX);
       SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
       try (SSLSocket tls = (SSLSocket) factory.createSocket(socket, base.getHost(), port, true)) {
         tls.startHandshake();

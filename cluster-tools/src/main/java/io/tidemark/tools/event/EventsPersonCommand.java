@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Resolves or erases a pseudonym. */
 @Command(
     name = "person",
-    description = "Print the identity behind a person:... pseudonym in events, or erase it.",
+    description = "Print the identity behind a person's pseudonym in events, or erase it.",
     footer = {
       "",
       "Examples:",

@@ -21,11 +21,10 @@ final class DecodeCommandTest {
   @Test
   void decodePrintsOneFieldPerLine() {
     try (FakeNode node = FakeNode.answering(200, READING)) {
-      CommandRun finished =
-          run("decode", "A/1", "--namespace", "orders", "--endpoints", node.url());
+      CommandRun result = run("decode", "A/1", "--namespace", "orders", "--endpoints", node.url());
 
-      assertEquals(0, finished.exit(), finished.err());
-      assertTrue(finished.out().contains("check      valid"), finished.out());
+      assertEquals(0, result.exit(), result.err());
+      assertTrue(result.out().contains("check      valid"), result.out());
       assertEquals(
           List.of("POST /v1/ids/decode application/json {\"id\":\"A/1\",\"namespace\":\"orders\"}"),
           node.calls());
@@ -51,8 +50,8 @@ final class DecodeCommandTest {
               List.of("decode", id, "-o", "json", "--endpoints", node.url()),
               List.of("decode", "-ojson", "--endpoints=" + node.url(), id),
               List.of("decode", "--endpoints", node.url(), "--", id))) {
-        CommandRun finished = run(line.toArray(String[]::new));
-        assertEquals(0, finished.exit(), finished.err());
+        CommandRun result = run(line.toArray(String[]::new));
+        assertEquals(0, result.exit(), result.err());
       }
       assertEquals(List.of(request, request, request), node.calls());
     }
@@ -69,26 +68,26 @@ final class DecodeCommandTest {
   }
 
   private static void assertUsageError(String detail, String... arguments) {
-    CommandRun finished = run(arguments);
-    assertEquals(2, finished.exit(), finished.out());
-    assertTrue(finished.err().contains(detail), finished.err());
+    CommandRun result = run(arguments);
+    assertEquals(2, result.exit(), result.out());
+    assertTrue(result.err().contains(detail), result.err());
   }
 
   @Test
   void decodeReportsAnInvalidId() {
     String problem = "{\"status\":422,\"detail\":\"'x' has the form of no kind of ID\"}";
     try (FakeNode node = FakeNode.answering(422, problem)) {
-      CommandRun finished = run("decode", "x", "--endpoints", node.url());
+      CommandRun result = run("decode", "x", "--endpoints", node.url());
 
-      assertTrue(finished.exit() != 0);
-      assertTrue(finished.err().contains("has the form of no kind of ID"), finished.err());
+      assertTrue(result.exit() != 0);
+      assertTrue(result.err().contains("has the form of no kind of ID"), result.err());
     }
   }
 
   @Test
   void previewSendsTheFieldsOfTheRule() {
     try (FakeNode node = FakeNode.answering(200, "{\"name\":\"new\",\"examples\":[\"A-1\"]}")) {
-      CommandRun finished =
+      CommandRun result =
           run(
               "namespace",
               "preview",
@@ -100,7 +99,7 @@ final class DecodeCommandTest {
               "--endpoints",
               node.url());
 
-      assertEquals("name\tnew\nexamples\t[\"A-1\"]\n", finished.out(), finished.err());
+      assertEquals("name\tnew\nexamples\t[\"A-1\"]\n", result.out(), result.err());
       assertEquals(
           List.of(
               "POST /v1/namespaces/new/preview application/json"
