@@ -1,6 +1,6 @@
 package io.tidemark.tools;
 
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;

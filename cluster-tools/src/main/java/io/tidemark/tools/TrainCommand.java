@@ -1,10 +1,10 @@
 package io.tidemark.tools;
 
 import io.tidemark.node.identity.StartRefusedException;
-import io.tidemark.server.ExitCode;
 import io.tidemark.server.HealthProbe;
 import io.tidemark.server.Member;
 import io.tidemark.server.Umask;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;

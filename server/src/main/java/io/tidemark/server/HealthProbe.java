@@ -1,6 +1,7 @@
 package io.tidemark.server;
 
 import io.tidemark.node.config.HostPort;
+import io.tidemark.server.command.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -2,6 +2,7 @@ package io.tidemark.server;
 
 import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.LoadedIssuerConfig;
+import io.tidemark.server.command.ExitCode;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -5,6 +5,7 @@ import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.server.command.ExitCode;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.tidemark.server;
 
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.server.command.ExitCode;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -2,7 +2,7 @@ package io.tidemark.tools.access;
 
 import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.KeyFile;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.access;
 
 import io.tidemark.node.config.KeyFile;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.access;
 
 import io.tidemark.http.api.access.Key;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;

@@ -5,7 +5,7 @@ import io.tidemark.http.api.access.Key;
 import io.tidemark.http.api.access.KeyLimits;
 import io.tidemark.http.api.access.KeyRequest;
 import io.tidemark.node.config.KeyFile;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.access.Access;
 import io.tidemark.http.api.access.AccessRequest;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;

@@ -3,7 +3,7 @@ package io.tidemark.tools.access;
 import io.tidemark.http.api.access.Key;
 import io.tidemark.http.api.access.Proof;
 import io.tidemark.http.api.access.RootKeyRequest;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;

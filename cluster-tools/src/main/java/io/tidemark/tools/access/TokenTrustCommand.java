@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.api.access.TokenIssuerRequest;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.JsonErrors;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;

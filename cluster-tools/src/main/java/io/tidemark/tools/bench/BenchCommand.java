@@ -3,7 +3,7 @@ package io.tidemark.tools.bench;
 import io.tidemark.http.api.id.GenerateRequest;
 import io.tidemark.http.check.Tenths;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.CommandOutput;

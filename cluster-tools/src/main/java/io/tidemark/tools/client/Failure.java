@@ -1,7 +1,7 @@
 package io.tidemark.tools.client;
 
 import io.tidemark.http.api.ProblemDetails;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;

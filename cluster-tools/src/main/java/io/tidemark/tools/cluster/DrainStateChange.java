@@ -2,7 +2,7 @@ package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.DrainRequest;
 import io.tidemark.http.api.cluster.DrainState;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

@@ -5,7 +5,7 @@ import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.MemberChangeResponse;
 import io.tidemark.http.check.ClusterChecks;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

@@ -1,8 +1,8 @@
 package io.tidemark.tools.config;
 
 import io.tidemark.node.config.LoadedConfig;
-import io.tidemark.server.ExitCode;
 import io.tidemark.server.SettingFlags;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.util.List;

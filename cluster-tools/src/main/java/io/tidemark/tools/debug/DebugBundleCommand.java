@@ -1,7 +1,7 @@
 package io.tidemark.tools.debug;
 
 import io.tidemark.node.process.Build;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;

@@ -3,7 +3,7 @@ package io.tidemark.tools.document;
 import io.tidemark.http.api.id.DocumentPage;
 import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.csv.CsvTable;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;

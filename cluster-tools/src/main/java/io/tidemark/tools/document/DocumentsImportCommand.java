@@ -2,7 +2,7 @@ package io.tidemark.tools.document;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;

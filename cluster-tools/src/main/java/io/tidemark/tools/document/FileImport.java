@@ -3,7 +3,7 @@ package io.tidemark.tools.document;
 import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.problem.ServerLimits;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.document.csv.DocumentFile;
 import io.tidemark.tools.document.csv.DocumentRow;

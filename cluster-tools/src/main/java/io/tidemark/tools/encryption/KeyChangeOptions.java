@@ -1,7 +1,7 @@
 package io.tidemark.tools.encryption;
 
 import io.tidemark.http.api.cluster.EncryptionStatus;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

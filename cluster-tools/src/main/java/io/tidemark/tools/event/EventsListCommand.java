@@ -3,7 +3,7 @@ package io.tidemark.tools.event;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.event.Event;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.Columns;

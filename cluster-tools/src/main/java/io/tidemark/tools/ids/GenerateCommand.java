@@ -3,7 +3,7 @@ package io.tidemark.tools.ids;
 import io.tidemark.http.api.id.GenerateRequest;
 import io.tidemark.http.api.id.GeneratedIds;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

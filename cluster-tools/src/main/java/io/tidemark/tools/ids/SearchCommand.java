@@ -8,7 +8,7 @@ import io.tidemark.http.api.search.SearchMatch;
 import io.tidemark.http.api.search.SearchResult;
 import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.kubernetes;
 
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;

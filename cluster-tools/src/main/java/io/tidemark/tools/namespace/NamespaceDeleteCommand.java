@@ -1,6 +1,6 @@
 package io.tidemark.tools.namespace;
 
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.output.ConfirmationPrompt;

@@ -5,7 +5,7 @@ import io.tidemark.http.api.namespace.HoldPage;
 import io.tidemark.http.api.namespace.LineEnd;
 import io.tidemark.http.api.namespace.ResumeRequest;
 import io.tidemark.http.api.namespace.Resumed;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

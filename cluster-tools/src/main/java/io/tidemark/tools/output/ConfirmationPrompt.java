@@ -1,6 +1,6 @@
 package io.tidemark.tools.output;
 
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import java.io.Console;
 import org.jspecify.annotations.Nullable;

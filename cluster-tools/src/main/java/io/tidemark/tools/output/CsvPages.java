@@ -2,7 +2,7 @@ package io.tidemark.tools.output;
 
 import io.tidemark.http.api.Page;
 import io.tidemark.http.csv.CsvTable;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.api.Page;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.output;
 
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.ship;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.event.CheckpointLine;

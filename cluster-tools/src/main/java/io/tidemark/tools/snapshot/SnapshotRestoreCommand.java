@@ -15,7 +15,7 @@ import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.node.restore.RestorePlan;
 import io.tidemark.node.restore.RestoredDirectory;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotContent;

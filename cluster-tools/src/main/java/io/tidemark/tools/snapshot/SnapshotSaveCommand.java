@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.encryption.KeySourceException;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.ProgressReporter;

@@ -2,7 +2,7 @@ package io.tidemark.tools.snapshot;
 
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.encryption.KeySourceException;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.snapshot.SnapshotContent;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
+import io.tidemark.server.command.RedactingStream;
 import io.tidemark.tools.CommandRun;
-import io.tidemark.tools.output.RedactingStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

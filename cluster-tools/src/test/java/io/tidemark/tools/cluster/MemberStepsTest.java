@@ -3,8 +3,8 @@ package io.tidemark.tools.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.server.ExitCode;
 import io.tidemark.server.FakeNode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.cluster.reconcile;
 
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 
 /** The result of one {@linkplain Reconciler#step step}. */
 public sealed interface Progress {

@@ -2,7 +2,7 @@ package io.tidemark.tools.cluster.reconcile;
 
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.TransferRequest;
-import io.tidemark.server.ExitCode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.server.ExitCode;
 import io.tidemark.server.FakeNode;
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.CommandRun;
 import io.tidemark.tools.client.Endpoint;
 import java.util.ArrayList;

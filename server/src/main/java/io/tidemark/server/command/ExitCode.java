@@ -1,4 +1,4 @@
-package io.tidemark.server;
+package io.tidemark.server.command;
 
 /** The exit codes of commands. A node that halts itself uses 70 and above. */
 public enum ExitCode {

@@ -1,4 +1,4 @@
-package io.tidemark.tools.output;
+package io.tidemark.server.command;
 
 import io.tidemark.access.Redaction;
 import java.io.ByteArrayOutputStream;
