@@ -1,10 +1,9 @@
 package io.tidemark.tools;
 
-import io.tidemark.server.IssuerCommand;
 import io.tidemark.server.Member;
-import io.tidemark.server.ServerCommand;
 import io.tidemark.server.ServingMember;
-import io.tidemark.server.command.RedactingStream;
+import io.tidemark.server.TidemarkServer;
+import io.tidemark.server.command.CommandSetup;
 import io.tidemark.tools.access.AccessCommand;
 import io.tidemark.tools.access.KeyCommand;
 import io.tidemark.tools.access.TokenCommand;
@@ -35,11 +34,7 @@ import io.tidemark.tools.ship.ShipCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import io.tidemark.tools.tenant.TenantCommand;
 import io.tidemark.tools.transaction.TransactionCommand;
-import java.io.PrintWriter;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
@@ -74,10 +69,7 @@ public final class Tidemark implements Runnable {
    * allowed, 5 unhealthy, 6 conflict, 7 outcome unknown.
    */
   public static void main(String[] args) {
-    // Numbers in messages look the same on every machine.
-    Locale.setDefault(Locale.ROOT);
-    System.setErr(RedactingStream.around(System.err));
-    DnsCache.shorten();
+    CommandSetup.prepareProcess();
     System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
   }
 
@@ -93,6 +85,9 @@ public final class Tidemark implements Runnable {
   static CommandLine commandLine(
       Member.Start start, Map<String, String> environment, String[] arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
+    if (TidemarkServer.COMMANDS.contains(first)) {
+      return TidemarkServer.commandLine(start, environment, arguments);
+    }
     boolean single = NAMES.contains(first) && !NEED_ALL_COMMANDS.contains(first);
     return withSubcommands(single ? List.of(first) : NAMES, start, environment);
   }
@@ -101,8 +96,6 @@ public final class Tidemark implements Runnable {
       List<String> names, Member.Start start, Map<String, String> environment) {
     CommandLine top = new CommandLine(new Tidemark());
     names.forEach(name -> top.addSubcommand(subcommand(name, start, environment)));
-    top.setCaseInsensitiveEnumValuesAllowed(true).setExecutionExceptionHandler(Tidemark::failed);
-    top.setExecutionStrategy(Tidemark::execute);
     top.getCommandSpec()
         .addOption(
             OptionSpec.builder("-V", "--version")
@@ -111,8 +104,7 @@ public final class Tidemark implements Runnable {
                 .build());
     // Not setHelpSectionMap, which would apply the groups to the subcommands too.
     top.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, new CommandGroups());
-    addHelp(top);
-    return top;
+    return CommandSetup.configure(top);
   }
 
   /**
@@ -153,8 +145,7 @@ public final class Tidemark implements Runnable {
       case "token" -> new TokenCommand();
       case "tenant" -> new TenantCommand();
       case "snapshot" -> new SnapshotCommand();
-      case "server" -> new ServerCommand(start, environment);
-      case "issuer" -> new IssuerCommand(environment);
+      case "server", "issuer" -> TidemarkServer.subcommand(name, start, environment);
       case "train" -> new TrainCommand(start);
       case "version" -> new VersionCommand();
       case "help" -> new HelpCommand();
@@ -162,52 +153,9 @@ public final class Tidemark implements Runnable {
     };
   }
 
-  /** Adds the help option to every command except {@code help}, which has its own. */
-  private static void addHelp(CommandLine command) {
-    if (!(command.getCommandSpec().userObject() instanceof HelpCommand)) {
-      command
-          .getCommandSpec()
-          .addOption(
-              OptionSpec.builder("-h", "--help")
-                  .usageHelp(true)
-                  .description("Show this help and exit.")
-                  .build());
-    }
-    command.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_FOOTER, new HelpFooter());
-    command.getSubcommands().values().forEach(Tidemark::addHelp);
-  }
-
   /** Prints the usage when no subcommand is given. */
   @Override
   public void run() {
     spec.commandLine().usage(spec.commandLine().getOut());
-  }
-
-  /** Runs the command, unless an argument was damaged by decoding. */
-  private static int execute(CommandLine.ParseResult arguments) {
-    Charset charset =
-        Charset.forName(System.getProperty("native.encoding"), StandardCharsets.UTF_8);
-    String damaged =
-        ArgumentText.firstDamaged(arguments.expandedArgs(), ArgumentText.RECEIVED, charset)
-            .orElse(null);
-    if (damaged == null) {
-      return new CommandLine.RunLast().execute(arguments);
-    }
-    PrintWriter err = arguments.commandSpec().commandLine().getErr();
-    err.println(
-        "the argument '%s' is not valid %s; convert it to UTF-8, and set LC_ALL=C.UTF-8"
-            .formatted(damaged, charset));
-    err.flush();
-    return CommandLine.ExitCode.USAGE;
-  }
-
-  /** Reports an unexpected exception, with the stack trace that a bug report needs. */
-  private static int failed(
-      Exception thrown, CommandLine commandLine, CommandLine.ParseResult arguments) {
-    PrintWriter err = commandLine.getErr();
-    err.println(commandLine.getCommandSpec().qualifiedName() + " failed: " + thrown);
-    thrown.printStackTrace(err);
-    err.flush();
-    return commandLine.getCommandSpec().exitCodeOnExecutionException();
   }
 }

@@ -20,7 +20,7 @@ public final class FakeServer {
   private FakeServer() {}
 
   public static void main(String[] args) {
-    System.exit(Tidemark.commandLine(FakeServer::start, System.getenv()).execute(args));
+    System.exit(Tidemark.commandLine(FakeServer::start, System.getenv(), args).execute(args));
   }
 
   private static Member start(NodeConfig config) throws StartRefusedException {

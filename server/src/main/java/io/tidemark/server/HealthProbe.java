@@ -1,6 +1,7 @@
 package io.tidemark.server;
 
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.TrustedCas;
 import io.tidemark.server.command.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -63,7 +64,7 @@ public final class HealthProbe {
     String certificate = environment.get("TIDEMARK_TLS_CERTIFICATE");
     return certificate == null
         ? new Socket()
-        : Trust.in(Path.of(certificate)).getSocketFactory().createSocket();
+        : TrustedCas.read(Path.of(certificate)).sslContext().getSocketFactory().createSocket();
   }
 
   /**

@@ -23,14 +23,14 @@ import picocli.CommandLine.Mixin;
       "  tidemark issuer --http 0.0.0.0:8080 \\",
       "    --peers n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400"
     })
-public final class IssuerCommand implements Callable<Integer> {
+final class IssuerCommand implements Callable<Integer> {
   private final Map<String, String> environment;
 
   @Mixin private SettingFlags flags = SettingFlags.ofIssuer();
 
   @Mixin private NodeProcess process;
 
-  public IssuerCommand(Map<String, String> environment) {
+  IssuerCommand(Map<String, String> environment) {
     this.environment = environment;
   }
 

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
       "  tidemark server --name n1 --data-dir /var/lib/tidemark --http 127.0.0.1:8080 \\",
       "    --peers n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400"
     })
-public final class ServerCommand implements Callable<Integer> {
+final class ServerCommand implements Callable<Integer> {
   private final Member.Start start;
   private final Map<String, String> environment;
 
@@ -32,7 +32,7 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Mixin private NodeProcess process;
 
-  public ServerCommand(Member.Start start, Map<String, String> environment) {
+  ServerCommand(Member.Start start, Map<String, String> environment) {
     this.start = start;
     this.environment = environment;
   }

@@ -1,7 +1,6 @@
 package io.tidemark.tools.client;
 
 import io.tidemark.node.config.KeyFile;
-import io.tidemark.server.Trust;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

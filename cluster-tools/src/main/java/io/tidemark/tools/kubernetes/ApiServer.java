@@ -3,7 +3,7 @@ package io.tidemark.tools.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.server.Trust;
+import io.tidemark.tools.client.Trust;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

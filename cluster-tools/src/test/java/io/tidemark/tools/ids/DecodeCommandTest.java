@@ -107,4 +107,11 @@ final class DecodeCommandTest {
           node.calls());
     }
   }
+
+  @Test
+  void aDamagedArgumentIsAUsageError() {
+    CommandRun run = CommandRun.run("decode", "M\ufffdller");
+    assertEquals(2, run.exit());
+    assertTrue(run.err().contains("convert it to UTF-8"), run.err());
+  }
 }

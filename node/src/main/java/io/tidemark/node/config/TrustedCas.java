@@ -1,7 +1,9 @@
 package io.tidemark.node.config;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.CertStore;
 import java.security.cert.CertificateException;
@@ -14,10 +16,12 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
- * The CAs that are trusted for peer certificates. A certificate from any of them is accepted, which
- * allows CA rotation.
+ * The CAs that are trusted for the certificates of peers or servers. A certificate from any of them
+ * is accepted, which allows CA rotation.
  *
  * @param certificates at least one
  */
@@ -60,6 +64,25 @@ public record TrustedCas(List<X509Certificate> certificates) {
       var _ = CertPathBuilder.getInstance("PKIX").build(parameters);
     } catch (GeneralSecurityException e) {
       throw new CertificateException("it was not issued by a trusted CA", e);
+    }
+  }
+
+  /** Returns a client context that trusts only these certificates and those they signed. */
+  public SSLContext sslContext() {
+    try {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      for (X509Certificate certificate : certificates) {
+        store.setCertificateEntry(String.valueOf(store.size()), certificate);
+      }
+      TrustManagerFactory trust =
+          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+      trust.init(store);
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, trust.getTrustManagers(), null);
+      return context;
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalStateException("can't build a trust store from the certificates", e);
     }
   }
 }

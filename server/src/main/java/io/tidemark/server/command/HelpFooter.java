@@ -1,4 +1,4 @@
-package io.tidemark.tools;
+package io.tidemark.server.command;
 
 import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;

@@ -1,4 +1,4 @@
-package io.tidemark.tools;
+package io.tidemark.server.command;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;

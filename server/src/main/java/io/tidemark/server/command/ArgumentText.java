@@ -1,4 +1,4 @@
-package io.tidemark.tools;
+package io.tidemark.server.command;
 
 import java.io.IOException;
 import java.nio.charset.Charset;

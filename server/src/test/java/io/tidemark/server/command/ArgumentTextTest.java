@@ -1,10 +1,9 @@
-package io.tidemark.tools;
+package io.tidemark.server.command;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -33,12 +32,5 @@ final class ArgumentTextTest {
     assertEquals(Optional.of("M\ufffd\ufffdller"), damaged("Müller", UTF_8, US_ASCII));
     assertEquals(Optional.empty(), damaged("Müller", UTF_8, UTF_8));
     assertEquals(Optional.empty(), damaged("M\ufffdller", UTF_8, UTF_8));
-  }
-
-  @Test
-  void aDamagedArgumentIsAUsageError() {
-    CommandRun run = CommandRun.run("decode", "M\ufffdller");
-    assertEquals(2, run.exit());
-    assertTrue(run.err().contains("convert it to UTF-8"), run.err());
   }
 }
