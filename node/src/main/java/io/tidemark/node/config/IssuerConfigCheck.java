@@ -52,7 +52,7 @@ final class IssuerConfigCheck {
     PeerTls peerTls = new PeerTlsCheck(given).resultForIssuer();
     TlsFiles tls = shared.tls();
     Boolean console = given.parse(Settings.CONSOLE);
-    Path outboundCaFile = given.usableFile(Settings.OUTBOUND_CA_FILE, TlsFiles::certificates);
+    Path outboundCaFile = shared.outboundCaFile();
     SortedSet<String> origins = shared.corsOrigins();
     if (!given.errors.isEmpty()) {
       return new LoadedIssuerConfig(null, given.errors, Map.of());

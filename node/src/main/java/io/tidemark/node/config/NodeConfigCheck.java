@@ -46,7 +46,7 @@ final class NodeConfigCheck {
     BackupSchedule backup = backup();
     TlsFiles tls = tls();
     Boolean console = given.parse(Settings.CONSOLE);
-    Path outboundCaFile = given.usableFile(Settings.OUTBOUND_CA_FILE, TlsFiles::certificates);
+    Path outboundCaFile = outboundCaFile();
     MasterKeyConfig masterKeys = masterKeys(dataDir);
     Zones zones = new Zones(zone(Settings.ZONE), zone(Settings.PREFERRED_LEADER_ZONE));
     PeerTls peerTls = new PeerTlsCheck(given).result(name);
@@ -99,7 +99,7 @@ final class NodeConfigCheck {
   private @Nullable BackupSchedule backup() {
     Long interval = given.parse(Settings.BACKUP_INTERVAL);
     Integer retain = given.parse(Settings.BACKUP_RETAIN);
-    Path encryptTo = given.usableFile(Settings.BACKUP_ENCRYPT_TO, BackupKey::read);
+    Path encryptTo = given.usableFile(Settings.BACKUP_ENCRYPT_TO, file -> BackupKey.read(file));
     Path directory = given.parse(Settings.BACKUP_DIR);
     requireWith(Settings.BACKUP_INTERVAL, Settings.BACKUP_DIR);
     requireWith(Settings.BACKUP_RETAIN, Settings.BACKUP_DIR);
@@ -122,6 +122,11 @@ final class NodeConfigCheck {
     boolean hasChain = given.read(Settings.TLS_CERTIFICATE, files::chain) != null;
     boolean hasKey = given.read(Settings.TLS_KEY, files::privateKey) != null;
     return hasChain && hasKey && given.read(Settings.TLS_KEY, files::read) != null ? files : null;
+  }
+
+  @Nullable Path outboundCaFile() {
+    // Not a method reference, for the reason given at Settings.TLS_CERTIFICATE.
+    return given.usableFile(Settings.OUTBOUND_CA_FILE, file -> TlsFiles.certificates(file));
   }
 
   /** Neither reads the file nor runs the command: a failure of those has its own exit code. */

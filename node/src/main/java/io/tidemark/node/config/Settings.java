@@ -188,6 +188,8 @@ public final class Settings {
           .alsoForIssuers()
           .reportedAs(NodeConfig::console);
 
+  // A method reference to TlsFiles would link that class at every start, and the JVM would spend
+  // half a second on verifying Bouncy Castle's signed jar.
   static final Setting<Path> TLS_CERTIFICATE =
       define("tls.certificate", "FILE", SettingText::parsePath)
           .whenUnset("none: clear text")
@@ -196,14 +198,14 @@ public final class Settings {
               "Serve HTTPS with this PEM certificate, optionally followed by its chain"
                   + " (default: plain HTTP).")
           .alsoForIssuers()
-          .reportedAs(NodeConfig::tls, TlsFiles::certificate);
+          .reportedAs(NodeConfig::tls, files -> files.certificate());
 
   static final Setting<Path> TLS_KEY =
       define("tls.key", "FILE", SettingText::parsePath)
           .example("/etc/node.key")
           .help("The private key of the certificate, in PEM.")
           .alsoForIssuers()
-          .reportedAs(NodeConfig::tls, TlsFiles::key);
+          .reportedAs(NodeConfig::tls, files -> files.key());
 
   static final Setting<Path> OUTBOUND_CA_FILE =
       define("outbound_ca_file", "FILE", SettingText::parsePath)
@@ -232,13 +234,13 @@ public final class Settings {
                   + " issue' creates it.")
           .alsoForIssuers(
               "The issuers' PEM certificate; 'tidemark certs issue --issuer' creates it.")
-          .reportedAs(config -> config.peerTls().own(), TlsFiles::certificate);
+          .reportedAs(config -> config.peerTls().own(), files -> files.certificate());
 
   static final Setting<Path> PEER_TLS_KEY =
       define("peer_tls.key", "FILE", SettingText::parsePath)
           .help("The private key of that certificate, in PEM.")
           .alsoForIssuers()
-          .reportedAs(config -> config.peerTls().own(), TlsFiles::key);
+          .reportedAs(config -> config.peerTls().own(), files -> files.key());
 
   static final Setting<Path> PEER_TLS_AUTHORITY =
       define("peer_tls.authority", "FILE", SettingText::parsePath)
