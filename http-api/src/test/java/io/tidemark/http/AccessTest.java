@@ -4,6 +4,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,11 +13,16 @@ import io.micronaut.web.router.Router;
 import io.micronaut.web.router.UriRouteInfo;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
+import io.tidemark.access.KeyId;
+import io.tidemark.access.KeyText;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
+import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.node.peer.FakePeers;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
@@ -27,13 +33,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Permission checks, and the routes for keys, tenants and the access mode. */
-final class AccessTest {
+final class AccessTest extends SharedServer {
 
   private static final Grants NOTHING = Grants.NONE;
   private static final TenantId ACME = new TenantId("acme");
@@ -54,23 +57,6 @@ final class AccessTest {
   /** The route that requires a valid key but no permission. */
   private static final String FOR_ANY_KEY = "POST /v1/tokens";
 
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
-
   private static Grants grants(Role role, String... namespaces) {
     return new Grants(
         List.of(
@@ -89,11 +75,10 @@ final class AccessTest {
   /** Checks every registered route, so that a new one can't be forgotten. */
   @Test
   void everyNonPublicRouteRequiresAPermission() throws Exception {
-    server.node.admission.make("nothing", TenantId.DEFAULT, NOTHING);
+    server.node.keys.create("nothing", TenantId.DEFAULT, NOTHING);
     Set<String> open = new TreeSet<>();
-    Set<String> routes = routes();
-    assertTrue(routes.size() > 35, routes::toString);
-    for (String route : routes) {
+    assertTrue(ROUTES.size() > 35, ROUTES::toString);
+    for (String route : ROUTES) {
       String method = route.substring(0, route.indexOf(' '));
       String path = route.substring(route.indexOf(' ') + 1).replaceAll("\\{[^}]*}", "x1");
       Reply anonymous = server.send(method, path, BodyPublishers.noBody());
@@ -115,11 +100,13 @@ final class AccessTest {
       }
     }
     assertEquals(new TreeSet<>(PUBLIC_ROUTES), open);
-    assertTrue(server.node.asked.isEmpty(), "a rejected request reached the node");
+    assertTrue(server.node.changes().isEmpty(), "a rejected request reached the node");
   }
 
-  /** Returns all routes, in the form {@code GET /v1/keys/{id}}. */
-  static Set<String> routes() {
+  /** All routes, in the form {@code GET /v1/keys/{id}}. */
+  static final Set<String> ROUTES = routes();
+
+  private static Set<String> routes() {
     try (ApplicationContext context = ApplicationContext.run()) {
       Set<String> routes =
           context
@@ -141,7 +128,7 @@ final class AccessTest {
 
   @Test
   void aKeyIsValidOnlyForTheNamespacesOfItsGrants() throws Exception {
-    server.node.admission.make("shop", TenantId.DEFAULT, grants(Role.ADMIN, "orders*"));
+    server.node.keys.create("shop", TenantId.DEFAULT, grants(Role.ADMIN, "orders*"));
     assertEquals(201, send("PUT", "/v1/namespaces/orders", "shop", "{}").status());
     assertEquals(200, send("GET", "/v1/namespaces/orders", "shop", "").status());
     assertProblem(send("PUT", "/v1/namespaces/refunds", "shop", "{}"), 403, "not_allowed");
@@ -156,8 +143,8 @@ final class AccessTest {
   /** The client sends the headers while its key is valid, and the body after the revocation. */
   @Test
   void aKeyRevokedBeforeTheBodyArrivesIsRejected() throws Exception {
-    server.node.admission.make("other", TenantId.DEFAULT, grants(Role.READER));
-    server.node.admission.make("shop", TenantId.DEFAULT, grants(Role.ISSUER));
+    server.node.keys.create("other", TenantId.DEFAULT, grants(Role.READER));
+    server.node.keys.create("shop", TenantId.DEFAULT, grants(Role.ISSUER));
     try (Socket socket = new Socket("127.0.0.1", server.server.port())) {
       socket.setSoTimeout(30_000);
       OutputStream out = socket.getOutputStream();
@@ -169,7 +156,7 @@ final class AccessTest {
           new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII));
       assertTrue(in.readLine().contains("100"));
       assertEquals("", in.readLine());
-      server.node.admission.end("shop");
+      server.node.keys.revoke("shop");
       out.write("{}".getBytes(US_ASCII));
       assertEquals("HTTP/1.1 401 Unauthorized", in.readLine());
     }
@@ -177,12 +164,12 @@ final class AccessTest {
 
   @Test
   void onlyARootKeyNamesAnotherTenant() throws Exception {
-    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
-    server.node.admission.make("acme", ACME, grants(Role.ADMIN));
-    assertEquals(200, send("GET", "/v1/namespaces?tenant=acme", "root", "").status());
-    assertEquals(ACME, server.node.asked.remove().tenant());
-    assertEquals(200, send("POST", "/generate?tenant=acme", "root", "").status());
-    assertEquals(ACME, server.node.asked.remove().tenant());
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
+    server.node.keys.create("acme", ACME, grants(Role.ADMIN));
+    ok(send("PUT", "/v1/namespaces/anvils", "acme", "{}"));
+    assertTrue(send("GET", "/v1/namespaces?tenant=acme", "root", "").body().contains("anvils"));
+    assertEquals(200, send("POST", "/generate?tenant=acme&namespace=anvils", "root", "").status());
+    assertEquals(ACME, server.node.issued.remove().context().tenant());
     assertProblem(send("GET", "/v1/namespaces?tenant=default", "acme", ""), 403, "not_allowed");
     assertProblem(send("POST", "/generate?tenant=default", "acme", ""), 403, "not_allowed");
     assertProblem(send("GET", "/v1/namespaces?tenant=A+B", "root", ""), 422, "request_invalid");
@@ -190,13 +177,17 @@ final class AccessTest {
 
   @Test
   void readsOfAKeyOmitItsSecret() throws Exception {
+    server.node.member().peers.upToDate(FakePeers.N1, FakePeers.N2);
+    String root = createRootKey();
     Reply created =
         server.post(
             "/v1/keys",
             """
             {"description":"shop","grants":[{"role":"issuer","namespaces":["orders*"]}],\
             "networks":["10.1.0.0/16"],"limits":{"ids_per_second":"50"},"expires_in":"90d"}\
-            """);
+            """,
+            "X-API-Key",
+            root);
     assertEquals(201, created.status(), created::toString);
     String key = created.json().path("key").asText();
     String id = created.json().path("id").asText();
@@ -204,25 +195,26 @@ final class AccessTest {
     assertEquals("n1", created.json().path("in_force_on").path(0).asText());
     assertEquals("n3", created.json().path("still_holding").path(0).path("node").asText());
 
-    Reply stored = server.get("/v1/keys/" + id);
+    Reply stored = server.get("/v1/keys/" + id, "X-API-Key", root);
     assertFalse(stored.body().contains(key.substring(21)), stored::body);
     assertEquals("2027-03-18T12:00:00Z", stored.json().path("expires_at").asText());
     assertEquals("orders*", stored.json().path("grants").at("/0/namespaces/0").asText());
-    // Other tests may have left keys behind.
-    Reply listed = server.get("/v1/keys");
+    Reply listed = server.get("/v1/keys", "X-API-Key", root);
     List<String> ids = listed.json().findValuesAsText("id");
     assertTrue(ids.contains(id), listed::body);
     assertFalse(listed.body().contains(key.substring(21)), listed::body);
-    assertEquals(ids.subList(0, 1), server.get("/v1/keys?limit=1").json().findValuesAsText("id"));
     assertEquals(
-        key,
-        server
-            .post("/v1/keys/" + id + "/rotate", "{\"overlap\":\"24h\"}")
-            .json()
+        ids.subList(0, 1),
+        server.get("/v1/keys?limit=1", "X-API-Key", root).json().findValuesAsText("id"));
+    String rotated =
+        ok(send("POST", "/v1/keys/" + id + "/rotate", root, "{\"overlap\":\"24h\"}"))
             .path("key")
-            .asText());
-    assertTrue(server.delete("/v1/keys/" + id).json().path("revoked").asBoolean());
-    assertProblem(server.get("/v1/keys/" + id), 404, "key_not_found");
+            .asText();
+    assertTrue(rotated.startsWith("tmk_" + id + "_"), rotated);
+    assertNotEquals(key, rotated);
+    assertTrue(
+        server.delete("/v1/keys/" + id, "X-API-Key", root).json().path("revoked").asBoolean());
+    assertProblem(server.get("/v1/keys/" + id, "X-API-Key", root), 404, "key_not_found");
   }
 
   @Test
@@ -250,52 +242,90 @@ final class AccessTest {
 
   @Test
   void aTenantHasTheLimitsThatItWasGiven() throws Exception {
+    String root = createRootKey();
     Reply created =
         server.send(
             "PUT",
             "/v1/tenants/acme",
             BodyPublishers.ofString(
-                "{\"limits\":{\"ids_per_second\":\"1000\",\"ids_per_day\":1000000,\"namespaces\":100}}"));
+                "{\"limits\":{\"ids_per_second\":\"1000\",\"ids_per_day\":1000000,\"namespaces\":100}}"),
+            "X-API-Key",
+            root);
     assertEquals(201, created.status(), created::toString);
     assertEquals(
         "{\"ids_per_second\":\"1000\",\"ids_per_day\":\"1000000\",\"namespaces\":100}",
-        server.get("/v1/tenants/acme").json().path("limits").toString());
-    assertEquals(2, server.get("/v1/tenants").json().path("tenants").size());
-    assertTrue(server.delete("/v1/tenants/acme").json().path("deleted").asBoolean());
+        server.get("/v1/tenants/acme", "X-API-Key", root).json().path("limits").toString());
+    assertEquals(2, server.get("/v1/tenants", "X-API-Key", root).json().path("tenants").size());
+    assertTrue(
+        server.delete("/v1/tenants/acme", "X-API-Key", root).json().path("deleted").asBoolean());
     assertProblem(
         server.send(
             "PUT",
             "/v1/tenants/acme",
-            BodyPublishers.ofString("{\"limits\":{\"ids_per_second\":0}}")),
+            BodyPublishers.ofString("{\"limits\":{\"ids_per_second\":0}}"),
+            "X-API-Key",
+            root),
         422,
         "request_invalid");
   }
 
   @Test
   void theAccessModeCanBeReadAndChanged() throws Exception {
-    assertEquals("off", server.get("/v1/access").json().path("mode").asText());
+    String root = createRootKey();
+    assertEquals("off", server.get("/v1/access", "X-API-Key", root).json().path("mode").asText());
     Reply changed =
-        server.send("PUT", "/v1/access", BodyPublishers.ofString("{\"mode\":\"report\"}"));
+        server.send(
+            "PUT",
+            "/v1/access",
+            BodyPublishers.ofString("{\"mode\":\"report\"}"),
+            "X-API-Key",
+            root);
     assertEquals("report", changed.json().path("mode").asText(), changed::toString);
-    assertEquals(12, server.get("/v1/access").json().at("/denials/0/times").asInt());
-    assertProblem(
-        server.send("PUT", "/v1/access", BodyPublishers.ofString("{}")), 422, "request_invalid");
-    assertProblem(
-        server.post("/v1/access/root-key", "{\"proof\":\"guessed\"}"), 401, "credentials_invalid");
+    ok(server.get("/v1/namespaces"));
     assertEquals(
-        201,
-        server
-            .post("/v1/access/root-key", "{\"proof\":\"%s\"}".formatted(FakeAccess.PROOF))
-            .status());
+        1, server.get("/v1/access", "X-API-Key", root).json().at("/denials/0/times").asInt());
+    assertProblem(
+        server.send("PUT", "/v1/access", BodyPublishers.ofString("{}"), "X-API-Key", root),
+        422,
+        "request_invalid");
+    assertProblem(
+        server.post("/v1/access/root-key", "{\"proof\":\"guessed\"}", "X-API-Key", root),
+        401,
+        "credentials_invalid");
   }
 
   @Test
   void aTenantsKeyWithAClusterWideRoleIsFlagged() throws Exception {
-    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
     String body = "{\"grants\":[{\"role\":\"cluster-auditor\"}]}";
     assertFalse(send("POST", "/v1/keys", "root", body).json().has("warnings"));
-    // The fake node stores it, as a version without the check did.
-    String id = send("POST", "/v1/keys?tenant=acme", "root", body).json().path("id").asText();
+    // Only an earlier release stores such a key.
+    server.node.keys.create("acme", ACME, NOTHING);
+    KeyText key = NamedKeys.key("acme");
+    KeyId id = key.id();
+    KeyRecord old =
+        new KeyRecord(
+            id,
+            ACME,
+            "",
+            grants(Role.CLUSTER_AUDITOR),
+            List.of(),
+            0,
+            key.hash(),
+            null,
+            0,
+            0,
+            "",
+            0,
+            0,
+            0,
+            IncarnationNumber.NONE);
+    server
+        .node
+        .member()
+        .log
+        .store()
+        .writeOnly(tables -> tables.table(KeyRecord.TABLE).put(id, old));
     Reply flagged = send("GET", "/v1/keys/" + id + "?tenant=acme", "root", "");
     assertTrue(
         flagged
@@ -311,11 +341,11 @@ final class AccessTest {
     List<Grant> list = new ArrayList<>(grants(Role.ADMIN, "orders*", "refunds").list());
     list.addAll(grants(Role.ISSUER, "orders-eu", "tickets").list());
     list.addAll(grants(Role.READER).list());
-    server.node.admission.make("shop", ACME, new Grants(list));
+    server.node.keys.create("shop", ACME, new Grants(list));
 
     assertEquals(
         """
-        {"principal":"key:shop","tenant":"acme","access":"enforce","root":false,"permissions":[\
+        {"principal":"key:shop000000000000","tenant":"acme","access":"enforce","root":false,"permissions":[\
         {"permission":"issue","namespaces":["orders*","refunds","tickets"]},\
         {"permission":"read","namespaces":["*"]},\
         {"permission":"manage","namespaces":["orders*","refunds"]}]}\
@@ -326,7 +356,8 @@ final class AccessTest {
 
   @Test
   void aRootKeyLearnsWhatItMayDoInAnotherTenant() throws Exception {
-    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
+    server.node.keys.create("acme", ACME, NOTHING);
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
 
     JsonNode caller = send("GET", "/v1/caller?tenant=acme", "root", "").json();
 

@@ -3,52 +3,27 @@ package io.tidemark.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.micronaut.context.ApplicationContext;
-import io.micronaut.web.router.Router;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Rules that apply to every route, including future ones. */
-final class AnyRouteTest {
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+final class AnyRouteTest extends SharedServer {
 
   /** A route that takes a body. */
   record Route(String method, String path) {}
 
   private static List<Route> withBody() {
-    try (ApplicationContext context =
-        ApplicationContext.builder().banner(false).deduceEnvironment(false).start()) {
-      List<Route> routed =
-          context
-              .getBean(Router.class)
-              .uriRoutes()
-              .filter(route -> !List.of("GET", "HEAD").contains(route.getHttpMethodName()))
-              .map(
-                  route ->
-                      new Route(
-                          route.getHttpMethodName(),
-                          route.getUriMatchTemplate().toPathString().replaceAll("\\{[^}]*}", "n2")))
-              .toList();
-      assertTrue(routed.size() > 10, routed::toString);
-      return Stream.concat(routed.stream(), Stream.of(new Route("POST", "/generate"))).toList();
-    }
+    List<Route> routes =
+        AccessTest.ROUTES.stream()
+            .filter(route -> !route.startsWith("GET "))
+            .map(route -> route.replaceAll("\\{[^}]*}", "n2").split(" ", 2))
+            .map(parts -> new Route(parts[0], parts[1]))
+            .toList();
+    assertTrue(routes.size() > 10, routes::toString);
+    return routes;
   }
 
   /** {@code curl -d} labels JSON as a form. */

@@ -3,23 +3,14 @@ package io.tidemark.http;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.http.RunningServer.Reply;
-import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-final class ClusterLimitsTest {
+final class ClusterLimitsTest extends SharedServer {
 
   private static final String PATH = "/v1/cluster/limits";
-
-  @AutoClose private final RunningServer server;
-
-  ClusterLimitsTest() throws IOException {
-    this.server = new RunningServer();
-  }
 
   private Reply patch(String body) throws Exception {
     return server.send(
@@ -32,12 +23,22 @@ final class ClusterLimitsTest {
 
   @Test
   void limitsAreShownWithTheirUseAndChangedSingly() throws Exception {
+    createNamespace("invoices", GAPLESS);
+    ok(server.post("/generate?namespace=invoices&ref=a", ""));
+    for (int i = 0; i < 2; i++) {
+      ok(server.put("/v1/transactions/t" + i, "{}"));
+    }
+    for (int i = 0; i < 3; i++) {
+      ok(server.post("/generate", "", "Idempotency-Key", "k" + i));
+    }
+    ok(patch("{\"documents\":10,\"transactions\":20,\"idempotency_records\":30}"));
     assertEquals(
         "{\"documents\":{\"used\":1,\"limit\":10},\"transactions\":{\"used\":2,\"limit\":20},"
             + "\"idempotency_records\":{\"used\":3,\"limit\":30}}",
         server.get(PATH).json().toString());
     assertEquals(200, patch("{\"documents\":5000000000,\"idempotency_records\":7}").status());
-    assertEquals(new LimitCommand.SetLimits(5_000_000_000L, 0, 7), server.node.limits.change);
+    assertEquals(
+        List.of("5000000000", "20", "7"), server.get(PATH).json().findValuesAsText("limit"));
     for (String invalid :
         List.of("{\"documents\":0}", "{\"transactions\":1000000000001}", "{\"refs\":5}")) {
       assertProblem(patch(invalid), 422, "request_invalid");

@@ -4,68 +4,113 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.command.Envelope;
 import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Compensations.Phase;
-import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
-import org.junit.jupiter.api.AutoClose;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class CompensationsTest {
+final class CompensationsTest extends SharedServer {
 
-  private static final String ONE = "/v1/compensations/" + FakeCompensations.ID;
+  private String root;
+  private String url;
 
-  @AutoClose private final RunningServer server;
-
-  CompensationsTest() throws IOException {
-    this.server = new RunningServer();
+  @BeforeEach
+  void allowDestination() throws Exception {
+    root = createRootKey();
+    url = createDestination(root);
   }
 
   @Test
   void compensationsAreGivenAtOpeningAndAddedLater() throws Exception {
+    createNamespace("invoices", GAPLESS);
     server.put(
         "/v1/transactions/t1",
         "{\"reserve\":[{\"namespace\":\"invoices\"}],\"compensations\":["
-            + "{\"url\":\"https://a.example/x\",\"body\":{\"sum\": 1.50, \"to\":[null, true]}},"
-            + "{\"url\":\"https://a.example/y\",\"body\":\"as it is\"},"
-            + "{\"url\":\"https://a.example/z\"}]}");
+            + "{\"url\":\""
+            + url
+            + "/x\",\"body\":{\"sum\": 1.50, \"to\":[null, true]}},"
+            + "{\"url\":\""
+            + url
+            + "/y\",\"body\":\"as it is\"},"
+            + "{\"url\":\""
+            + url
+            + "/z\"}]}");
     assertEquals(
         List.of(
-            new Compensation("https://a.example/x", "{\"sum\":1.50,\"to\":[null,true]}"),
-            new Compensation("https://a.example/y", "as it is"),
-            new Compensation("https://a.example/z", "{}")),
-        Objects.requireNonNull(server.node.transactions.opening).compensations());
+            new Compensation(url + "/x", "{\"sum\":1.50,\"to\":[null,true]}"),
+            new Compensation(url + "/y", "as it is"),
+            new Compensation(url + "/z", "{}")),
+        server
+            .node
+            .member()
+            .log
+            .submitted(TransactionCommand.Reserve.class)
+            .getLast()
+            .compensations());
     Reply added =
-        server.post(
-            "/v1/transactions/t1/compensations", "{\"url\":\"https://a.example/last?off=5%25\"}");
+        server.post("/v1/transactions/t1/compensations", "{\"url\":\"" + url + "/last?off=5%25\"}");
     assertEquals(201, added.status());
     assertEquals("registered", added.json().path("state").asText());
   }
 
   @Test
   void deadCompensationsAreListedRetriedAndDismissed() throws Exception {
-    Reply dead = server.get("/v1/compensations?state=dead");
-    assertEquals(Phase.DEAD, server.node.compensations.listed);
-    assertEquals("dead", dead.json().path("compensations").path(0).path("state").asText());
-    assertEquals(FakeCompensations.ID, dead.json().path("next_page_token").asText());
-    assertEquals("pending", server.post(ONE + "/retry", "").json().path("state").asText());
-    Reply dismissed = server.post(ONE + "/dismiss", "{\"reason\":\"by hand\"}");
+    for (String id : List.of("t1", "t2")) {
+      ok(
+          server.put(
+              "/v1/transactions/" + id, "{\"compensations\":[{\"url\":\"%s\"}]}".formatted(url)));
+      ok(server.post("/v1/transactions/" + id + "/void", ""));
+    }
+    String list = "/v1/compensations?state=dead";
+    Awaitility.await()
+        .atMost(Duration.ofSeconds(15))
+        .pollInterval(Duration.ofMillis(5))
+        .until(
+            () -> {
+              server.node.real().advance(Duration.ofHours(2));
+              return ok(server.get(list)).path("compensations").size() == 2;
+            });
+    JsonNode first = ok(server.get(list + "&limit=1"));
+    JsonNode second =
+        ok(server.get(list + "&page_token=" + first.path("next_page_token").asText()));
+    assertEquals("dead", first.at("/compensations/0/state").asText());
+    assertEquals(
+        "pending",
+        server
+            .post(pathOfFirst(first) + "/retry", "", "X-Request-Id", "r-1")
+            .json()
+            .path("state")
+            .asText());
+    Reply dismissed =
+        server.post(
+            pathOfFirst(second) + "/dismiss", "{\"reason\":\"by hand\"}", "X-Request-Id", "r-2");
     assertEquals("dismissed", dismissed.json().path("state").asText());
     assertEquals("by hand", dismissed.json().path("reason").asText());
+    assertTrue(
+        server.node.changes().stream()
+            .map(Envelope::requestId)
+            .toList()
+            .containsAll(List.of("r-1", "r-2")));
     assertProblem(server.get("/v1/compensations?state=lost"), 422, "request_invalid");
   }
 
   @Test
   void aDestinationSecretIsReturnedOnlyWhenItChanges() throws Exception {
-    Reply put = server.put("/v1/destinations/shop", "{\"url\":\"https://shop.example/undo\"}");
+
+    Reply put =
+        server.put(
+            "/v1/destinations/other", "{\"url\":\"%s-other\"}".formatted(url), "X-API-Key", root);
     assertEquals(201, put.status());
     assertTrue(put.json().path("secret").asText().startsWith("whsec_"));
-    assertTrue(server.get("/v1/destinations").body().indexOf("whsec_") < 0);
-    assertTrue(server.node.compensations.given.isEmpty());
+    assertTrue(server.get("/v1/destinations", "X-API-Key", root).body().indexOf("whsec_") < 0);
   }
 
   @ParameterizedTest
@@ -85,5 +130,9 @@ final class CompensationsTest {
         path.contains("destinations") ? server.put(path, body) : server.post(path, body);
     assertProblem(refused, 422, "request_invalid");
     assertEquals(field, refused.json().path("errors").path(0).path("field").asText());
+  }
+
+  private static String pathOfFirst(JsonNode page) {
+    return "/v1/compensations/" + page.at("/compensations/0/id").asText();
   }
 }

@@ -10,41 +10,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code If-Match} and {@code If-None-Match}. */
-final class ConditionalChangesTest {
+final class ConditionalChangesTest extends SharedServer {
 
   private static final String ORDERS = "/v1/namespaces/orders";
   private static final String SEQUENCE = "{\"kind\":\"sequence\"}";
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
+  private static final String CHANGED = "{\"kind\":\"sequence\",\"description\":\"new\"}";
 
   @Test
   void ifMatchChangesOnlyTheGivenGeneration() throws Exception {
     server.put(ORDERS, SEQUENCE);
     assertProblem(server.put(ORDERS, SEQUENCE, "If-Match", "\"7\""), 412, "precondition_failed");
-    Reply changed = server.put(ORDERS, SEQUENCE, "If-Match", "\"1\"");
+    Reply changed = server.put(ORDERS, CHANGED, "If-Match", "\"1\"");
     assertEquals(200, changed.status());
     assertEquals("\"2\"", changed.header("ETag"));
     assertProblem(server.delete(ORDERS, "If-Match", "\"1\""), 412, "precondition_failed");
@@ -62,7 +43,7 @@ final class ConditionalChangesTest {
       assertEquals("\"1\"", same.header("ETag"));
       assertFalse(same.header("X-Request-Id").isEmpty());
     }
-    server.put(ORDERS, SEQUENCE);
+    server.put(ORDERS, CHANGED);
     if (!known.equals("*")) {
       Reply changed = server.get(ORDERS, "If-None-Match", known);
       assertEquals(200, changed.status());
@@ -87,7 +68,7 @@ final class ConditionalChangesTest {
   @Test
   void ifMatchMayListGenerations() throws Exception {
     server.put(ORDERS, SEQUENCE);
-    assertEquals(200, server.put(ORDERS, SEQUENCE, "If-Match", "\"9\", \"1\" ,W/\"2\"").status());
+    assertEquals(200, server.put(ORDERS, CHANGED, "If-Match", "\"9\", \"1\" ,W/\"2\"").status());
     assertProblem(
         server.put(ORDERS, SEQUENCE, "If-Match", "\"9\", \"1\""), 412, "precondition_failed");
     assertEquals(

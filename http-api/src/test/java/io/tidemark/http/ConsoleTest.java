@@ -11,30 +11,22 @@ import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.node.service.request.Problem;
-import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-final class ConsoleTest {
+final class ConsoleTest extends SharedServer {
 
   private static final String HTML = "text/html,application/xml;q=0.9,*/*;q=0.8";
   private static final String LIT = "/console/assets/lib/lit-html/lit-html.js";
 
-  @AutoClose private final RunningServer server;
-
-  ConsoleTest() throws IOException {
-    this.server = new RunningServer();
-  }
-
   @Test
   void everyPageIsTheSameDocumentAndNeedsNeitherAKeyNorACluster() throws Exception {
-    server.node.admission.make("shop", TenantId.DEFAULT, Grants.NONE);
-    server.node.closed = Problem.unavailable(Problem.Code.DRAINING, "not serving");
+    server.node.keys.create("shop", TenantId.DEFAULT, Grants.NONE);
+    server.node.problem = Problem.unavailable(Problem.Code.DRAINING, "not serving");
     Reply page = server.get("/console");
     assertEquals(200, page.status());
     assertEquals("text/html; charset=utf-8", page.header("Content-Type"));
@@ -89,7 +81,7 @@ final class ConsoleTest {
     assertEquals(404, server.get("/", "Accept", "*/*").status());
     assertEquals(200, server.get("/logs", "Accept", HTML).status());
 
-    server.node.admission.make("shop", TenantId.DEFAULT, Grants.NONE);
+    server.node.keys.create("shop", TenantId.DEFAULT, Grants.NONE);
     Reply logs = server.get("/logs?status=5xx", "Accept", HTML);
     assertEquals(302, logs.status());
     assertEquals("/console/logs?status=5xx", logs.header("Location"));
@@ -113,7 +105,7 @@ final class ConsoleTest {
   @Test
   void withoutTheConsoleOnlyTheReferenceRemains() throws Exception {
     try (RunningServer plain = new RunningServer(null, CorsPolicy.NONE, new ConsoleConfig(false))) {
-      plain.node.admission.make("shop", TenantId.DEFAULT, Grants.NONE);
+      plain.node.keys.create("shop", TenantId.DEFAULT, Grants.NONE);
       for (String path : List.of("/", "/console", "/console/logs", LIT)) {
         assertEquals(404, plain.get(path, "Accept", HTML).status(), path);
       }

@@ -100,6 +100,7 @@ final class CrossOriginTest {
 
   @Test
   void aFileResponseHasCorsHeaders() throws Exception {
+    server.node.member().backups = _ -> new LargeBackup();
     Reply file = server.get("/v1/cluster/snapshot", "Origin", PAGE);
     assertEquals(200, file.status());
     assertEquals(PAGE, file.header("Access-Control-Allow-Origin"));

@@ -5,73 +5,94 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Documents.Document;
-import io.tidemark.node.service.Documents.Filter;
-import io.tidemark.node.service.Documents.Page;
-import io.tidemark.node.service.Documents.State;
-import io.tidemark.node.service.Gaps.Gap;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.InMemoryNode;
+import io.tidemark.node.log.ReplicatedLog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.LocalDate;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Listing, exporting and cancelling documents. */
-final class DocumentsTest {
+final class DocumentsTest extends SharedServer {
 
   private static final String LIST = "/v1/namespaces/invoices/documents";
   private static final String HEADER =
       "id,ref,transaction,series,period,date,state,issued_at,by\r\n";
-  private static final Problem NO_QUORUM =
-      Problem.unavailable(Problem.Code.NO_QUORUM, "no leader is known");
 
-  @AutoClose private final RunningServer server = new RunningServer();
-  private final FakeDocuments documents = server.node.documents;
-
-  DocumentsTest() throws IOException {}
-
-  private static Document document(String id, String ref) {
-    return FakeDocuments.document(id, OptionalLong.empty(), ref, State.ISSUED);
+  private static void issue(String query) throws Exception {
+    ok(server.post("/generate?namespace=invoices&" + query, ""));
   }
 
-  /** Returns one of a number of pages, of which every third is empty. */
-  private static Result<Page> page(int number, int pages) {
-    return Result.of(
-        new Page(
-            IntStream.range(0, number % 3 == 1 ? 0 : 1_000)
-                .mapToObj(i -> document(number + "-" + i, "r"))
-                .toList(),
-            Optional.of(Integer.toString(number + 1)).filter(_ -> number + 1 < pages)));
+  /** Issues the documents of three full pages. */
+  private static void issueThreePages() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      ok(
+          server.put(
+              "/v1/transactions/t" + i,
+              "{\"reserve\":[{\"namespace\":\"invoices\",\"count\":1000}]}"));
+      ok(server.post("/v1/transactions/t" + i + "/commit", ""));
+    }
+  }
+
+  /** Prepares an export that loses the quorum after its first page. */
+  private static void loseQuorumMidway() throws Exception {
+    issueThreePages();
+    InMemoryNode node = server.node.real();
+    node.member()
+        .log
+        .reads(
+            () -> {
+              node.loseQuorum();
+              return new ReplicatedLog.ReadPoint.Reached(new LogPosition(1, 1));
+            });
   }
 
   private Reply csv(String path) throws Exception {
     return server.get(path, "Accept", "text/csv");
   }
 
+  @BeforeEach
+  void createInvoices() throws Exception {
+    createNamespace(
+        "invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{seq:6}\"}");
+  }
+
   @Test
-  void aPageHasAllFieldsAndTheFiltersReachTheNode() throws Exception {
-    documents.pages = _ -> Result.of(new Page(List.of(document("007", "a")), Optional.of("1")));
-    Reply reply =
-        server.get(LIST + "?period=2026&series=B&state=cancelled&from=2026-01-01&to=2026-01-31");
+  void aPageHasAllFields() throws Exception {
+    issue("ref=a");
+    issue("ref=b");
+    JsonNode page = ok(server.get(LIST + "?limit=1"));
     assertEquals(
-        "{\"documents\":[{\"id\":\"007\",\"ref\":\"a\",\"transaction\":null,\"series\":null,"
+        "[{\"id\":\"000001\",\"ref\":\"a\",\"transaction\":null,\"series\":null,"
             + "\"period\":null,\"date\":\"2026-12-18\",\"state\":\"issued\","
-            + "\"issued_at\":\"2026-12-18T12:00:00Z\",\"by\":null}],\"next_page_token\":\"1\"}",
-        reply.json().toString());
-    assertEquals(200, server.get(LIST + "?period=&series=&state=&from=&to=").status());
+            + "\"issued_at\":\"2026-12-18T12:00:00Z\",\"by\":null}]",
+        page.path("documents").toString());
+    assertEquals(List.of("b"), refs("page_token=" + page.path("next_page_token").asText()));
+  }
+
+  @Test
+  void everyFilterApplies() throws Exception {
+    createNamespace(
+        "invoices",
+        "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{series}/{date:yyyy}/{seq}\",\"reset\":\"yearly\"}");
+    issue("ref=a&series=A");
+    issue("ref=b&series=B");
     assertEquals(
-        List.of(
-            new Filter(
-                "2026", "B", State.CANCELLED, LocalDate.of(2026, 1, 1), LocalDate.of(2026, 1, 31)),
-            Filter.ALL),
-        documents.filters);
+        List.of("b"), refs("period=2026&series=B&state=issued&from=2026-12-18&to=2026-12-18"));
+    assertEquals(List.of("a", "b"), refs("period=&series=&state=&from=&to="));
+    for (String filter :
+        List.of("period=2025", "state=cancelled", "from=2026-12-19", "to=2026-12-17")) {
+      assertEquals(List.of(), refs(filter), filter);
+    }
+  }
+
+  private static List<String> refs(String query) throws Exception {
+    return ok(server.get(LIST + "?" + query)).findValuesAsText("ref");
   }
 
   @Test
@@ -83,44 +104,44 @@ final class DocumentsTest {
     for (String query : List.of("limit=5", "page_token=1", "excel=1", "separator=x")) {
       assertEquals(422, csv(LIST + "?" + query).status(), query);
     }
-    assertEquals(List.of(), documents.filters);
   }
 
   @Test
   void anExportContainsAllPages() throws Exception {
-    documents.pages = number -> page(number, 30);
+    issueThreePages();
     Reply reply = csv(LIST);
     assertEquals("text/csv; charset=utf-8", reply.header("Content-Type"));
-    assertTrue(reply.body().startsWith(HEADER + "0-0,r,"));
+    assertTrue(reply.body().startsWith(HEADER + "000001,,t0,"));
     assertTrue(
-        reply.body().endsWith("\r\n29-999,r,,,,2026-12-18,issued,2026-12-18T12:00:00Z,\r\n"));
-    assertEquals(20_001, reply.body().lines().count());
+        reply.body().endsWith("\r\n003000,,t2,,,2026-12-18,issued,2026-12-18T12:00:00Z,\r\n"));
+    assertEquals(3_001, reply.body().lines().count());
   }
 
   @Test
   void anExportThatFailsMidwayNeverEndsLikeACompleteOne() throws Exception {
-    documents.pages = number -> number < 3 ? page(number, 30) : Result.failure(NO_QUORUM);
+    loseQuorumMidway();
     assertThrows(IOException.class, () -> csv(LIST));
+    server.node.reset();
+    createInvoices();
+    loseQuorumMidway();
     byte[] old =
         ("GET " + LIST + " HTTP/1.0\r\nHost: a\r\nAccept: text/csv\r\n\r\n")
             .getBytes(StandardCharsets.US_ASCII);
     assertThrows(IOException.class, () -> server.rawUntilClosed(old));
-    documents.pages = _ -> Result.failure(NO_QUORUM);
+
     assertProblem(csv(LIST), 503, "no_quorum");
   }
 
   @Test
   void bothReportsCanBeWrittenForExcel() throws Exception {
-    documents.pages =
-        _ -> Result.of(new Page(List.of(document("000001", "Größe")), Optional.empty()));
+    issue("ref=Gr%C3%B6%C3%9Fe");
     String export = csv(LIST + "?excel=true&separator=%3B").body();
     assertTrue(export.startsWith("\uFEFFid;ref;"), export);
     assertTrue(export.contains("\r\n\"=\"\"000001\"\"\";Größe;"), export);
-    server.node.transactions.gaps =
-        List.of(new Gap("07", "08", 2, 6, "external", "", FakeTransactions.TIME, "", ""));
+    ok(server.post("/v1/namespaces/invoices/raise", "{\"to\":4}"));
     String gaps = csv("/v1/namespaces/invoices/gaps?excel=true&separator=tab").body();
     assertTrue(gaps.startsWith("\uFEFFfirst\tlast\t"), gaps);
-    assertTrue(gaps.contains("\"=\"\"08\"\"\"\t2\texternal\t"), gaps);
+    assertTrue(gaps.contains("\"=\"\"000003\"\"\"\t2\traised\t"), gaps);
   }
 
   @Test
@@ -133,11 +154,16 @@ final class DocumentsTest {
       assertEquals("a/cancel/b+c d", reply.json().path("ref").asText());
     }
     assertProblem(server.post("/v1/namespaces/invoices/refs/x/cancel", ""), 404, "ref_not_found");
-    assertEquals(List.of("typo", "typo", ""), documents.reasons);
+    assertEquals(
+        List.of("typo", "typo"),
+        server.node.member().log.submitted(IdempotentCommand.CancelRef.class).stream()
+            .map(IdempotentCommand.CancelRef::reason)
+            .toList());
   }
 
   @Test
   void aRefMayEndLikeTheCancelRouteInANamespaceNamedRefs() throws Exception {
+    createNamespace("refs", GAPLESS);
     server.post("/generate", "{\"namespace\":\"refs\",\"ref\":\"a/cancel\"}");
     Reply reply = server.get("/v1/namespaces/refs/refs/a/cancel");
     assertEquals("a/cancel", reply.json().path("ref").asText(), reply::body);

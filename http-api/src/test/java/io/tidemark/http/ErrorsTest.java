@@ -23,9 +23,6 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,26 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Tests errors from Micronaut and Netty, and what all responses have in common. */
-final class ErrorsTest {
+final class ErrorsTest extends SharedServer {
 
   private static final int BODY_BYTES_MAX = 1 << 20;
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
 
   @ParameterizedTest
   @EnumSource(Problem.Code.class)
@@ -146,7 +126,7 @@ final class ErrorsTest {
         assertEquals("identity", reply.header("Accept-Encoding"));
       }
     }
-    assertTrue(server.node.issued.isEmpty() && server.node.changes.isEmpty());
+    assertTrue(server.node.issued.isEmpty() && server.node.changes().isEmpty());
     String chunks =
         server.raw(
             "%s %s HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: gzip, chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"
@@ -198,7 +178,7 @@ final class ErrorsTest {
       assertTrue(response.contains("\"code\":\"request_malformed\""), response);
       assertTrue(response.toLowerCase(Locale.ROOT).contains("connection: close"), response);
       assertEquals(response.indexOf("HTTP/1.1 "), response.lastIndexOf("HTTP/1.1 4"), response);
-      assertTrue(server.node.issued.isEmpty() && server.node.changes.isEmpty(), response);
+      assertTrue(server.node.issued.isEmpty() && server.node.changes().isEmpty(), response);
     }
   }
 
@@ -242,7 +222,7 @@ final class ErrorsTest {
     assertTrue(response.contains("application/problem+json"), response);
     assertTrue(response.contains("\"code\":\"request_malformed\""), response);
     assertTrue(response.contains("X-Request-Id: "), response);
-    assertTrue(server.node.issued.isEmpty() && server.node.changes.isEmpty());
+    assertTrue(server.node.issued.isEmpty() && server.node.changes().isEmpty());
   }
 
   /** It is a client error, and clients must not be able to flood a node's log. */

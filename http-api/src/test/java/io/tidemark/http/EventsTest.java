@@ -2,86 +2,104 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.nimbusds.jose.JWSObject;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.EventFilter;
+import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class EventsTest {
+final class EventsTest extends SharedServer {
 
-  @AutoClose private final RunningServer server;
+  /** The ID of the event before {@link #first}. */
+  private String start;
 
-  EventsTest() throws IOException {
-    this.server = new RunningServer();
+  private String first;
+  private String second;
+
+  private static String id(String event) throws IOException {
+    return ApiJson.MAPPER.readTree(event).path("id").asText();
   }
 
   private static String lines(String... lines) {
     return String.join("\n", lines) + "\n";
   }
 
+  @BeforeEach
+  void createEvents() throws Exception {
+    start = ok(server.get("/v1/events/checkpoint")).path("event").asText();
+    ok(server.put("/v1/namespaces/a", "{}", "X-Request-Id", "r+1"));
+    ok(server.put("/v1/namespaces/b", "{}"));
+    List<String> events = server.get("/v1/events?after=" + start).body().lines().toList();
+    assertEquals(2, events.size(), events::toString);
+    first = events.getFirst();
+    second = events.getLast();
+  }
+
   @Test
   void eventsAreLinesThatResumeAfterACursor() throws Exception {
-    String first = FakeEvents.FIRST.line();
-    String second = FakeEvents.SECOND.line();
-    assertEquals(lines(first, second), server.get("/v1/events").body());
-    assertEquals(lines(first), server.get("/v1/events?limit=1").body());
-    assertEquals(lines(second), server.get("/v1/events?after=c-1").body());
-    assertEquals("", server.get("/v1/events?after=c-2&wait=30s").body());
-    assertEquals(
-        lines("{\"forked\":{\"after\":\"x-9\",\"common\":\"c-1\"}}", second),
-        server.get("/v1/events?after=x-9").body());
+    assertTrue(server.get("/v1/events").body().endsWith(lines(first, second)));
+    assertEquals(lines(first), server.get("/v1/events?limit=1&after=" + start).body());
+    assertEquals(lines(second), server.get("/v1/events?wait=30s&after=" + id(first)).body());
+    assertEquals("", server.get("/v1/events?after=" + id(second)).body());
+    String foreign = "0" + id(first).substring(1);
+    String forked = server.get("/v1/events?after=" + foreign).body();
+    assertTrue(forked.startsWith("{\"forked\":{\"after\":\"%s\"}}".formatted(foreign)), forked);
+    assertTrue(forked.endsWith(lines(second)), forked);
   }
 
   @Test
   void aBrowserGetsAStreamAndResumesWithLastEventId() throws Exception {
     Reply stream =
         server.get(
-            "/v1/events?after=c-0",
-            "Accept",
-            "text/event-stream",
-            "Last-Event-ID",
-            FakeEvents.FIRST.id());
+            "/v1/events?after=" + start, "Accept", "text/event-stream", "Last-Event-ID", id(first));
     assertEquals(
-        "retry: 100\n\nid: c-2\ndata: " + FakeEvents.SECOND.line() + "\n\nid: c-2\n\n",
+        "retry: 100\n\nid: %1$s\ndata: %2$s\n\nid: %1$s\n\n".formatted(id(second), second),
         stream.body());
   }
 
   @Test
   void theNewestEventsArePagedByHeaders() throws Exception {
-    Reply first = server.get("/v1/events?order=newest");
-    assertEquals(lines(FakeEvents.SECOND.line()), first.body());
-    assertEquals("true", first.header("Tidemark-More"));
-    Reply second = server.get("/v1/events?order=newest&before=" + first.header("Last-Event-ID"));
-    assertEquals(lines(FakeEvents.FIRST.line()), second.body());
-    assertEquals("false", second.header("Tidemark-More"));
+    String path = "/v1/events?order=newest&action=namespace";
+    Reply newest = server.get(path + "&limit=1");
+    assertEquals(lines(second), newest.body());
+    assertEquals("true", newest.header("Tidemark-More"));
+    Reply rest = server.get(path + "&before=" + newest.header("Last-Event-ID"));
+    assertEquals(lines(first), rest.body());
+    assertEquals("false", rest.header("Tidemark-More"));
   }
 
   @Test
   void filtersApplyInBothOrders() throws Exception {
     for (String order : List.of("oldest", "newest")) {
-      server.get(
-          "/v1/events?action=key&object=a%2Bb&principal=key:a&request_id=r-1&from=2026-12-22T10:00%2B01:00&to=2026-12-23&order="
-              + order);
+      String path = "/v1/events?order=" + order + "&";
       assertEquals(
-          new EventFilter(
-              "key",
-              "a+b",
-              "key:a",
-              "r-1",
-              Instant.parse("2026-12-22T09:00:00Z"),
-              Instant.parse("2026-12-23T23:59:59.999Z")),
-          server.node.events.lastFilter);
-      server.get("/v1/events?action=&from=&before=&order=" + order);
-      assertEquals(EventFilter.ALL, server.node.events.lastFilter);
+          lines(first),
+          server
+              .get(
+                  path
+                      + "action=namespace&object=a&request_id=r%2B1&from=2026-12-18T13:00%2B01:00&to=2026-12-18")
+              .body());
+      for (String filter :
+          List.of(
+              "action=key",
+              "object=c",
+              "principal=key:a",
+              "request_id=r-2",
+              "from=2026-12-18T13:01%2B01:00",
+              "to=2026-12-17")) {
+        assertFalse(server.get(path + filter).body().contains(first), filter);
+      }
+      assertEquals(server.get(path).body(), server.get(path + "action=&from=&before=").body());
     }
   }
 
@@ -104,8 +122,9 @@ final class EventsTest {
   @Test
   void aCheckpointSignsTheLastEvent() throws Exception {
     Reply checkpoint = server.get("/v1/events/checkpoint");
-    assertEquals("c-2", checkpoint.json().path("event").asText());
-    assertEquals("eyJ.eyJ.sig", checkpoint.json().path("signature").asText());
+    assertEquals(id(second), checkpoint.json().path("event").asText());
+    String signature = checkpoint.json().path("signature").asText();
+    assertTrue(JWSObject.parse(signature).getPayload().toString().contains(id(second)));
   }
 
   @Test
@@ -116,10 +135,10 @@ final class EventsTest {
   @Test
   void responsesStateTheScopeThatTheyWereReadWith() throws Exception {
     TenantId beta = new TenantId("beta");
-    server.node.admission.make("root", TenantId.DEFAULT, Grants.ROOT);
-    server.node.admission.make("all", TenantId.DEFAULT, grants(new Grant(Role.CLUSTER_AUDITOR)));
-    server.node.admission.make("own", TenantId.DEFAULT, grants(new Grant(Role.AUDITOR)));
-    server.node.admission.make("beta", beta, grants(new Grant(Role.AUDITOR)));
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
+    server.node.keys.create("all", TenantId.DEFAULT, grants(new Grant(Role.CLUSTER_AUDITOR)));
+    server.node.keys.create("own", TenantId.DEFAULT, grants(new Grant(Role.AUDITOR)));
+    server.node.keys.create("beta", beta, grants(new Grant(Role.AUDITOR)));
     assertScope("cluster", "root", "");
     assertScope("cluster", "all", "");
     assertScope("tenant:default", "own", "");
@@ -130,7 +149,7 @@ final class EventsTest {
   @Test
   void aKeyLimitedToSomeNamespacesCannotReadEvents() throws Exception {
     Grant some = new Grant(Role.AUDITOR, List.of(new NamePattern("orders*")));
-    server.node.admission.make("some", TenantId.DEFAULT, grants(some));
+    server.node.keys.create("some", TenantId.DEFAULT, grants(some));
     assertProblem(server.get("/v1/events", "Authorization", "Bearer some"), 403, "not_allowed");
   }
 
@@ -147,8 +166,6 @@ final class EventsTest {
 
   @Test
   void aClientMayTagItsRequestsWithFrom() throws Exception {
-    assertEquals(
-        lines(FakeEvents.SECOND.line()), server.get("/v1/events?after=c-1&from=my-service").body());
-    assertEquals(EventFilter.ALL, server.node.events.lastFilter);
+    assertEquals(lines(second), server.get("/v1/events?from=my-service&after=" + id(first)).body());
   }
 }

@@ -11,34 +11,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.request.Problem;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class FormsTest {
+final class FormsTest extends SharedServer {
 
   private static final String ORDERS = "/v1/namespaces/orders";
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
 
   private static JsonNode stored(String rule) throws Exception {
     Reply reply = server.put(ORDERS, rule);

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.request.Problem;
@@ -28,34 +27,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class GenerateTest {
+final class GenerateTest extends SharedServer {
 
   private static final String UUID = "[0-9a-f-]{36}";
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"/generate", "/v1/generate"})
@@ -67,9 +46,7 @@ final class GenerateTest {
     assertEquals(Set.of("id"), names(reply.json()));
     assertTrue(reply.json().path("id").asText().matches(UUID));
     assertTrue(reply.json().path("id").isTextual());
-    assertEquals(
-        new IssueRequest(RequestContexts.ANYONE, new Source.OfNamespace(NamespaceName.DEFAULT), 1),
-        server.node.issued.peek());
+    assertIssued(new Source.OfNamespace(NamespaceName.DEFAULT), 1);
   }
 
   @ParameterizedTest
@@ -122,10 +99,7 @@ final class GenerateTest {
     server.put("/v1/namespaces/orders", "{\"kind\":\"sequence\"}");
     Reply reply = server.post("/generate", "{\"namespace\":\"orders\"}");
     assertEquals(200, reply.status());
-    assertEquals(
-        new IssueRequest(
-            RequestContexts.ANYONE, new Source.OfNamespace(new NamespaceName("orders")), 1),
-        server.node.issued.peek());
+    assertIssued(new Source.OfNamespace(new NamespaceName("orders")), 1);
   }
 
   @ParameterizedTest
@@ -145,9 +119,7 @@ final class GenerateTest {
     assertEquals(200, reply.status());
     assertEquals(Set.of("ids"), names(reply.json()), "ids whenever count is given, also for 1");
     assertEquals(1, reply.json().path("ids").size());
-    assertEquals(
-        new IssueRequest(RequestContexts.ANYONE, new Source.OfKind(kind), 1),
-        server.node.issued.peek());
+    assertIssued(new Source.OfKind(kind), 1);
   }
 
   @Test
@@ -392,10 +364,7 @@ final class GenerateTest {
       Reply reply = server.post("/generate" + query, body == null ? "" : body);
       assertEquals(200, reply.status(), reply.body());
       assertEquals(Set.of(field), names(reply.json()));
-      assertEquals(
-          new IssueRequest(
-              RequestContexts.ANYONE, new Source.OfNamespace(NamespaceName.DEFAULT), count),
-          server.node.issued.remove());
+      assertIssued(new Source.OfNamespace(NamespaceName.DEFAULT), count);
     }
   }
 
@@ -518,6 +487,12 @@ final class GenerateTest {
         answers.indexOf("first") >= 0 && answers.indexOf("first") < answers.indexOf("second"));
   }
 
+  private static void assertIssued(Source source, int count) {
+    IssueRequest request = server.node.issued.remove();
+    assertEquals(new IssueRequest(request.context(), source, count), request);
+    assertTrue(request.context().caller().isAnonymous());
+  }
+
   private static Set<String> names(JsonNode object) {
     Set<String> names = new TreeSet<>();
     object.fieldNames().forEachRemaining(names::add);
@@ -534,11 +509,11 @@ final class GenerateTest {
 
   @Test
   void aBatchThatIsOneRunTellsItsFirstAndLast() throws Exception {
-    server.node.runs = true;
-    Reply reply = server.post("/generate", "{\"count\":3}");
+    createNamespace("orders", "{\"kind\":\"sequence\"}");
+    Reply reply = server.post("/generate?namespace=orders", "{\"count\":3}");
     assertEquals(Set.of("ids", "first", "last"), names(reply.json()));
     assertEquals(reply.json().path("ids").get(0), reply.json().path("first"));
     assertEquals(reply.json().path("ids").get(2), reply.json().path("last"));
-    assertEquals(Set.of("id"), names(server.post("/generate", "{}").json()));
+    assertEquals(Set.of("id"), names(server.post("/generate?namespace=orders", "{}").json()));
   }
 }

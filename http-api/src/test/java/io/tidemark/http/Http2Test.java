@@ -22,32 +22,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests cleartext HTTP/2 on the HTTP/1.1 port. The client's first request triggers the upgrade. */
-final class Http2Test {
+final class Http2Test extends SharedServer {
 
   private static final int CALLS = 100;
 
-  private RunningServer server;
-  private HttpClient client;
+  @AutoClose
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
 
-  @BeforeEach
-  void start() throws Exception {
-    server = new RunningServer();
-    client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
-  }
-
-  @AfterEach
-  void stop() {
-    client.close();
-    server.close();
-  }
+  private int port = server.server.port();
 
   private HttpRequest request(String method, String path, String body, String accept) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.server.port() + path))
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
         .timeout(Duration.ofMillis(RunningServer.REQUEST_MILLIS_MAX))
         .header("Accept", accept)
         .method(method, BodyPublishers.ofString(body))
@@ -130,7 +120,7 @@ final class Http2Test {
   private int head(String path) throws Exception {
     HttpResponse<String> response =
         client.send(
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + server.server.port() + path))
+            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .timeout(Duration.ofMillis(RunningServer.REQUEST_MILLIS_MAX))
                 .HEAD()
                 .build(),
@@ -164,32 +154,37 @@ final class Http2Test {
 
   @Test
   void anIdleConnectionDoesNotDelayShutdown() throws Exception {
-    successfulBody("GET", "/version", "", "*/*");
-    long start = System.nanoTime();
-    server.server.stop(TimeUnit.MINUTES.toMillis(5));
-    // The client would keep the connection open for 30 s.
-    assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(15));
+    try (RunningServer own = new RunningServer()) {
+      port = own.server.port();
+      successfulBody("GET", "/version", "", "*/*");
+      long start = System.nanoTime();
+      own.server.stop(TimeUnit.MINUTES.toMillis(5));
+      // The client would keep the connection open for 30 s.
+      assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(15));
+    }
   }
 
   @Test
   void anInFlightRequestCompletesBeforeShutdown() throws Exception {
-    successfulBody("GET", "/version", "", "*/*");
-    CountDownLatch running = new CountDownLatch(1);
-    CountDownLatch release = new CountDownLatch(1);
-    server.node.waiting =
-        () -> {
-          running.countDown();
-          await(release);
-        };
-    CompletableFuture<HttpResponse<String>> response =
-        client.sendAsync(request("POST", "/generate", "{}", "*/*"), BodyHandlers.ofString());
-    await(running);
-    Thread stop =
-        Thread.ofVirtual().start(() -> server.server.stop(RunningServer.DRAIN_MILLIS_MAX));
-    assertFalse(stop.join(Duration.ofMillis(200)), "it waits for the request");
-    release.countDown();
-    successfulBody(response.get());
-    assertTrue(stop.join(Duration.ofMillis(RunningServer.REQUEST_MILLIS_MAX)));
+    try (RunningServer own = new RunningServer()) {
+      port = own.server.port();
+      successfulBody("GET", "/version", "", "*/*");
+      CountDownLatch running = new CountDownLatch(1);
+      CountDownLatch release = new CountDownLatch(1);
+      own.node.waiting =
+          () -> {
+            running.countDown();
+            await(release);
+          };
+      CompletableFuture<HttpResponse<String>> response =
+          client.sendAsync(request("POST", "/generate", "{}", "*/*"), BodyHandlers.ofString());
+      await(running);
+      Thread stop = Thread.ofVirtual().start(() -> own.server.stop(RunningServer.DRAIN_MILLIS_MAX));
+      assertFalse(stop.join(Duration.ofMillis(200)), "it waits for the request");
+      release.countDown();
+      successfulBody(response.get());
+      assertTrue(stop.join(Duration.ofMillis(RunningServer.REQUEST_MILLIS_MAX)));
+    }
   }
 
   private static byte[] ascii(String text) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.HostPort;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -68,6 +69,7 @@ final class HttpServerTest {
     assertEquals("close", reply.get().header("Connection"));
     assertTrue(stopped.get(RunningServer.DRAIN_MILLIS_MAX, TimeUnit.MILLISECONDS));
     server.client.close();
+    server.node.close();
   }
 
   @Test
@@ -90,6 +92,7 @@ final class HttpServerTest {
     await(interrupted);
     assertEquals(200, reply.get().status());
     server.client.close();
+    server.node.close();
   }
 
   @Test
@@ -102,14 +105,16 @@ final class HttpServerTest {
     assertTrue(System.nanoTime() - start < TimeUnit.MINUTES.toNanos(1));
     assertTrue(refusesConnections(port));
     server.client.close();
+    server.node.close();
   }
 
   private static HttpServer start(HostPort address) throws IOException {
-    return HttpServer.start(
-        RunningServer.content(
-            new FakeNode(), new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
-        address,
-        null);
+    try (InMemoryNode node = new InMemoryNode()) {
+      return HttpServer.start(
+          RunningServer.content(node, new PrometheusMeterRegistry(PrometheusConfig.DEFAULT)),
+          address,
+          null);
+    }
   }
 
   private static boolean refusesConnections(int port) throws Exception {

@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Text that is not UTF-8 is refused, because decoding it would make different texts equal. */
-final class InvalidTextTest {
+final class InvalidTextTest extends SharedServer {
 
   private static final List<String> ROUTES =
       List.of(
@@ -19,10 +17,6 @@ final class InvalidTextTest {
           "DELETE /v1/namespaces/invoices/refs/",
           "GET /v1/ids/",
           "GET /v1/namespaces?search=");
-
-  @AutoClose private final RunningServer server = new RunningServer();
-
-  InvalidTextTest() throws IOException {}
 
   /** Sends each character as one byte. */
   private String send(String line, String headers, String body) throws Exception {

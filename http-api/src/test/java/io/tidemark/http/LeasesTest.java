@@ -4,29 +4,28 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.http.RunningServer.Reply;
-import java.io.IOException;
-import org.junit.jupiter.api.AutoClose;
+import java.util.concurrent.FutureTask;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
-final class LeasesTest {
-
-  @AutoClose private final RunningServer server;
-
-  LeasesTest() throws IOException {
-    this.server = new RunningServer();
-  }
+final class LeasesTest extends SharedServer {
 
   @Test
   void aLeaseIsAcquiredReadAndReleased() throws Exception {
     assertProblem(server.get("/v1/leases/till"), 404, "lease_not_found");
     Reply held = server.put("/v1/leases/till", "{\"holder\":\"pod-7\",\"ttl\":\"30s\"}");
     assertEquals(200, held.status());
-    assertEquals("42", held.json().path("token").asText());
+    String token = held.json().path("token").textValue();
     assertEquals(30_000, held.json().path("ttl_remaining_millis").asLong());
     assertEquals("pod-7", server.get("/v1/leases/till").json().path("holder").asText());
-    assertProblem(server.get("/v1/leases/till?wait=5s&token=42"), 404, "lease_not_found");
+    FutureTask<Reply> watch =
+        new FutureTask<>(() -> server.get("/v1/leases/till?wait=15s&token=" + token));
+    int reads = server.node.member().log.readCount();
+    Thread.startVirtualThread(watch);
+    Awaitility.await().until(() -> server.node.member().log.readCount() > reads);
     assertProblem(server.delete("/v1/leases/till"), 422, "request_invalid");
-    assertEquals(200, server.delete("/v1/leases/till?token=42").status());
+    assertEquals(200, server.delete("/v1/leases/till?token=" + token).status());
+    assertProblem(watch.get(), 404, "lease_not_found");
     assertProblem(server.get("/v1/leases/till"), 404, "lease_not_found");
   }
 
@@ -49,9 +48,9 @@ final class LeasesTest {
   @Test
   void aGeneratorGetsAWorkerNumberAndATimestampRange() throws Exception {
     Reply claimed = server.put("/v1/worker-pools/orders/leases/pod-7", "{\"bits\":10}");
-    assertEquals(7, claimed.json().path("worker").asInt());
-    assertEquals("2026-12-21T10:00:00Z", claimed.json().path("not_before").asText());
-    assertEquals("2026-12-21T10:01:00Z", claimed.json().path("not_after").asText());
+    assertEquals(0, claimed.json().path("worker").asInt());
+    assertEquals("2026-12-18T12:00:00Z", claimed.json().path("not_before").asText());
+    assertEquals("2026-12-18T12:01:00Z", claimed.json().path("not_after").asText());
     assertProblem(
         server.put("/v1/worker-pools/orders/leases/pod-7", "{\"bits\":13}"),
         422,

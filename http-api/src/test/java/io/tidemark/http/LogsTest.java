@@ -6,17 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.io.IOException;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-final class LogsTest {
-
-  @AutoClose private final RunningServer server;
-
-  LogsTest() throws IOException {
-    this.server = new RunningServer();
-  }
+final class LogsTest extends SharedServer {
 
   @Test
   void aRequestIsFoundByItsId() throws Exception {

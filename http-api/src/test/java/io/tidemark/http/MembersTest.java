@@ -9,38 +9,16 @@ import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Action;
-import io.tidemark.node.service.ClusterMembership.Changed;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
-import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The routes that change the membership. */
-final class MembersTest {
+final class MembersTest extends SharedServer {
 
   private static final String MEMBERS = "/v1/cluster/members";
   private static final NodeName N4 = new NodeName("n4");
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
 
   @Test
   void everyChangeReturnsTheCurrentConfigurationIndex() throws Exception {
@@ -60,30 +38,29 @@ final class MembersTest {
             new MemberChange(Action.REPLACE, N4, new HostPort("h", 1), new NodeName("n5"), -1),
             new MemberChange(Action.ADD_LISTENER, N4, new HostPort("h", 1), null, -1),
             new MemberChange(Action.REMOVE, N4, null, null, -1)),
-        List.copyOf(server.node.memberChanges));
+        List.copyOf(server.node.member().memberChanges));
   }
 
   @Test
   void aChangeInProgressIsAccepted() throws Exception {
-    server.node.changed = new Changed(false, -1);
+    server.node.member().memberChangeResult =
+        MemberChange.Result.notDone(MemberChange.Verdict.RUNNING, "");
     Reply reply = server.post(MEMBERS + "/n4/promote", "");
     assertEquals(202, reply.status());
     assertEquals(
         "{\"name\":\"n4\",\"state\":\"in_progress\",\"configuration_index\":null}", reply.body());
   }
 
-  @Test
-  void aFailedOperationReturnsAProblem() throws Exception {
-    for (Code code :
-        List.of(
-            Code.MEMBER_UNFIT,
-            Code.MEMBER_NOT_READY,
-            Code.MEMBERSHIP_CONFLICT,
-            Code.QUORUM_AT_RISK)) {
-      server.node.problem = Problem.refused(code, "no");
-      assertProblem(
-          server.post(MEMBERS + "/n4/promote", "{}"), 409, code.name().toLowerCase(Locale.ROOT));
-    }
+  @ParameterizedTest
+  @CsvSource({
+    "UNFIT,member_unfit",
+    "NOT_YET,member_not_ready",
+    "CONFLICT,membership_conflict",
+    "QUORUM_AT_RISK,quorum_at_risk"
+  })
+  void aFailedOperationReturnsAProblem(MemberChange.Verdict verdict, String code) throws Exception {
+    server.node.member().memberChangeResult = MemberChange.Result.notDone(verdict, "no");
+    assertProblem(server.post(MEMBERS + "/n4/promote", "{}"), 409, code);
   }
 
   @Test
@@ -102,6 +79,6 @@ final class MembersTest {
     assertProblem(
         server.post(MEMBERS + "/n4/promote?configuration_index=x", "{}"), 422, "request_invalid");
     assertProblem(server.post(MEMBERS + "/n4/replace", "{}"), 422, "request_invalid");
-    assertTrue(server.node.memberChanges.isEmpty());
+    assertTrue(server.node.member().memberChanges.isEmpty());
   }
 }

@@ -8,54 +8,35 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.request.RequestContext;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class NamespacesTest {
+final class NamespacesTest extends SharedServer {
 
   private static final String ORDERS = "/v1/namespaces/orders";
   private static final String SEQUENCE = "{\"kind\":\"sequence\"}";
 
-  private static final NamespaceName NAME = new NamespaceName("orders");
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
+  private static final String NAME = "orders";
 
   @Test
   void createReturns201AndUpdateReturns200WithTheStoredRule() throws Exception {
+    server.node.member().peers.upToDate(FakePeers.N1, FakePeers.N2);
     Reply created = server.put(ORDERS, SEQUENCE);
     assertEquals(201, created.status(), created.body());
     assertEquals("\"1\"", created.header("ETag"));
@@ -68,9 +49,9 @@ final class NamespacesTest {
                  "range_size_min":"%d","range_size_max":"%d","template":null,
                  "reset":"none","zone":null,
                  "description":"","labels":{},"frozen":false,
-                 "changed_at":"2023-11-14T22:13:20Z",
+                 "changed_at":"2026-12-18T12:00:00Z",
                  "in_force_on":["n1","n2"],
-                 "still_holding":[{"node":"n3","until":"2027-01-15T08:00:00Z"}]}
+                 "still_holding":[{"node":"n3","until":"2026-12-18T12:01:00Z"}]}
                 """
                     .formatted(
                         SequenceRule.DEFAULT.rangeSizeMin(), SequenceRule.DEFAULT.rangeSizeMax()));
@@ -197,7 +178,7 @@ final class NamespacesTest {
     assertProblem(reply, 422, "rule_invalid");
     assertFaults(reply, field);
     assertTrue(reply.json().path("detail").asText().contains("orders"));
-    assertTrue(server.node.changes.isEmpty(), "the node was not called");
+    assertTrue(server.node.changes().isEmpty(), "the node was not called");
   }
 
   @ParameterizedTest
@@ -246,11 +227,8 @@ final class NamespacesTest {
 
   @Test
   void aFrozenFieldIsAConflictThatNamesTheField() throws Exception {
-    server.node.problem =
-        Problem.refused(
-            Problem.Code.RULE_FROZEN,
-            "step can't change",
-            List.of(new FieldFault("step", "can't change")));
+    createNamespace(NAME, "{\"kind\":\"sequence\",\"step\":2}");
+    ok(server.post("/generate?namespace=orders", ""));
     Reply reply = server.put(ORDERS, SEQUENCE);
     assertProblem(reply, 409, "rule_frozen");
     assertFaults(reply, "step");
@@ -258,13 +236,13 @@ final class NamespacesTest {
 
   @Test
   void getReturnsTheHighWaterMark() throws Exception {
-    server.put(ORDERS, SEQUENCE);
+    createNamespace(NAME, "{\"kind\":\"sequence\",\"start\":\"9007199254740993\"}");
     Reply reply = server.get(ORDERS);
     assertEquals(200, reply.status());
     assertEquals("\"1\"", reply.header("ETag"));
     assertEquals("orders", reply.json().path("name").asText());
     assertTrue(reply.json().path("high_water_mark").isTextual());
-    assertEquals(String.valueOf(FakeNode.MARK), reply.json().path("high_water_mark").asText());
+    assertEquals("9007199254740993", reply.json().path("high_water_mark").asText());
     Reply byDefault = server.get("/v1/namespaces/default");
     assertTrue(byDefault.json().path("high_water_mark").isNull());
     assertProblem(server.get("/v1/namespaces/nowhere"), 404, "namespace_not_found");
@@ -284,19 +262,13 @@ final class NamespacesTest {
 
   @Test
   void readsAreLinearizableByDefault() throws Exception {
-    server.get("/v1/namespaces/default");
-    server.get("/v1/namespaces/default?consistency=local");
-    server.get("/v1/namespaces/default?consistency=linearizable&other=ignored");
-    server.get("/v1/namespaces");
-    server.get("/v1/namespaces?consistency=local");
-    assertEquals(
-        List.of(
-            Consistency.LINEARIZABLE,
-            Consistency.LOCAL,
-            Consistency.LINEARIZABLE,
-            Consistency.LINEARIZABLE,
-            Consistency.LOCAL),
-        List.copyOf(server.node.reads));
+    ok(server.get("/v1/namespaces"));
+    server.node.real().loseQuorum();
+    for (String path : List.of("/v1/namespaces/default", "/v1/namespaces")) {
+      assertProblem(server.get(path), 503, "no_quorum");
+      assertProblem(server.get(path + "?consistency=linearizable&other=ignored"), 503, "no_quorum");
+      ok(server.get(path + "?consistency=local"));
+    }
   }
 
   @ParameterizedTest
@@ -316,7 +288,6 @@ final class NamespacesTest {
     Reply reply = server.get("/v1/namespaces?" + query);
     assertProblem(reply, 422, "request_invalid");
     assertFaults(reply, field);
-    assertTrue(server.node.reads.isEmpty());
   }
 
   @Test
@@ -341,6 +312,7 @@ final class NamespacesTest {
 
   @Test
   void deleteReportsNodesThatStillUseTheRule() throws Exception {
+    server.node.member().peers.upToDate(FakePeers.N1, FakePeers.N2);
     server.put(ORDERS, SEQUENCE);
     Reply reply = server.delete(ORDERS);
     assertEquals(200, reply.status(), reply.body());
@@ -348,13 +320,14 @@ final class NamespacesTest {
     assertTrue(reply.json().path("deleted").asBoolean());
     assertEquals("[\"n1\",\"n2\"]", reply.json().path("in_force_on").toString());
     assertEquals(
-        "[{\"node\":\"n3\",\"until\":\"2027-01-15T08:00:00Z\"}]",
+        "[{\"node\":\"n3\",\"until\":\"2026-12-18T12:01:00Z\"}]",
         reply.json().path("still_holding").toString());
     assertProblem(server.delete(ORDERS), 404, "namespace_not_found");
   }
 
   @Test
   void raisingMovesTheMark() throws Exception {
+    createNamespace(NAME, SEQUENCE);
     Reply reply = server.post(ORDERS + "/raise", "{\"to\":\"5000\"}");
     assertEquals(200, reply.status(), reply.body());
     assertEquals("{\"name\":\"orders\",\"from\":\"1\",\"to\":\"5000\"}", reply.body());
@@ -365,7 +338,7 @@ final class NamespacesTest {
             .json()
             .path("to")
             .asText());
-    server.node.problem = Problem.refused(Problem.Code.MARK_NOT_RAISED, "it stands at 7000");
+
     assertProblem(server.post(ORDERS + "/raise", "{\"to\":5000}"), 409, "mark_not_raised");
   }
 
@@ -376,27 +349,30 @@ final class NamespacesTest {
     Reply reply = server.post(ORDERS + "/raise", body);
     assertProblem(reply, 422, "request_invalid");
     assertFaults(reply, "to");
-    assertTrue(server.node.changes.isEmpty());
+    assertTrue(server.node.changes().isEmpty());
   }
 
   @Test
   void changesCarryTheRequestIdAndTheTenant() throws Exception {
-    server.put(ORDERS, "{}", "X-Request-Id", "change-1");
-    server.post(ORDERS + "/raise", "{\"to\":1}", "X-Request-Id", "change-2");
+    server.put(ORDERS, SEQUENCE, "X-Request-Id", "change-1");
+    server.post(ORDERS + "/raise", "{\"to\":5}", "X-Request-Id", "change-2");
     server.delete(ORDERS, "X-Request-Id", "change-3");
     assertEquals(
         List.of(
             new RequestContext(TenantId.DEFAULT, "", "change-1"),
             new RequestContext(TenantId.DEFAULT, "", "change-2"),
             new RequestContext(TenantId.DEFAULT, "", "change-3")),
-        List.copyOf(server.node.changes));
+        server.node.changes().stream()
+            .map(
+                change ->
+                    new RequestContext(change.tenant(), change.principal(), change.requestId()))
+            .toList());
   }
 
   @Test
   void everyRouteReportsTheNodesFailure() throws Exception {
-    server.node.problem =
-        new Problem(
-            Problem.Code.NO_QUORUM, "no leader", Problem.Effect.REFUSED, true, 3, List.of());
+    createNamespace(NAME, SEQUENCE);
+    server.node.real().loseQuorum();
     Map<String, Reply> replies =
         Map.of(
             "put", server.put(ORDERS, SEQUENCE),
@@ -408,7 +384,7 @@ final class NamespacesTest {
     replies.forEach(
         (_, reply) -> {
           assertProblem(reply, 503, "no_quorum");
-          assertEquals("3", reply.header("Retry-After"));
+          assertEquals("1", reply.header("Retry-After"));
           assertTrue(reply.json().path("retryable").asBoolean());
         });
   }
@@ -417,7 +393,7 @@ final class NamespacesTest {
   void onlyJsonResponsesAreOffered() throws Exception {
     assertProblem(server.get(ORDERS, "Accept", "text/plain"), 406, "not_acceptable");
     assertProblem(server.put(ORDERS, "{}", "Accept", "text/plain"), 406, "not_acceptable");
-    assertTrue(server.node.changes.isEmpty());
+    assertTrue(server.node.changes().isEmpty());
   }
 
   @Test
@@ -455,21 +431,26 @@ final class NamespacesTest {
 
   @Test
   void previewTakesASeriesAndADateWithoutARule() throws Exception {
+    createNamespace(
+        NAME,
+        "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{series}/{date:yyyyMM}/{seq}\",\"reset\":\"monthly\",\"late\":\"30d\"}");
     Reply reply = server.post(ORDERS + "/preview?series=a&date=2026-11-30", "");
-    assertEquals("its own", reply.json().path("examples").path(0).asText(), reply.body());
+    assertEquals("a/202611/1", reply.json().path("examples").path(0).asText(), reply.body());
     assertProblem(server.post(ORDERS + "/preview?date=today", ""), 422, "request_invalid");
   }
 
   @Test
   void previewUsesTheStoredRuleOrTheOneInTheBody() throws Exception {
-    Reply own = server.post(ORDERS + "/preview", "");
-    assertEquals(
-        "{\"name\":\"orders\",\"period\":\"2026\",\"examples\":[\"its own\"],"
-            + "\"warnings\":[\"a warning\"]}",
-        own.body());
+    createNamespace(
+        NAME, "{\"kind\":\"sequence\",\"template\":\"{date:yyyy}-{seq}\",\"reset\":\"yearly\"}");
+    JsonNode own = ok(server.post(ORDERS + "/preview", ""));
+    assertEquals("orders", own.path("name").asText());
+    assertEquals("2026", own.path("period").asText());
+    assertEquals("2026-1", own.at("/examples/0").asText());
+    assertTrue(own.path("warnings").isArray());
     Reply given =
         server.post(ORDERS + "/preview", "{\"kind\":\"sequence\",\"template\":\"A-{seq}\"}");
-    assertEquals("A-{seq}", given.json().path("examples").get(0).asText(), given.body());
+    assertEquals("A-1", given.json().path("examples").get(0).asText(), given.body());
     assertProblem(
         server.post(ORDERS + "/preview", "{\"kind\":\"sequence\",\"template\":\"A\"}"),
         422,
@@ -520,10 +501,29 @@ final class NamespacesTest {
 
   @Test
   void aRuleWithoutAKindDoesNotOverwriteAConcurrentlyCreatedSequence() throws Exception {
-    server.node.beforePut.add(
-        () -> server.node.store(NAME, NamespaceRule.of(SequenceRule.DEFAULT)));
+    overtake(1, SequenceRule.DEFAULT);
     assertFaults(server.put(ORDERS, "{}"), "kind");
     assertEquals(Kind.SEQUENCE, server.node.rule(NAME).kind());
+  }
+
+  /** Lets another client store a rule just before each of the next changes. */
+  private static void overtake(int changes, SequenceRule rule) {
+    AtomicInteger left = new AtomicInteger(changes);
+    server.node.member().beforeCommand =
+        command -> {
+          if (command instanceof NamespaceCommand.PutNamespace
+              && left.getAndDecrement() > 0) { // Storing an equal rule would change nothing.
+            NamespaceRule plain = NamespaceRule.of(rule);
+            server.node.put(
+                NAME,
+                new NamespaceRule(
+                    plain.kind(),
+                    rule,
+                    "",
+                    new TreeMap<>(Map.of("left", left.toString())),
+                    plain.form()));
+          }
+        };
   }
 
   private static Reply patch(String patch, String... headers) throws Exception {
@@ -601,16 +601,13 @@ final class NamespacesTest {
     Reply refused = patch(patch);
     assertProblem(refused, 422, "rule_invalid");
     assertFaults(refused, field);
-    assertEquals(1, server.node.changes.size(), "the node was not called");
+    assertEquals(1, server.node.changes().size(), "the node was not called");
   }
 
   @Test
   void aPatchIsReappliedAfterConcurrentChanges() throws Exception {
     server.put(ORDERS, SEQUENCE);
-    server.node.beforePut.add(
-        () ->
-            server.node.store(
-                NAME, NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 777, 100, 200))));
+    overtake(1, new SequenceRule(SequenceMode.RANGE, 1, 1, 777, 100, 200));
     JsonNode changed = patch("{\"description\":\"mine\"}").json();
     assertEquals("777", changed.path("max").asText(), changed.toString());
     assertEquals("mine", changed.path("description").asText());
@@ -620,10 +617,7 @@ final class NamespacesTest {
   @Test
   void aPatchFailsAfterRepeatedConflicts() throws Exception {
     server.put(ORDERS, SEQUENCE);
-    for (int i = 0; i < 100; i++) {
-      server.node.beforePut.add(
-          () -> server.node.store(NAME, NamespaceRule.of(SequenceRule.DEFAULT)));
-    }
+    overtake(100, SequenceRule.DEFAULT);
     assertProblem(patch("{\"description\":\"mine\"}"), 412, "precondition_failed");
   }
 
@@ -631,8 +625,7 @@ final class NamespacesTest {
   void aPatchHonoursPreconditionsAndRequiresAnExistingNamespace() throws Exception {
     assertProblem(patch("{\"description\":\"x\"}"), 404, "namespace_not_found");
     server.put(ORDERS, SEQUENCE);
-    server.node.beforePut.add(
-        () -> server.node.store(NAME, NamespaceRule.of(SequenceRule.DEFAULT)));
+    overtake(1, SequenceRule.DEFAULT);
     Reply overtaken = patch("{\"description\":\"x\"}", "If-Match", "\"1\"");
     assertProblem(overtaken, 412, "precondition_failed");
     assertEquals("", server.node.rule(NAME).description());
@@ -643,11 +636,16 @@ final class NamespacesTest {
 
   @Test
   void neverIssuedIsOnlyForSequences() throws Exception {
+    server.node.restore(1_000);
     assertEquals(201, server.put(ORDERS, SEQUENCE).status());
-    assertTrue(server.node.vouched.isEmpty());
+
     assertEquals(200, patch("{\"never_issued\":true}").status());
     assertEquals(200, server.put(ORDERS, "{\"kind\":\"sequence\",\"never_issued\":true}").status());
-    assertEquals(List.of(NAME, NAME), List.copyOf(server.node.vouched));
+    assertEquals(
+        List.of(false, true, true),
+        server.node.member().log.submitted(NamespaceCommand.PutNamespace.class).stream()
+            .map(NamespaceCommand.PutNamespace::neverIssued)
+            .toList());
     assertFaults(
         server.put("/v1/namespaces/a", "{\"kind\":\"ulid\",\"never_issued\":true}"),
         "never_issued");

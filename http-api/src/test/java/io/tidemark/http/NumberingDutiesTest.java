@@ -11,35 +11,15 @@ import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.Problem;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules with quarters, fiscal years and late documents. */
-class NumberingDutiesTest {
+class NumberingDutiesTest extends SharedServer {
 
   private static final String INVOICES = "/v1/namespaces/invoices";
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
 
   @Test
   void aFiscalYearRoundTrips() throws Exception {
@@ -66,7 +46,7 @@ class NumberingDutiesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"2026-11-30", "2026-11-30T15"})
+  @ValueSource(strings = {"2026-12-17", "2026-12-17T15"})
   void aDateIsPassedOnWithTheRequest(String date) throws Exception {
     String rule =
         "{\"kind\":\"sequence\",\"template\":\"{date:yyyyMM}-{seq}\",\"reset\":\"monthly\"}";

@@ -14,6 +14,8 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.http.api.id.DecodedId;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.Zones;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
@@ -36,14 +38,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class ObservationTest {
+final class ObservationTest extends SharedServer {
 
   private static final Reading SEQUENCE =
       new Reading.Value(
@@ -68,73 +67,55 @@ final class ObservationTest {
           Optional.empty(),
           Optional.of("user"));
 
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
-
   @Test
   void anUnambiguousIdIsDecodedIntoFields() throws Exception {
-    server.node.readings = List.of(SEQUENCE);
+    createNamespace(
+        "orders",
+        "{\"kind\":\"sequence\",\"start\":\"9007199254740001\",\"range_size_min\":1000,\"range_size_max\":1000}");
+    ok(server.post("/generate?namespace=orders&count=1000", ""));
     String expected =
         """
-        {"id":"9007199254740993","ambiguous":false,"kind":"sequence","incarnation":12,
+        {"id":"9007199254740993","ambiguous":false,"kind":"sequence","incarnation":1,
          "value":"9007199254740993",
          "range":{"first":"9007199254740001","end":"9007199254741001","step":"1"},
-         "reserved_at":"2026-11-22T10:00:00Z","node":"n2"}
+         "reserved_at":"2026-12-18T12:00:00Z","node":"n1"}
         """;
-    assertJson(expected, server.get("/v1/ids/9007199254740993?namespace=default"));
+    assertJson(expected, server.get("/v1/ids/9007199254740993?namespace=orders"));
     assertJson(
         expected,
-        server.post("/v1/ids/decode", "{\"id\":\"9007199254740993\",\"namespace\":\"default\"}"));
+        server.post("/v1/ids/decode", "{\"id\":\"9007199254740993\",\"namespace\":\"orders\"}"));
   }
 
   @Test
   void aDecodedTypeidIncludesItsPrefix() throws Exception {
-    server.node.readings = List.of(TYPEID);
-    assertJson(
+    assertRendered(
         """
         {"id":"user_01kb","ambiguous":false,"kind":"typeid","prefix":"user",
          "time":"2026-11-22T10:00:00.123Z","incarnation":12,"counter":77}
         """,
-        server.get("/v1/ids/user_01kb"));
+        DecodedId.of("user_01kb", List.of(TYPEID)));
   }
 
   @Test
   void theResponseStatesHowTheTextWasInterpreted() throws Exception {
-    server.node.readings = List.of(TYPEID.of("USER_01KB", "user_01kb"));
-    assertJson(
+    assertRendered(
         """
         {"id":"USER_01KB","ambiguous":false,"kind":"typeid","read_as":"user_01kb","prefix":"user",
          "time":"2026-11-22T10:00:00.123Z","incarnation":12,"counter":77}
         """,
-        server.get("/v1/ids/USER_01KB"));
-    server.node.readings = List.of(SNOWFLAKE.of("1.0", "1"), SNOWFLAKE.of("1", "1"));
-    assertJson(
+        DecodedId.of("USER_01KB", List.of(TYPEID.of("USER_01KB", "user_01kb"))));
+    assertRendered(
         """
         {"id":"1.0","ambiguous":true,"candidates":[
           {"kind":"snowflake","read_as":"1","time":"2026-11-22T10:00:00.123Z","worker":5,"counter":77},
           {"kind":"snowflake","time":"2026-11-22T10:00:00.123Z","worker":5,"counter":77}]}
         """,
-        server.get("/v1/ids/1.0"));
+        DecodedId.of("1.0", List.of(SNOWFLAKE.of("1.0", "1"), SNOWFLAKE.of("1", "1"))));
   }
 
   @Test
   void anAmbiguousIdHasCandidates() throws Exception {
-    server.node.readings = List.of(SNOWFLAKE, SEQUENCE);
-    assertJson(
+    assertRendered(
         """
         {"id":"9007199254740993","ambiguous":true,"candidates":[
           {"kind":"snowflake","time":"2026-11-22T10:00:00.123Z","worker":5,"counter":77},
@@ -142,14 +123,14 @@ final class ObservationTest {
            "range":{"first":"9007199254740001","end":"9007199254741001","step":"1"},
            "reserved_at":"2026-11-22T10:00:00Z","node":"n2"}]}
         """,
-        server.get("/v1/ids/9007199254740993"));
+        DecodedId.of("9007199254740993", List.of(SNOWFLAKE, SEQUENCE)));
   }
 
   @Test
   void textThatIsNotAnIdIsRejected() throws Exception {
-    server.node.problem = Problem.refused(Problem.Code.ID_INVALID, "'x' is no ID");
+
     assertProblem(server.get("/v1/ids/x"), 422, "id_invalid");
-    server.node.reset();
+
     assertProblem(server.get("/v1/ids/" + "1".repeat(257)), 422, "id_invalid");
     assertProblem(server.get("/v1/ids/1?namespace=none"), 404, "namespace_not_found");
   }
@@ -344,6 +325,12 @@ final class ObservationTest {
         server.get("/version"));
   }
 
+  private static void assertRendered(String expected, DecodedId decoded) throws Exception {
+    JsonMapper json = new JsonMapper();
+    assertEquals(
+        json.readTree(expected), json.readTree(ApiJson.MAPPER.writeValueAsString(decoded)));
+  }
+
   private static void assertJson(String expected, Reply reply) throws Exception {
     assertEquals("application/json", reply.header("Content-Type"), reply.body());
     assertEquals(new JsonMapper().readTree(expected), reply.json());
@@ -367,7 +354,7 @@ final class ObservationTest {
 
   @Test
   void findingsAreServedByANodeThatIsNotReady() throws Exception {
-    server.node.closed = Problem.unavailable(Problem.Code.NOT_READY, "it is registering");
+    server.node.problem = Problem.unavailable(Problem.Code.NOT_READY, "it is registering");
 
     JsonNode worst = server.get("/v1/cluster/findings").json().at("/findings/0");
 
@@ -377,6 +364,7 @@ final class ObservationTest {
 
   @Test
   void encryptionIsCheckedOnlyInAnEncryptedClusterWithAQuorum() throws Exception {
+    OperationsTest.encrypt();
     NodeName self = new NodeName("n1");
     MemberStatus leader =
         new MemberStatus(

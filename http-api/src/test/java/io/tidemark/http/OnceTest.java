@@ -8,26 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.service.Idempotency;
 import java.net.http.HttpRequest.BodyPublishers;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A request that has a name can be made again, and a document has one number. */
-final class OnceTest {
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
+final class OnceTest extends SharedServer {
 
   @Test
   void theSameKeyGetsTheSameIdAndSaysSo() throws Exception {
@@ -38,7 +24,7 @@ final class OnceTest {
     assertEquals(200, first.status(), first::toString);
     assertEquals("", first.header("Idempotent-Replayed"));
     assertEquals("true", again.header("Idempotent-Replayed"));
-    assertEquals("2026-12-19T12:00:00Z", again.header("Idempotency-Expires"));
+    assertEquals("2026-12-19T12:00:01Z", again.header("Idempotency-Expires"));
     assertEquals(first.body(), again.body());
     assertNotEquals(first.body(), other.body());
     assertNotEquals(first.body(), server.post("/generate", "").body());
@@ -56,6 +42,7 @@ final class OnceTest {
 
   @Test
   void aDocumentHasOneNumberThatIsFoundByItsName() throws Exception {
+    createNamespace("invoices", GAPLESS);
     Reply first = server.post("/generate", "{\"namespace\":\"invoices\",\"ref\":\"a/b+c d\"}");
     Reply again =
         server.post("/generate?namespace=invoices&ref=a%2Fb%2Bc%20d", "", "Idempotency-Key", "k");

@@ -20,12 +20,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests the document itself. {@link Contract} checks the server against it. */
-final class OpenApiTest {
+final class OpenApiTest extends SharedServer {
 
   /** The OpenAPI 3.1 schema, including its JSON Schema dialect. */
   private static final String OFFICIAL = "https://spec.openapis.org/oas/3.1/schema-base/2022-10-07";
@@ -33,18 +31,6 @@ final class OpenApiTest {
   /** Keywords that make generated clients fail on a response from a later release. */
   private static final Set<String> BRITTLE =
       Set.of("enum", "const", "minimum", "maximum", "maxLength", "maxItems", "pattern");
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   @Test
   void theDocumentIsValid() {
@@ -153,13 +139,14 @@ final class OpenApiTest {
 
   @Test
   void pageLimitsMatchTheServer() throws Exception {
+    createNamespace("invoices", GAPLESS);
     int limited = 0;
     for (var path : Contract.DOCUMENT.path("paths").properties()) {
       for (JsonNode parameter : path.getValue().at("/get/parameters")) {
         if (parameter.path("name").asText().equals("limit")) {
           limited++;
           int max = parameter.at("/schema/maximum").asInt();
-          String target = path.getKey().replaceAll("\\{\\w+}", "default") + "?limit=";
+          String target = path.getKey().replaceAll("\\{\\w+}", "invoices") + "?limit=";
           assertEquals(200, server.get(target + max).status(), target);
           assertProblem(server.get(target + (max + 1)), 422, "request_invalid");
         }

@@ -1,37 +1,19 @@
 package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.node.service.Decoding.Reading;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An ID in a path is read verbatim, whatever characters it has. */
-final class PathIdsTest {
+final class PathIdsTest extends SharedServer {
 
   /** The characters besides letters and digits that RFC 3986 allows unescaped in a path. */
   private static final String LEGAL = "-._~!$&'()*+,;=:@/";
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-    server.node.readings = List.of(new Reading.Random(Kind.NANOID));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"A%s1", "A%s", "%sA", "%s", "A%1$s%1$sB"})
@@ -67,7 +49,9 @@ final class PathIdsTest {
 
   private static void assertRead(String id, String path) throws Exception {
     RunningServer.Reply reply = server.get("/v1/ids/" + path + "?namespace=default");
-    assertEquals(200, reply.status(), () -> path + ": " + reply.body());
-    assertEquals(id, reply.json().path("id").asText());
+    assertProblem(reply, 422, "id_invalid");
+    assertTrue(
+        reply.json().path("detail").asText().startsWith("'%s' is not an ID of".formatted(id)),
+        () -> path + ": " + reply.body());
   }
 }

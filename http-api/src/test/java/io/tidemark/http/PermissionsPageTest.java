@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * Checks the roles that {@code docs/reference/permissions.md} lists for each route. Run it with
  * {@code -Dgolden.write=true} to regenerate the table.
  */
-final class PermissionsPageTest {
+final class PermissionsPageTest extends SharedServer {
 
   private static final Path PAGE = Path.of("../docs/reference/permissions.md");
   private static final boolean WRITE = Boolean.getBoolean("golden.write");
@@ -40,19 +40,17 @@ final class PermissionsPageTest {
     List<String> rows = new ArrayList<>();
     rows.add("| call | no key | " + String.join(" | ", ROLES.stream().map(Role::word).toList()));
     rows.add("| ---" + " | :-:".repeat(ROLES.size() + 1));
-    try (RunningServer server = new RunningServer()) {
+    for (Role role : ROLES) {
+      Grants grants = new Grants(List.of(new Grant(role)));
+      server.node.keys.create(role.word(), TenantId.DEFAULT, grants);
+    }
+    for (String route : AccessTest.ROUTES) {
+      StringBuilder row = new StringBuilder("| `%s` | ".formatted(route.replace("{+", "{")));
+      row.append(mark(route, "none"));
       for (Role role : ROLES) {
-        Grants grants = new Grants(List.of(new Grant(role)));
-        server.node.admission.make(role.word(), TenantId.DEFAULT, grants);
+        row.append(" | ").append(mark(route, role.word()));
       }
-      for (String route : AccessTest.routes()) {
-        StringBuilder row = new StringBuilder("| `%s` | ".formatted(route.replace("{+", "{")));
-        row.append(mark(server, route, "none"));
-        for (Role role : ROLES) {
-          row.append(" | ").append(mark(server, route, role.word()));
-        }
-        rows.add(row.toString());
-      }
+      rows.add(row.toString());
     }
     String table = String.join(" |\n", rows) + " |\n";
     String page = Files.readString(PAGE);
@@ -64,7 +62,7 @@ final class PermissionsPageTest {
   }
 
   /** Returns the table cell for whether a request with this key is allowed. */
-  private static String mark(RunningServer server, String route, String key) throws Exception {
+  private static String mark(String route, String key) throws Exception {
     String path = route.substring(route.indexOf(' ') + 1).replaceAll("\\{[^}]*}", "x1");
     String method = route.substring(0, route.indexOf(' '));
     Reply reply =

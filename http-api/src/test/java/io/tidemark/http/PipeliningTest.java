@@ -19,35 +19,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many requests on one connection, before the first is answered; and requests in pieces. */
-final class PipeliningTest {
+final class PipeliningTest extends SharedServer {
 
   private static final Pattern ANSWER =
       Pattern.compile("HTTP/1\\.1 (\\d+) [^\r]*\r\n(?s:.*?)X-Request-Id: ([^\r]*)\r\n");
-
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  @AfterEach
-  void reset() {
-    server.node.reset();
-  }
 
   @Test
   void answersComeInTheOrderOfTheirRequestsWhoeverAnswersThem() throws Exception {

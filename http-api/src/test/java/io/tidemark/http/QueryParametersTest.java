@@ -16,8 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,24 +23,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A query parameter that means something on a related route is honoured or refused. */
-final class QueryParametersTest {
+final class QueryParametersTest extends SharedServer {
 
   private static final Set<String> NUMBERING = Set.of("IDs", "Namespaces", "Transactions");
 
-  private static RunningServer server;
-
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
   static Stream<String> apiRoutes() {
-    return AccessTest.routes().stream()
+    return AccessTest.ROUTES.stream()
         .filter(route -> route.contains(" /v1/") || route.matches(".* /(generate|logs)"));
   }
 
@@ -136,7 +122,8 @@ final class QueryParametersTest {
         "destinations"
       })
   void everyListAcceptsTheLimitThatTheCliSends(String list) throws Exception {
-    Reply reply = server.get("/v1/" + list + "?limit=1000");
+    String root = createRootKey();
+    Reply reply = server.get("/v1/" + list + "?limit=1000", "X-API-Key", root);
     assertEquals(200, reply.status(), reply.body());
   }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * Keeps {@code docs/reference/routes.md} in step with the OpenAPI document. Run it with {@code
  * -Dgolden.write=true} to regenerate the page.
  */
-final class RoutesPageTest {
+final class RoutesPageTest extends SharedServer {
   private static final Path PAGE = Path.of("../docs/reference/routes.md");
   private static final String INTRODUCTION =
       """
@@ -27,9 +27,7 @@ final class RoutesPageTest {
   @Test
   void thePageListsEveryOperation() throws Exception {
     JsonNode document;
-    try (RunningServer server = new RunningServer()) {
-      document = server.send("GET", "/openapi.json", BodyPublishers.noBody()).json();
-    }
+    document = server.send("GET", "/openapi.json", BodyPublishers.noBody()).json();
     StringBuilder page = new StringBuilder(INTRODUCTION);
     for (JsonNode tag : document.path("tags")) {
       page.append(section(tag.path("name").asText(), document.path("paths")));

@@ -28,7 +28,7 @@ import java.util.Locale;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A server on a free local port, backed by a {@link FakeNode}. */
+/** A server on a free local port, backed by an {@link ObservedNode}. */
 final class RunningServer implements AutoCloseable {
 
   static final long DRAIN_MILLIS_MAX = 5_000;
@@ -37,7 +37,7 @@ final class RunningServer implements AutoCloseable {
 
   private static final JsonMapper JSON = new JsonMapper();
 
-  final FakeNode node = new FakeNode();
+  final ObservedNode node = new ObservedNode();
   final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   final HttpServer server;
   final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -75,6 +75,7 @@ final class RunningServer implements AutoCloseable {
   public void close() {
     client.close();
     server.stop(DRAIN_MILLIS_MAX);
+    node.close();
   }
 
   /** A response. */

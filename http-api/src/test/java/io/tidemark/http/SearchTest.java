@@ -2,6 +2,7 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grant;
@@ -9,71 +10,38 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.KeyText;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
-import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Search;
-import io.tidemark.node.service.Search.Match;
-import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-final class SearchTest {
-
-  @AutoClose private final RunningServer server;
-
-  SearchTest() throws IOException {
-    this.server = new RunningServer();
-  }
+final class SearchTest extends SharedServer {
 
   @Test
   void aDocumentComesWithItsNamespacePrincipalAndWholeEvents() throws Exception {
-    Documents.Document document =
-        new Documents.Document(
-            "INV-7",
-            OptionalLong.of(7),
-            "order-1",
-            "",
-            "",
-            "",
-            DocumentDate.parse("2026-12-22").orElseThrow(),
-            Documents.State.CANCELLED,
-            Instant.EPOCH,
-            "key:shop");
-    String line = "{\"id\":\"c-1\",\"action\":\"document.cancelled\",\"number\":\"7\"}";
-    server.node.found =
-        new Search.Found(
-            List.of(
-                new Match.OfDocument(new NamespaceName("invoices"), document, null),
-                new Match.OfId(null, new Reading.Random(Kind.UUID4))),
-            List.of(new Events.Event("c-1", line)),
-            false);
-
-    JsonNode result = server.get("/v1/search?q=+order-1+").json();
-
+    createNamespace(
+        "invoices",
+        "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"INV-{seq}\",\"start\":7}");
+    server.node.keys.create("shop", TenantId.DEFAULT, Grants.ROOT);
+    String[] shop = {"X-API-Key", "shop"};
+    String ref = "order-1";
+    ok(server.post("/generate?namespace=invoices&ref=" + ref, "", shop));
+    ok(server.post("/v1/namespaces/invoices/refs/" + ref + "/cancel", "", shop));
+    JsonNode result = ok(server.get("/v1/search?q=+" + ref + "+", shop));
     assertEquals(
-        List.of("order-1", "false", "document", "invoices", "key:shop", "INV-7", "id", "uuid4"),
+        List.of(ref, "true", "document", "invoices", "key:" + NamedKeys.key("shop").id(), "INV-7"),
         Stream.of(
                 "/query",
                 "/complete",
                 "/matches/0/type",
                 "/matches/0/namespace",
                 "/matches/0/by",
-                "/matches/0/document/id",
-                "/matches/1/type",
-                "/matches/1/reading/kind")
+                "/matches/0/document/id")
             .map(path -> result.at(path).asText())
             .toList());
-    assertEquals(line, result.at("/events/0").toString());
+    JsonNode cancelled = ok(server.get("/v1/events?action=document.cancelled", shop));
+    assertTrue(result.path("events").valueStream().anyMatch(cancelled::equals), result::toString);
     assertEquals(
         "#/components/schemas/Event",
         Contract.DOCUMENT
@@ -85,8 +53,7 @@ final class SearchTest {
   void everyRoleMaySearchButOnlyOperatorsFindLoggedRequests() throws Exception {
     server.get("/v1/namespaces", "X-Request-Id", "search-test-1");
     for (Role role : Role.values()) {
-      server.node.admission.make(
-          role.word(), TenantId.DEFAULT, new Grants(List.of(new Grant(role))));
+      server.node.keys.create(role.word(), TenantId.DEFAULT, new Grants(List.of(new Grant(role))));
       RunningServer.Reply reply =
           server.get("/v1/search?q=%22search-test-1%22", "Authorization", "Bearer " + role.word());
       assertEquals(200, reply.status(), reply::body);
@@ -122,5 +89,13 @@ final class SearchTest {
     RunningServer.Reply reply = server.get("/v1/search?q=" + publicPart + "a".repeat(32));
 
     assertEquals(publicPart + "(hidden)", reply.json().path("query").asText());
+  }
+
+  @Test
+  void anIdComesWithItsReading() throws Exception {
+    String id = ok(server.post("/generate?format=uuid4", "")).path("id").asText();
+    JsonNode match = ok(server.get("/v1/search?q=" + id)).at("/matches/0");
+    assertEquals("id", match.path("type").asText());
+    assertEquals("uuid4", match.at("/reading/kind").asText());
   }
 }

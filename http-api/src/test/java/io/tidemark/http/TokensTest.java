@@ -2,42 +2,50 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.Grants;
-import io.tidemark.core.value.TenantId;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jwt.SignedJWT;
+import io.tidemark.access.KeyText;
+import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class TokensTest {
+final class TokensTest extends SharedServer {
 
-  private static RunningServer server;
+  private String root;
 
-  @BeforeAll
-  static void start() throws Exception {
-    server = new RunningServer();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  private static Reply create(String body) throws Exception {
+  private Reply create(String body) throws Exception {
     return server.send(
-        "POST", "/v1/tokens", BodyPublishers.ofString(body), "Authorization", "Bearer k");
+        "POST", "/v1/tokens", BodyPublishers.ofString(body), "Authorization", "Bearer " + root);
+  }
+
+  @BeforeEach
+  void createKey() throws Exception {
+    root = createRootKey();
   }
 
   @Test
   void aKeyIsExchangedForATokenWithTheRequestedLifetime() throws Exception {
     Reply created = create("{\"expires_in\":\"2h\"}");
     assertEquals(201, created.status(), created::toString);
-    assertEquals("token of k", created.json().path("token").asText());
+    String token = created.json().path("token").asText();
+    assertEquals(
+        "key:" + KeyText.parse(root).orElseThrow().id(),
+        ok(server.get("/v1/caller", "Authorization", "Bearer " + token))
+            .path("principal")
+            .asText());
     assertEquals("2026-12-18T14:00:00Z", created.json().path("expires_at").asText());
     assertEquals("2026-12-18T12:10:00Z", create("").json().path("expires_at").asText());
   }
@@ -48,13 +56,13 @@ final class TokensTest {
     assertProblem(createFor("acme"), 422, "request_invalid");
   }
 
-  private static Reply createFor(String tenant) throws Exception {
+  private Reply createFor(String tenant) throws Exception {
     return server.send(
         "POST",
         "/v1/tokens?tenant=" + tenant,
         BodyPublishers.noBody(),
         "Authorization",
-        "Bearer k");
+        "Bearer " + root);
   }
 
   @Test
@@ -67,36 +75,50 @@ final class TokensTest {
 
   @Test
   void thePublicKeysNeedNoCredential() throws Exception {
-    server.node.admission.make("somebody", TenantId.DEFAULT, Grants.NONE);
-    assertEquals(
-        "{\"keys\":[" + FakeTokens.PUBLIC_KEY + "]}", server.get("/.well-known/jwks.json").body());
-    server.node.reset();
+    ok(server.put("/v1/access", "{\"mode\":\"enforce\"}", "X-API-Key", root));
+    SignedJWT token = SignedJWT.parse(ok(create("")).path("token").asText());
+    JWKSet keys = JWKSet.parse(server.get("/.well-known/jwks.json").body());
+    assertFalse(keys.getKeyByKeyId(token.getHeader().getKeyID()).isPrivate());
   }
 
-  private static Reply put(String body) throws Exception {
-    return server.send("PUT", "/v1/token-issuers/corp", BodyPublishers.ofString(body));
+  private Reply put(String body) throws Exception {
+    return server.send(
+        "PUT", "/v1/token-issuers/corp", BodyPublishers.ofString(body), "X-API-Key", root);
   }
 
   @Test
   void anIssuerCanBeTrustedReadAndDeleted() throws Exception {
+    // One key too many causes a warning. Members that are not needed are accepted.
+    List<JWK> keys = new ArrayList<>();
+    for (int i = 0; i <= TokenIssuerRecord.keysMax(FeatureLevel.LATEST); i++) {
+      keys.add(new ECKeyGenerator(Curve.P_256).keyID("k" + i).generate());
+    }
     Reply put =
         put(
             """
             {"issuer":"https://id.example.com","audience":"tidemark","algorithms":["ES256"],\
             "subjects":["repo:acme/*"],"grants":[{"role":"issuer"}],\
-            "jwks":{"keys":[{"kty":"EC","kid":"k1","crv":"P-256","x":"a","y":"b","x5c":["..."]}]}}\
-            """);
+            "jwks":%s}\
+            """
+                .formatted(
+                    new JWKSet(keys).toString().replace("\"kty\"", "\"x5t#S256\":\"a\",\"kty\"")));
     assertEquals(200, put.status(), put::toString);
-    assertEquals("k1", put.json().at("/jwks/keys/0/keys/0/kid").asText());
-    assertEquals("a warning", put.json().at("/warnings/0").asText());
-    Reply got = server.get("/v1/token-issuers/corp");
-    assertEquals("a warning", got.json().at("/warnings/0").asText());
+    assertTrue(put.json().at("/jwks/keys").findValuesAsText("kid").contains("k1"), put::body);
+    assertTrue(put.json().at("/warnings/0").asText().contains("key"), put::body);
+    Reply got = server.get("/v1/token-issuers/corp", "X-API-Key", root);
+    assertTrue(got.json().at("/warnings/0").asText().contains("key"), got::body);
     assertEquals("repo:acme/*", got.json().at("/subjects/0").asText());
     assertEquals("issuer", got.json().at("/grants/0/role").asText());
     assertEquals(
-        "corp", server.get("/v1/token-issuers").json().at("/token_issuers/0/name").asText());
-    assertEquals(200, server.delete("/v1/token-issuers/corp").status());
-    assertProblem(server.get("/v1/token-issuers/corp"), 404, "token_issuer_not_found");
+        "corp",
+        server
+            .get("/v1/token-issuers", "X-API-Key", root)
+            .json()
+            .at("/token_issuers/0/name")
+            .asText());
+    assertEquals(200, server.delete("/v1/token-issuers/corp", "X-API-Key", root).status());
+    assertProblem(
+        server.get("/v1/token-issuers/corp", "X-API-Key", root), 404, "token_issuer_not_found");
   }
 
   @Test
@@ -128,7 +150,7 @@ final class TokensTest {
             "/v1/tokens",
             BodyPublishers.noBody(),
             "Authorization",
-            "Bearer k",
+            "Bearer " + root,
             "Tidemark-Client",
             "192.0.2.7 00"),
         503,

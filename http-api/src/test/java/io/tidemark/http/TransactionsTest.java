@@ -2,7 +2,7 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.Grant;
@@ -11,30 +11,26 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.service.Gaps.Gap;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class TransactionsTest {
+final class TransactionsTest extends SharedServer {
 
   private static final String ONE = "{\"reserve\":[{\"namespace\":\"invoices\"}]}";
 
-  @AutoClose private final RunningServer server;
-
-  TransactionsTest() throws IOException {
-    this.server = new RunningServer();
-  }
-
   private Reply put(String id, String body) throws Exception {
     return server.put("/v1/transactions/" + id, body);
+  }
+
+  @BeforeEach
+  void createNamespaces() throws Exception {
+    for (String name : List.of("invoices", "parcels")) {
+      createNamespace(name, "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"start\":17}");
+    }
   }
 
   @Test
@@ -45,12 +41,11 @@ final class TransactionsTest {
     Reply opened = put("t1", request);
     assertEquals(201, opened.status());
     assertEquals("open", opened.json().path("state").asText());
-    assertEquals("2026-12-21T10:15:00Z", opened.json().path("expires_at").asText());
+    assertEquals("2026-12-18T14:00:00Z", opened.json().path("expires_at").asText());
     assertEquals("order-8812", opened.json().path("ref").asText());
     assertTrue(opened.json().path("reserved").path(0).path("ids").isNull());
     assertEquals("reserve", opened.json().path("reserved").path(1).path("number_at").asText());
     assertEquals("17", opened.json().path("reserved").path(1).path("ids").path(0).asText());
-    assertEquals(Duration.ofHours(2), server.node.transactions.opening.life());
 
     Reply again = put("t1", request);
     assertEquals(200, again.status());
@@ -59,30 +54,31 @@ final class TransactionsTest {
     Reply committed = server.post("/v1/transactions/t1/commit", "");
     assertEquals("committed", committed.json().path("state").asText());
     assertEquals("17", committed.json().path("reserved").path(0).path("ids").path(0).asText());
-    assertFalse(server.node.transactions.afterRestore);
-    server.post("/v1/transactions/t1/commit", "{\"after_restore\":true}");
-    assertTrue(server.node.transactions.afterRestore);
+  }
+
+  @Test
+  void aCommitAfterARestoreMustBeConfirmed() throws Exception {
+    ok(put("t1", "{}"));
+    server.node.restore(0);
+    assertEquals(409, server.post("/v1/transactions/t1/commit", "").status());
+    ok(server.post("/v1/transactions/t1/commit", "{\"after_restore\":true}"));
   }
 
   @Test
   void theAttemptOfAResponseIsPassedOnByCommitVoidAndCompensation() throws Exception {
-    String attempt = "\"attempt\":" + put("t1", ONE).json().path("attempt");
-    assertEquals("\"attempt\":\"%d\"".formatted(FakeTransactions.ATTEMPT), attempt);
-    for (String end : List.of("commit", "void")) {
-      assertEquals(200, server.post("/v1/transactions/t1/" + end, "{" + attempt + "}").status());
-      assertEquals(FakeTransactions.ATTEMPT, server.node.transactions.attempt);
-      server.post("/v1/transactions/t1/" + end, "");
-      assertEquals(0, server.node.transactions.attempt);
+    String url = createDestination(createRootKey());
+    for (String action : List.of("commit", "void", "compensations")) {
+      long attempt = Long.parseLong(ok(put(action, ONE)).path("attempt").textValue());
+      String path = "/v1/transactions/%1$s/%1$s".formatted(action);
+      String start = action.equals("compensations") ? "{\"url\":\"" + url + "\"," : "{";
       for (String bad : List.of("\"\"", "\"x\"", "\"0\"", "true")) {
         assertProblem(
-            server.post("/v1/transactions/t1/" + end, "{\"attempt\":" + bad + "}"),
-            422,
-            "request_invalid");
+            server.post(path, start + "\"attempt\":" + bad + "}"), 422, "request_invalid");
       }
+      Reply other = server.post(path, start + "\"attempt\":\"%d\"}".formatted(attempt + 1));
+      assertEquals(409, other.status(), other::body);
+      ok(server.post(path, start + "\"attempt\":\"%d\"}".formatted(attempt)));
     }
-    server.post(
-        "/v1/transactions/t1/compensations", "{\"url\":\"https://a.example/b\"," + attempt + "}");
-    assertEquals(FakeTransactions.ATTEMPT, server.node.compensations.attempt);
   }
 
   @Test
@@ -90,7 +86,7 @@ final class TransactionsTest {
     put("t1", ONE);
     for (String namespace : List.of("invoices", "parcels")) {
       Grant grant = new Grant(Role.ISSUER, List.of(new NamePattern(namespace)));
-      server.node.admission.make(namespace, TenantId.DEFAULT, new Grants(List.of(grant)));
+      server.node.keys.create(namespace, TenantId.DEFAULT, new Grants(List.of(grant)));
     }
     assertEquals(200, server.get("/v1/transactions/t1", "X-API-Key", "invoices").status());
     assertProblem(server.get("/v1/transactions/t1", "X-API-Key", "parcels"), 403, "not_allowed");
@@ -107,18 +103,22 @@ final class TransactionsTest {
 
   @Test
   void anItemPassesOnItsDateAndSeries() throws Exception {
+    createNamespace(
+        "a",
+        "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{series}/{date:yyyyMM}/{seq}\",\"reset\":\"monthly\",\"late\":\"30d\"}");
     put("t1", "{\"reserve\":[{\"namespace\":\"a\",\"date\":\"2026-11-30\",\"series\":\"B\"}]}");
-    Item item = server.node.transactions.opening.items().getFirst();
-    assertEquals("2026-11-30", String.valueOf(item.date()));
-    assertEquals("B", item.series());
+    assertEquals(
+        "B/202611/1",
+        ok(server.post("/v1/transactions/t1/commit", "")).at("/reserved/0/ids/0").asText());
   }
 
   @Test
   void theIdempotencyKeyDeterminesTheTransactionId() throws Exception {
-    server.post("/v1/transactions", ONE, "Idempotency-Key", "\"k-1\"");
-    assertEquals(new Name.ByKey("k-1"), server.node.transactions.opening.name());
-    server.post("/v1/transactions", ONE);
-    assertEquals(new Name.Generated(), server.node.transactions.opening.name());
+    String path = "/v1/transactions";
+    assertEquals(
+        ok(server.post(path, ONE, "Idempotency-Key", "\"k-1\"")).required("id"),
+        ok(server.post(path, ONE, "Idempotency-Key", "k-1")).required("id"));
+    assertNotEquals(ok(server.post(path, ONE)).path("id"), ok(server.post(path, ONE)).path("id"));
   }
 
   @ParameterizedTest
@@ -158,25 +158,30 @@ final class TransactionsTest {
 
   @Test
   void gapsAreReturnedAsJsonAndAsCsvWithFormulasEscaped() throws Exception {
-    server.node.transactions.gaps =
-        List.of(
-            new Gap(
-                "INV-7", "INV-8", 2, 6, "voided", "=1+1, \"x\"", FakeTransactions.TIME, "", "t1"));
-    Reply json = server.get("/v1/namespaces/invoices/gaps?period=2026-12");
-    assertEquals("17", json.json().path("issued").asText());
+    ok(
+        put(
+            "t1",
+            "{\"reserve\":[{\"namespace\":\"invoices\",\"count\":2,\"number_at\":\"reserve\"}]}"));
+    ok(server.post("/generate?namespace=invoices&ref=a", ""));
+    ok(server.post("/v1/transactions/t1/void", "{\"reason\":\"=1+1, \\\"x\\\"\"}"));
+    Reply json = server.get("/v1/namespaces/invoices/gaps");
+    assertEquals("1", json.json().path("issued").asText());
     assertTrue(json.json().path("complete").asBoolean());
     assertEquals("=1+1, \"x\"", json.json().path("gaps").path(0).path("reason").asText());
     Reply csv = server.get("/v1/namespaces/invoices/gaps", "Accept", "text/csv");
     assertEquals(
         "first,last,count,cause,reason,time,by,transaction\r\n"
-            + "INV-7,INV-8,2,voided,\"'=1+1, \"\"x\"\"\",2026-12-21T10:00:00Z,,t1\r\n",
+            + "17,18,2,voided,\"'=1+1, \"\"x\"\"\",2026-12-18T12:00:00Z,,t1\r\n",
         csv.body());
   }
 
   @Test
   void aRaiseWithAKeyIsIdempotent() throws Exception {
-    Reply raised =
-        server.post("/v1/namespaces/default/raise", "{\"to\":7}", "Idempotency-Key", "k-1");
-    assertEquals("true", raised.header("Idempotent-Replayed"));
+    for (String replayed : List.of("", "true")) {
+      Reply raised =
+          server.post("/v1/namespaces/invoices/raise", "{\"to\":70}", "Idempotency-Key", "k-1");
+      assertEquals(200, raised.status(), raised::body);
+      assertEquals(replayed, raised.header("Idempotent-Replayed"));
+    }
   }
 }

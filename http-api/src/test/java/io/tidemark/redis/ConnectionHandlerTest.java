@@ -19,6 +19,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.ObservedNode;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RecentRequests;
@@ -37,6 +38,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests the exact bytes of a connection's responses. */
@@ -44,7 +46,7 @@ final class ConnectionHandlerTest {
 
   private static final NamespaceRule FROM_MEMORY = NamespaceRule.of(SequenceRule.DEFAULT);
 
-  private final FakeSequences node = new FakeSequences();
+  @AutoClose private final ObservedNode node = new ObservedNode();
   private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
@@ -65,7 +67,7 @@ final class ConnectionHandlerTest {
   private ConnectionHandler handler() {
     return new ConnectionHandler(
         new Session(
-            node.admission,
+            node.admission(),
             new MemberCounters(node),
             new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
             InetAddress.getLoopbackAddress(),
@@ -137,26 +139,26 @@ final class ConnectionHandlerTest {
     node.delete("order.id");
     assertResponses(":3\r\n", "INCR order:id");
     node.delete("order.id");
-    assertRefused(
-        "ERR precondition_failed: namespace order.id exists now, but continues at 4",
-        "SET order:id 100 NX");
+    assertRefused("ERR rule_frozen: namespace order.id was deleted", "SET order:id 100 NX");
   }
 
   @Test
   void pipelinedCommandsGetResponsesInOrderWithOneFlush() {
     node.put("n", FROM_MEMORY);
-    assertResponses(":1\r\n", "INCR n"); // This freezes the rule,
-    assertResponses(":2\r\n", "INCR n"); // and this caches it.
+    // Only a busy sequence is served from memory.
+    for (int i = 1; i <= 12; i++) {
+      assertResponses(":" + i + "\r\n", "INCR n");
+    }
     flushes.count = 0;
-    node.requests = 0;
+    node.issued.clear();
 
     assertResponses(
-        ":3\r\n:4\r\n:5\r\n+PONG\r\n:6\r\n", "INCR n", "INCR n", "INCR n", "PING", "INCR n");
+        ":13\r\n:14\r\n:15\r\n+PONG\r\n:16\r\n", "INCR n", "INCR n", "INCR n", "PING", "INCR n");
 
     assertEquals(1, flushes.count);
-    assertEquals(2, node.requests, "those in a row are one request");
+    assertEquals(2, node.issued.size(), "those in a row are one request");
     assertEquals(
-        6, registry.get("tidemark.redis.commands").tag("result", "granted").counter().count());
+        16, registry.get("tidemark.redis.commands").tag("result", "granted").counter().count());
   }
 
   @Test
@@ -188,7 +190,9 @@ final class ConnectionHandlerTest {
     node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 3, 1, 1)));
     assertResponses(":1\r\n", "INCR n");
 
-    String none = "-ERR sequence_exhausted: no more\r\n";
+    String none =
+        "-ERR sequence_exhausted: namespace n has 0 values left up to its max 3, 1 were asked"
+            + " for\r\n";
     assertResponses(":2\r\n:3\r\n" + none + none, "INCR n", "INCR n", "INCR n", "INCR n");
   }
 
@@ -204,21 +208,21 @@ final class ConnectionHandlerTest {
       assertRefused("WRONGTYPE wrong_kind: namespace " + name, "INCR " + name);
       assertRefused("WRONGTYPE", "GET " + name);
     }
-    assertEquals(0, node.requests);
+    assertEquals(0, node.issued.size());
   }
 
   @Test
   void anUnfrozenRuleIsCheckedEveryTime() {
     node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 3, 1, 1)));
     assertRefused("ERR sequence_exhausted", "INCRBY n 5");
-    int before = node.requests;
+    int before = node.issued.size();
     node.delete("n");
     node.put(
         "n", NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("R-{seq}", Reset.NONE, "UTC")));
 
     assertRefused("WRONGTYPE", "INCR n");
 
-    assertEquals(before, node.requests, "no number is burned");
+    assertEquals(before, node.issued.size(), "no number is burned");
   }
 
   @Test
@@ -245,8 +249,8 @@ final class ConnectionHandlerTest {
 
   @Test
   void enforcedAccessRequiresAnApiKeyAsOverHttp() {
-    node.admission.make("issuer", TenantId.DEFAULT, grants(Role.ISSUER));
-    node.admission.make("admin", TenantId.DEFAULT, grants(Role.ADMIN));
+    node.keys.create("issuer", TenantId.DEFAULT, grants(Role.ISSUER));
+    node.keys.create("admin", TenantId.DEFAULT, grants(Role.ADMIN));
 
     for (Verb verb : Verb.values()) {
       if (!verb.isAllowedBeforeAuth()) {
@@ -254,7 +258,7 @@ final class ConnectionHandlerTest {
       }
     }
     assertRefused("NOAUTH Authentication required", "HELLO 3");
-    assertRefused("WRONGPASS credentials_invalid: nobody has this key", "AUTH default wrong");
+    assertRefused("WRONGPASS credentials_invalid: the credential is neither", "AUTH default wrong");
     assertRefused(
         "WRONGPASS credentials_invalid: the credential is too long",
         "AUTH " + "x".repeat(ServerLimits.HEADERS_BYTES_MAX + 1));
@@ -269,7 +273,7 @@ final class ConnectionHandlerTest {
     assertResponses(
         "+OK\r\n:1\r\n+OK\r\n:2\r\n", "AUTH x admin", "INCR a", "AUTH issuer", "INCR a");
     assertRefused("NOPERM", "GET a");
-    node.admission.end("issuer");
+    node.keys.revoke("issuer");
     assertRefused("WRONGPASS", "INCR a");
     assertResponses("+RESET\r\n", "RESET");
     assertRefused("NOAUTH", "INCR a");
@@ -279,7 +283,7 @@ final class ConnectionHandlerTest {
   @Test
   void keyCommandsRequireANamespacePermission() {
     node.put("1", FROM_MEMORY);
-    node.admission.make("monitor", TenantId.DEFAULT, grants(Role.MONITOR));
+    node.keys.create("monitor", TenantId.DEFAULT, grants(Role.MONITOR));
     assertResponses("+OK\r\n", "AUTH monitor");
 
     for (Verb verb : Verb.values()) {
@@ -287,7 +291,7 @@ final class ConnectionHandlerTest {
         assertRefused("NOPERM", shortest(verb));
       }
     }
-    assertEquals(0, node.requests);
+    assertEquals(0, node.issued.size());
   }
 
   /** Uses the number 1 for every argument. */
@@ -337,11 +341,11 @@ final class ConnectionHandlerTest {
   void aStoppingNodeSendsItsClientsToAnotherNode() {
     node.put("n", FROM_MEMORY);
     assertResponses(":1\r\n", "INCR n");
-    node.closed = Problem.unavailable(Problem.Code.NOT_READY, "it starts");
+    node.problem = Problem.unavailable(Problem.Code.NOT_READY, "it starts");
     assertRefused("LOADING not_ready: it starts", "INCR n");
     assertTrue(channel.isActive());
 
-    node.closed = Problem.unavailable(Problem.Code.DRAINING, "it stops");
+    node.problem = Problem.unavailable(Problem.Code.DRAINING, "it stops");
 
     assertRefused("TRYAGAIN draining: it stops", "INCR n");
     assertFalse(channel.isActive());
@@ -378,7 +382,7 @@ final class ConnectionHandlerTest {
     assertResponses(":1\r\n", "INCR n");
     channel.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
     channel.writeInbound(Unpooled.copiedBuffer("INCR n\r\nPING\r\n", StandardCharsets.US_ASCII));
-    assertEquals(1, node.requests);
+    assertEquals(1, node.issued.size());
     assertFalse(channel.config().isAutoRead());
 
     channel.unsafe().outboundBuffer().setUserDefinedWritability(1, true);
@@ -395,7 +399,7 @@ final class ConnectionHandlerTest {
     channel.runPendingTasks();
 
     assertFalse(channel.isActive());
-    assertEquals(0, node.requests);
+    assertEquals(0, node.issued.size());
   }
 
   @Test

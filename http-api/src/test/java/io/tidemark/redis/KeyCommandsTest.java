@@ -11,6 +11,10 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.ObservedNode;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.request.RequestContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Expiry commands never make a number repeat, and neither does following an error's advice. */
 final class KeyCommandsTest {
 
-  private final FakeSequences node = new FakeSequences();
+  @AutoClose private final ObservedNode node = new ObservedNode();
   @AutoClose private final TestConnection redis = new TestConnection(node);
 
   @Test
@@ -95,7 +99,13 @@ final class KeyCommandsTest {
 
   @Test
   void setSucceedsIfAnotherClientIncrementsTheNewKeyAtOnce() {
-    node.takenOnCreation = 2;
+    IssueRequest two =
+        new IssueRequest(
+            RequestContext.ofNode(),
+            new IssueRequest.Source.OfNamespace(new NamespaceName("a")),
+            2);
+    node.member().peers.whileApplying =
+        () -> node.issue(two, IdIssuing.BlockingRunner.CALLING_THREAD).join();
 
     redis.expect("SET a 100 NX => +OK\nINCR a => :103");
   }
@@ -112,7 +122,7 @@ final class KeyCommandsTest {
         INCRBY held 5 => :5
         SET held 2 => -ERR .* run: tidemark namespace raise held 7
         """);
-    node.admission.make("issuer", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
+    node.keys.create("issuer", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
     redis.expect(
         """
         AUTH issuer => +OK
@@ -127,7 +137,7 @@ final class KeyCommandsTest {
   @Test
   void aReaderMayReadTheTimeToLiveButNotSetIt() {
     node.put("n", PlainRule.startingAt(1));
-    node.admission.make("reader", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.READER))));
+    node.keys.create("reader", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.READER))));
 
     redis.expect("AUTH reader => +OK\nTTL n => :-1\nEXPIRE n 1 => -NOPERM .*");
   }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.tls.CertificateAuthority;
@@ -26,6 +27,7 @@ import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,16 +37,18 @@ final class RedisServerTest {
   private static final int FIRST_PORT = Integer.getInteger("tidemark.test.ports", 0);
   private static final int RESPONSE_MILLIS_MAX = 20_000;
 
+  @AutoClose private final InMemoryNode node = new InMemoryNode();
+
   private static HostPort freeAddress() throws IOException {
     try (ServerSocket socket = new ServerSocket(FIRST_PORT, 1, InetAddress.getLoopbackAddress())) {
       return new HostPort("127.0.0.1", socket.getLocalPort());
     }
   }
 
-  private static RedisServer start(HostPort address, @Nullable TlsFiles tls) throws IOException {
+  private RedisServer start(HostPort address, @Nullable TlsFiles tls) throws IOException {
     return RedisServer.start(
         new RedisServer.Dependencies(
-            new FakeSequences(),
+            node,
             new SimpleMeterRegistry(),
             RandomGenerator.of("L64X128MixRandom"),
             System::nanoTime,

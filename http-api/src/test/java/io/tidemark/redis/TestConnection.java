@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.tidemark.http.ObservedNode;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RequestIds;
@@ -20,20 +21,20 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** A connection to a fake node that renders each response on one line, such as {@code [:1, :2]}. */
+/** A connection to a node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
   private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
   private final EmbeddedChannel channel;
 
-  TestConnection(FakeSequences node) {
+  TestConnection(ObservedNode node) {
     CommandLog journal = new CommandLog(new SimpleMeterRegistry(), System::nanoTime, () -> 1);
     Sequences sequences = new Sequences(node, executor);
     channel =
         new EmbeddedChannel(
             new ConnectionHandler(
                 new Session(
-                    node.admission,
+                    node.admission(),
                     new MemberCounters(node),
                     new RequestIds(RandomGenerator.of("L64X128MixRandom")).series(),
                     InetAddress.getLoopbackAddress(),

@@ -10,6 +10,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.ObservedNode;
 import io.tidemark.node.service.request.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** {@code MULTI} and {@code EXEC}: all commands run as one step, or none runs. */
 final class TransactionTest {
 
-  private final FakeSequences node = new FakeSequences();
+  @AutoClose private final ObservedNode node = new ObservedNode();
   @AutoClose private final TestConnection redis = new TestConnection(node);
 
   /** The response to {@code EXEC}. */
@@ -58,7 +59,7 @@ final class TransactionTest {
         INCR a => +QUEUED
         QUIT => +OK
         """);
-    assertEquals(0, node.requests);
+    assertEquals(0, node.issued.size());
   }
 
   @Test
@@ -68,7 +69,7 @@ final class TransactionTest {
     assertEquals("[:3, :4, :14, '14']", exec("INCR a; INCR A; INCRBY a 10; GET a"));
     assertEquals("[+OK, :101]", exec("SET b 100 EX 86400 NX; INCR b"));
     assertEquals("[nil, :102]", exec("SET b 100 EX 86400 NX; INCR b"));
-    assertEquals(5, node.requests);
+    assertEquals(5, node.issued.size());
   }
 
   @Test
@@ -123,7 +124,7 @@ final class TransactionTest {
         EXEC now => -EXECABORT Transaction discarded because of: ERR wrong number.*
         EXISTS a => :0
         """);
-    assertEquals(0, node.requests);
+    assertEquals(0, node.issued.size());
   }
 
   @Test
@@ -131,7 +132,7 @@ final class TransactionTest {
     String full = "a transaction holds at most";
     assertTrue(exec(Collections.nCopies(Transaction.COMMANDS_MAX + 1, "INCR a")).contains(full));
     assertTrue(exec(Collections.nCopies(3, "ECHO " + "x".repeat(60_000))).contains(full));
-    assertEquals(0, node.requests);
+    assertEquals(0, node.issued.size());
     assertTrue(exec(Collections.nCopies(Transaction.COMMANDS_MAX, "INCR a")).endsWith(":1024]"));
   }
 
@@ -164,7 +165,8 @@ final class TransactionTest {
   @Test
   void eitherAllIncrementsGetANumberOrNone() {
     node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 1, 1, 1)));
-    String none = "-ERR sequence_exhausted: no more";
+    String none =
+        "-ERR sequence_exhausted: namespace n has 1 values left up to its max 1, 2 were asked for";
     assertEquals(List.of(none, "+PONG", none).toString(), exec("INCR n; PING; INCR n"));
     assertTrue(exec("INCR n; GET n").startsWith("[-WRONGTYPE"), "GET is refused in mode range");
     assertEquals("[:1]", exec("INCR n"));
@@ -173,22 +175,22 @@ final class TransactionTest {
   @Test
   void permissionsAreCheckedAtExecBeforeAnythingRuns() {
     node.put("n", PlainRule.startingAt(1));
-    node.admission.make("issuer", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
+    node.keys.create("issuer", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
     redis.expect("AUTH issuer => +OK");
 
     assertTrue(exec("INCR n; GET n").matches("\\[-NOPERM .*, -NOPERM .*]"));
     assertEquals("[nil, :1, :1, :-1]", exec("SET n 0 NX; INCR n; EXPIRE n 9; TTL n"));
     redis.expect("MULTI => +OK\nINCR n => +QUEUED");
-    node.admission.make("admin", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN))));
-    node.admission.end("issuer");
+    node.keys.create("admin", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN))));
+    node.keys.revoke("issuer");
     redis.expect("EXEC => -EXECABORT .*WRONGPASS.*\nEXEC => -WRONGPASS.*");
-    assertEquals(1, node.requests);
+    assertEquals(1, node.issued.size());
   }
 
   @Test
   void aNodeThatIsStartingOpensTheTransactionSoThatItsCommandsNeverRunAlone() {
-    node.admission.make("admin", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN))));
-    node.closed = Problem.unavailable(Problem.Code.NOT_READY, "it starts");
+    node.keys.create("admin", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN))));
+    node.problem = Problem.unavailable(Problem.Code.NOT_READY, "it starts");
 
     redis.expect("MULTI => +OK\nINCR a => -LOADING .*\nDISCARD => +OK");
   }

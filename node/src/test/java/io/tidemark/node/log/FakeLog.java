@@ -5,6 +5,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
@@ -53,15 +54,17 @@ public final class FakeLog implements ReplicatedLog {
 
   /** What the nodes share: the state, and the listeners for applied entries. */
   private static final class Cluster {
-    final Store store = new MemoryStore();
+    final Store store;
     final List<BiConsumer<Entry, List<Reply>>> hearers = new CopyOnWriteArrayList<>();
     private long index;
 
-    /** All nodes are members; those that don't vote are listeners. */
-    Cluster(Set<NodeName> voters) {
-      Set<NodeName> listeners = new TreeSet<>(names("n1", "n2", "n3"));
+    /** Members that don't vote are listeners. */
+    Cluster(Store store, long firstIndex, Set<NodeName> members, Set<NodeName> voters) {
+      this.store = store;
+      this.index = firstIndex;
+      Set<NodeName> listeners = new TreeSet<>(members);
       listeners.removeAll(voters);
-      store.writeOnly(tables -> ReplicatedState.begin(tables, CLUSTER_ID));
+
       store.writeOnly(
           tables ->
               ReplicatedState.changeMembers(
@@ -94,13 +97,26 @@ public final class FakeLog implements ReplicatedLog {
 
   /** Creates a cluster with these voters and returns the first node's log. */
   public FakeLog(LongSupplier nanos, String... voters) {
-    this(new Cluster(names(voters)), nanos);
+    this(new Cluster(newState(), 0, names("n1", "n2", "n3"), names(voters)), nanos);
   }
 
   private FakeLog(Cluster cluster, LongSupplier nanos) {
     this.cluster = cluster;
     this.nanos = nanos;
     this.read = () -> new ReadPoint.Reached(cluster.applied());
+  }
+
+  /** Returns the state of a cluster that has just been formed. */
+  public static Store newState() {
+    Store store = new MemoryStore();
+    store.writeOnly(tables -> ReplicatedState.begin(tables, CLUSTER_ID));
+    return store;
+  }
+
+  /** Creates a cluster whose only member is n1, on a new or a restored state. */
+  public static FakeLog alone(Store state, LongSupplier nanos) {
+    return new FakeLog(
+        new Cluster(state, Restoration.BEGIN.index() + 1, names("n1"), names("n1")), nanos);
   }
 
   /** Returns another node's log for the same cluster, with its own fault settings. */

@@ -45,6 +45,9 @@ public final class FakePeers implements Peers {
   public volatile Function<Boolean, SortedMap<NodeName, Optional<KeyReport>>> keyReports =
       _ -> new TreeMap<>();
 
+  /** Runs while a change waits for the members to apply it. */
+  public volatile Runnable whileApplying = () -> {};
+
   private final Queue<List<MemberStatus>> first = new ConcurrentLinkedQueue<>();
 
   @Override
@@ -69,6 +72,7 @@ public final class FakePeers implements Peers {
 
   @Override
   public CompletableFuture<List<NodeName>> applied(LogPosition position, long timeoutMillis) {
+    whileApplying.run();
     return CompletableFuture.completedFuture(upToDate);
   }
 
