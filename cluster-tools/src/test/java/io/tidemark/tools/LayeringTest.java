@@ -259,8 +259,23 @@ final class LayeringTest {
   @ArchTest
   static void everySubjectIsSealedDispatchedAndEncoded(JavaClasses classes) {
     assertHandles(classes.get(CORE + ".Dispatcher"), classes.get(Command.class));
-    assertHandles(classes.get("io.tidemark.encoding.CommandEncoding"), classes.get(Command.class));
-    assertHandles(classes.get("io.tidemark.encoding.OutcomeEncoding"), classes.get(Outcome.class));
+    assertEncoded(classes, Command.class);
+    assertEncoded(classes, Outcome.class);
+  }
+
+  /** A union names each of its types with a class literal. */
+  private static void assertEncoded(JavaClasses classes, Class<?> root) {
+    Set<JavaClass> declared = new HashSet<>();
+    for (JavaClass encoding : classes.getPackage("io.tidemark.encoding").getClasses()) {
+      encoding.getReferencedClassObjects().forEach(literal -> declared.add(literal.getValue()));
+    }
+    for (JavaClass type : classes.get(root).getAllSubclasses()) {
+      if (type.isInterface()) {
+        assertTrue(type.reflect().isSealed(), type.getName() + " is not sealed");
+      } else if (!type.isEquivalentTo(Command.Unrecognized.class)) {
+        assertTrue(declared.contains(type), type.getName() + " has no encoding");
+      }
+    }
   }
 
   private static void assertHandles(JavaClass handler, JavaClass root) {

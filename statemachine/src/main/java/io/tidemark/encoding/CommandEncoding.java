@@ -1,238 +1,199 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.access.AccessCommand;
+import static io.tidemark.encoding.Codec.FLAG;
+import static io.tidemark.encoding.ValueEncoding.CLUSTER_SECRET;
+import static io.tidemark.encoding.ValueEncoding.DETAILS;
+import static io.tidemark.encoding.ValueEncoding.INCARNATION;
+import static io.tidemark.encoding.ValueEncoding.LABEL;
+import static io.tidemark.encoding.ValueEncoding.NAME;
+import static io.tidemark.encoding.ValueEncoding.WINDOW;
+import static io.tidemark.encoding.ValueEncoding.WORKER;
+import static io.tidemark.encoding.ValueEncoding.WORKER_CLASS;
+import static io.tidemark.encoding.ValueEncoding.WORKER_RANGE;
+
 import io.tidemark.core.command.Command;
-import io.tidemark.core.compensation.CompensationCommand;
-import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.encryption.EncryptionCommand;
-import io.tidemark.core.event.EventCommand;
-import io.tidemark.core.incarnation.IncarnationCommand;
-import io.tidemark.core.issuer.IssuerCommand;
-import io.tidemark.core.lease.LeaseCommand;
-import io.tidemark.core.limit.LimitCommand;
-import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.transaction.TransactionCommand;
-import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.incarnation.IncarnationCommand.FinishUpgrade;
+import io.tidemark.core.incarnation.IncarnationCommand.RegisterIncarnation;
+import io.tidemark.core.incarnation.IncarnationCommand.ReportClock;
+import io.tidemark.core.line.LineCommand.RaiseHighWaterMark;
+import io.tidemark.core.line.LineCommand.ReserveRange;
+import io.tidemark.core.line.LineCommand.SealRange;
+import io.tidemark.core.line.LineCommand.SkipValues;
+import io.tidemark.core.namespace.NamespaceCommand.DeleteNamespace;
+import io.tidemark.core.namespace.NamespaceCommand.PutNamespace;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.Precondition.Absent;
+import io.tidemark.core.namespace.Precondition.AtGeneration;
+import io.tidemark.core.namespace.Precondition.None;
+import io.tidemark.core.namespace.Precondition.Present;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.window.WindowCommand;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowCommand.ClaimWorker;
+import io.tidemark.core.window.WindowCommand.ExtendWindow;
+import io.tidemark.core.window.WindowCommand.ReleaseWorker;
+import io.tidemark.core.window.WindowOwner;
+import io.tidemark.core.window.WindowOwner.TimeLine;
+import io.tidemark.core.window.WindowOwner.Worker;
+import java.util.function.Predicate;
 
 /** Encodes a command as an array of its type name and its fields, in fixed order. */
 final class CommandEncoding {
 
+  private static final Codec<WindowOwner> OWNER = owners().items().inTuple();
+  private static final Codec<Precondition> PRECONDITION = preconditions().items().inTuple();
+
+  static final Codec<Command> COMMAND = commands().items().inArray();
+
   private CommandEncoding() {}
 
-  static void write(CborWriter out, Command command) {
-    switch (command) {
-      case IncarnationCommand.RegisterIncarnation c -> {
-        ClusterSecret offer = c.offer();
-        boolean appended = offer != null || c.knownLevel() > 1;
-        out.array(appended ? 4 : 2).text("register").text(c.processNonce());
-        if (appended) {
-          (offer == null ? out.nullValue() : out.text(offer.hex())).number(c.knownLevel());
-        }
-      }
-      case IncarnationCommand.ReportClock ignored -> out.array(1).text("clock");
-      case IncarnationCommand.FinishUpgrade c -> out.array(2).text("upgrade").number(c.level());
-      case LineCommand.ReserveRange c ->
-          out.array(6 + (hasDetails(c) ? 3 : c.late() ? 2 : ValueEncoding.periodItems(c.period())))
-              .text("reserve")
-              .text(c.namespace().value())
-              .number(c.generation())
-              .text(c.label().value())
-              .number(c.countMin())
-              .number(c.countWanted())
-              .item(c, CommandEncoding::writePeriod);
-      case WindowCommand.ExtendWindow c ->
-          out.array(4 + WorkerRangeEncoding.items(c.workers()))
-              .text("extend")
-              .item(c.owner(), ValueEncoding::writeOwner)
-              .number(c.expectedEndMillis())
-              .number(c.newEndMillis())
-              .item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
-      case WindowCommand.ClaimWorker c ->
-          out.array(3 + WorkerRangeEncoding.items(c.workers()))
-              .text("claim")
-              .item(c.workerClass(), ValueEncoding::writeWorkerClass)
-              .number(c.windowEndMillis())
-              .item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
-      case WindowCommand.ReleaseWorker c ->
-          out.array(3 + WorkerRangeEncoding.items(c.workers()))
-              .text("release")
-              .item(c.worker(), ValueEncoding::writeWorker)
-              .number(c.usedUntilMillis())
-              .item(c, (to, own) -> WorkerRangeEncoding.append(to, own.workers()));
-      case NamespaceCommand.PutNamespace c -> {
-        out.array(c.neverIssued() ? 5 : 4)
-            .text("put")
-            .text(c.namespace().value())
-            .item(c.rule(), ValueEncoding::writeRule)
-            .item(c.precondition(), ValueEncoding::writePrecondition);
-        if (c.neverIssued()) {
-          out.flag(true);
-        }
-      }
-      case NamespaceCommand.DeleteNamespace c ->
-          out.array(3)
-              .text("delete")
-              .text(c.namespace().value())
-              .item(c.precondition(), ValueEncoding::writePrecondition);
-      case LineCommand.SealRange c ->
-          out.array(5)
-              .text("seal")
-              .number(c.namespaceNumber())
-              .text(c.label().value())
-              .number(c.first())
-              .number(c.usedEnd());
-      case LineCommand.RaiseHighWaterMark c ->
-          out.array(4 + ValueEncoding.periodItems(c.period()))
-              .text("raise")
-              .text(c.namespace().value())
-              .text(c.label().value())
-              .number(c.to())
-              .item(c.period(), ValueEncoding::writePeriod);
-      case LineCommand.SkipValues c ->
-          out.array(9)
-              .text("skip")
-              .text(c.namespace().value())
-              .number(c.generation())
-              .text(c.series())
-              .text(c.label().value())
-              .item(c.period(), ValueEncoding::writeWindow)
-              .number(c.to())
-              .item(c.cause(), EnumEncoding.GAP::write)
-              .text(c.reason());
-      case RegistryCommand c -> RegistryEncoding.writeCommand(out, c);
-      case AccessCommand c -> AccessEncoding.writeCommand(out, c);
-      case IdempotentCommand c -> IdempotencyEncoding.writeCommand(out, c);
-      case TransactionCommand c -> TransactionEncoding.writeCommand(out, c);
-      case LeaseCommand c -> LeaseEncoding.writeCommand(out, c);
-      case LimitCommand.SetLimits c -> LimitEncoding.writeCommand(out, c);
-      case EncryptionCommand c -> EncryptionEncoding.writeCommand(out, c);
-      case IssuerCommand c -> IssuerEncoding.writeCommand(out, c);
-      case EventCommand c -> EventEncoding.writeCommand(out, c);
-      case CompensationCommand c -> CompensationEncoding.writeCommand(out, c);
-      case Command.Unrecognized c ->
-          throw new IllegalArgumentException(
-              "a command of the unknown type '%s' can't be written".formatted(c.type()));
-      default ->
-          throw new IllegalArgumentException("no encoding for " + command.getClass().getName());
-    }
-    out.end();
+  static Union<Command> commands() {
+    Union<Command> union = new Union<>(Command.Unrecognized::new);
+    addIncarnationCommands(union);
+    addLineCommands(union);
+    addWindowCommands(union);
+    addNamespaceCommands(union);
+    AccessEncoding.addCommands(union);
+    CompensationEncoding.addCommands(union);
+    EncryptionEncoding.addCommands(union);
+    EventEncoding.addCommands(union);
+    IdempotencyEncoding.addCommands(union);
+    IssuerEncoding.addCommands(union);
+    LeaseEncoding.addCommands(union);
+    LimitEncoding.addCommands(union);
+    RegistryEncoding.addCommands(union);
+    TokenEncoding.addCommands(union);
+    TransactionEncoding.addCommands(union);
+    return union;
   }
 
-  /** Appends only the items that a reservation needs, so that older ones keep their encoding. */
-  private static void writePeriod(CborWriter out, LineCommand.ReserveRange command) {
-    if (command.late() || hasDetails(command)) {
-      ValueEncoding.writeWindow(out, command.period());
-      out.flag(command.late());
-    } else {
-      ValueEncoding.writePeriod(out, command.period());
-    }
-    if (hasDetails(command)) {
-      ValueEncoding.writeDetails(out, command.details());
-    }
+  private static void addIncarnationCommands(Union<Command> union) {
+    Predicate<RegisterIncarnation> extended = c -> c.offer() != null || c.knownLevel() > 1;
+    union.add(
+        "register",
+        RegisterIncarnation.class,
+        f ->
+            new RegisterIncarnation(
+                f.text(RegisterIncarnation::processNonce),
+                f.has(extended) ? f.nullable(CLUSTER_SECRET, RegisterIncarnation::offer) : null,
+                f.has(extended) ? f.integer(RegisterIncarnation::knownLevel) : 1));
+    union.add("clock", ReportClock.class, _ -> new ReportClock());
+    union.add(
+        "upgrade", FinishUpgrade.class, f -> new FinishUpgrade(f.integer(FinishUpgrade::level)));
   }
 
-  private static boolean hasDetails(LineCommand.ReserveRange command) {
-    return !command.details().equals(DocumentDetails.NONE);
+  private static void addLineCommands(Union<Command> union) {
+    union.add(
+        "reserve",
+        ReserveRange.class,
+        f ->
+            new ReserveRange(
+                f.field(NAME, ReserveRange::namespace),
+                f.number(ReserveRange::generation),
+                f.field(LABEL, ReserveRange::label),
+                f.number(ReserveRange::countMin),
+                f.number(ReserveRange::countWanted),
+                f.optional(WINDOW, ReserveRange::period, TimeWindow.EMPTY),
+                f.optional(FLAG, ReserveRange::late, false),
+                f.optional(DETAILS, ReserveRange::details, DocumentDetails.NONE)));
+    union.add(
+        "seal",
+        SealRange.class,
+        f ->
+            new SealRange(
+                f.number(SealRange::namespaceNumber),
+                f.field(LABEL, SealRange::label),
+                f.number(SealRange::first),
+                f.number(SealRange::usedEnd)));
+    union.add(
+        "raise",
+        RaiseHighWaterMark.class,
+        f ->
+            new RaiseHighWaterMark(
+                f.field(NAME, RaiseHighWaterMark::namespace),
+                f.field(LABEL, RaiseHighWaterMark::label),
+                f.number(RaiseHighWaterMark::to),
+                f.optional(WINDOW, RaiseHighWaterMark::period, TimeWindow.EMPTY)));
+    union.add(
+        "skip",
+        SkipValues.class,
+        f ->
+            new SkipValues(
+                f.field(NAME, SkipValues::namespace),
+                f.number(SkipValues::generation),
+                f.text(SkipValues::series),
+                f.field(LABEL, SkipValues::label),
+                f.field(WINDOW, SkipValues::period),
+                f.number(SkipValues::to),
+                f.field(EnumEncoding.GAP, SkipValues::cause),
+                f.text(SkipValues::reason)));
   }
 
-  static Command read(CborReader in) {
-    in.open();
-    String type = in.text();
-    Command command =
-        switch (type) {
-          case "register" ->
-              new IncarnationCommand.RegisterIncarnation(
-                  in.text(),
-                  in.hasMore() ? in.optional(s -> new ClusterSecret(s.text())) : null,
-                  in.hasMore() ? in.smallNumber() : 1);
-          case "clock" -> new IncarnationCommand.ReportClock();
-          case "upgrade" -> new IncarnationCommand.FinishUpgrade(in.smallNumber());
-          case "reserve" ->
-              new LineCommand.ReserveRange(
-                  readNamespace(in),
-                  in.number(),
-                  readLabel(in),
-                  in.number(),
-                  in.number(),
-                  ValueEncoding.readPeriod(in),
-                  in.hasMore() && in.flag(),
-                  ValueEncoding.readDetails(in));
-          case "extend" ->
-              new WindowCommand.ExtendWindow(
-                  ValueEncoding.readOwner(in),
-                  in.number(),
-                  in.number(),
-                  WorkerRangeEncoding.read(in));
-          case "claim" ->
-              new WindowCommand.ClaimWorker(
-                  ValueEncoding.readWorkerClass(in), in.number(), WorkerRangeEncoding.read(in));
-          case "release" ->
-              new WindowCommand.ReleaseWorker(
-                  ValueEncoding.readWorker(in), in.number(), WorkerRangeEncoding.read(in));
-          case "put" ->
-              new NamespaceCommand.PutNamespace(
-                  readNamespace(in),
-                  ValueEncoding.readRule(in),
-                  ValueEncoding.readPrecondition(in),
-                  in.hasMore() && in.flag());
-          case "delete" ->
-              new NamespaceCommand.DeleteNamespace(
-                  readNamespace(in), ValueEncoding.readPrecondition(in));
-          case "seal" ->
-              new LineCommand.SealRange(in.number(), readLabel(in), in.number(), in.number());
-          case "raise" ->
-              new LineCommand.RaiseHighWaterMark(
-                  readNamespace(in), readLabel(in), in.number(), ValueEncoding.readPeriod(in));
-          case "skip" ->
-              new LineCommand.SkipValues(
-                  readNamespace(in),
-                  in.number(),
-                  in.text(),
-                  readLabel(in),
-                  ValueEncoding.readWindow(in),
-                  in.number(),
-                  EnumEncoding.GAP.read(in),
-                  in.text());
-          case "import", "resume" -> RegistryEncoding.readCommand(type, in);
-          case "once", "keep_ids", "bind_ref", "bind_id", "cancel_ref", "erase_ref" ->
-              IdempotencyEncoding.readCommand(type, in);
-          case "tx_reserve", "tx_commit", "tx_void", "tx_cancel" ->
-              TransactionEncoding.readCommand(type, in);
-          case "lease", "lease_release", "pool_claim" -> LeaseEncoding.readCommand(type, in);
-          case "limits_set" -> LimitEncoding.readCommand(in);
-          case "encryption_key" -> EncryptionEncoding.readChangeKey(in);
-          case "pad" -> EncryptionEncoding.readPadLog(in);
-          case "issuer_register" -> IssuerEncoding.readRegister(in);
-          case "issuer_renew" -> new IssuerCommand.Renew();
-          case "issuer_leave" -> new IssuerCommand.Leave();
-          case "tell_backup", "plaintext_backup", "tell_refusals", "erase_person" ->
-              EventEncoding.readCommand(type, in);
-          case "saga_register",
-              "saga_begin",
-              "saga_end",
-              "saga_end_retry_after",
-              "saga_retry",
-              "saga_dismiss",
-              "destination_put",
-              "destination_delete" ->
-              CompensationEncoding.readCommand(type, in);
-          default -> AccessEncoding.readCommand(type, in);
-        };
-    in.close();
-    return command;
+  private static void addWindowCommands(Union<Command> union) {
+    union.add(
+        "extend",
+        ExtendWindow.class,
+        f ->
+            new ExtendWindow(
+                f.field(OWNER, ExtendWindow::owner),
+                f.number(ExtendWindow::expectedEndMillis),
+                f.number(ExtendWindow::newEndMillis),
+                f.ifPresent(WORKER_RANGE, ExtendWindow::workers)));
+    union.add(
+        "claim",
+        ClaimWorker.class,
+        f ->
+            new ClaimWorker(
+                f.field(WORKER_CLASS, ClaimWorker::workerClass),
+                f.number(ClaimWorker::windowEndMillis),
+                f.ifPresent(WORKER_RANGE, ClaimWorker::workers)));
+    union.add(
+        "release",
+        ReleaseWorker.class,
+        f ->
+            new ReleaseWorker(
+                f.field(WORKER, ReleaseWorker::worker),
+                f.number(ReleaseWorker::usedUntilMillis),
+                f.ifPresent(WORKER_RANGE, ReleaseWorker::workers)));
   }
 
-  private static NamespaceName readNamespace(CborReader in) {
-    return new NamespaceName(in.text());
+  private static void addNamespaceCommands(Union<Command> union) {
+    union.add(
+        "put",
+        PutNamespace.class,
+        f ->
+            new PutNamespace(
+                f.field(NAME, PutNamespace::namespace),
+                f.field(RuleEncoding.RULE, PutNamespace::rule),
+                f.field(PRECONDITION, PutNamespace::precondition),
+                f.optional(FLAG, PutNamespace::neverIssued, false)));
+    union.add(
+        "delete",
+        DeleteNamespace.class,
+        f ->
+            new DeleteNamespace(
+                f.field(NAME, DeleteNamespace::namespace),
+                f.field(PRECONDITION, DeleteNamespace::precondition)));
   }
 
-  static PeriodLabel readLabel(CborReader in) {
-    return new PeriodLabel(in.text());
+  static Union<WindowOwner> owners() {
+    Union<WindowOwner> union = new Union<>("window owner");
+    union.add(
+        "incarnation",
+        TimeLine.class,
+        f -> new TimeLine(f.field(INCARNATION, TimeLine::incarnation)));
+    union.add("worker", Worker.class, f -> new Worker(f.field(WORKER, Worker::key)));
+    return union;
+  }
+
+  static Union<Precondition> preconditions() {
+    Union<Precondition> union = new Union<>("precondition");
+    union.add("none", None.class, _ -> new None());
+    union.add("absent", Absent.class, _ -> new Absent());
+    union.add("present", Present.class, _ -> new Present());
+    union.add(
+        "generation",
+        AtGeneration.class,
+        f -> new AtGeneration(f.number(AtGeneration::generation)));
+    return union;
   }
 }

@@ -1,83 +1,59 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.TEXT;
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.versioned;
+
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.encryption.EncryptionCommand;
-import io.tidemark.core.encryption.EncryptionOutcome;
+import io.tidemark.core.encryption.EncryptionCommand.ChangeKey;
+import io.tidemark.core.encryption.EncryptionCommand.PadLog;
+import io.tidemark.core.encryption.EncryptionOutcome.KeyChanged;
+import io.tidemark.core.encryption.EncryptionOutcome.LogPadded;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.state.OneRow;
 
 /** Encodes the cluster's wrapped key, and the commands and outcomes of encryption. */
 final class EncryptionEncoding {
-  private static final int VERSION = 1;
+
+  private static final Codec<Integer> SPACES = TEXT.map(String::length, " "::repeat);
+
+  private static final Codec<WrappedKey> WRAPPED_KEY =
+      array(
+          f ->
+              new WrappedKey(
+                  f.text(WrappedKey::masterKeyId),
+                  f.text(WrappedKey::dataKeyId),
+                  f.text(WrappedKey::ciphertext)));
+
+  private static final Codec<EncryptionRecord> RECORD =
+      versioned(
+          f ->
+              new EncryptionRecord(
+                  f.number(EncryptionRecord::generation),
+                  f.field(WRAPPED_KEY, EncryptionRecord::key)));
 
   static final TableEncoding<OneRow, EncryptionRecord> ENCRYPTION =
-      new TableEncoding<>(
-          EncryptionRecord.TABLE,
-          (out, _) -> out.cluster(),
-          IdempotencyEncoding::readOneRow,
-          EncryptionEncoding::writeRecord,
-          EncryptionEncoding::readRecord);
+      new TableEncoding<>(EncryptionRecord.TABLE, Keys.ONE_ROW, RECORD);
 
   private EncryptionEncoding() {}
 
-  /** Begins the command's array and writes its items. */
-  static void writeCommand(CborWriter out, EncryptionCommand command) {
-    switch (command) {
-      case EncryptionCommand.ChangeKey c ->
-          out.array(3)
-              .text("encryption_key")
-              .number(c.replacedGeneration())
-              .item(c.key(), EncryptionEncoding::writeKey);
-      case EncryptionCommand.PadLog c -> out.array(2).text("pad").text(" ".repeat(c.bytes()));
-    }
+  static void addCommands(Union<Command> union) {
+    union.add(
+        "encryption_key",
+        ChangeKey.class,
+        f ->
+            new ChangeKey(
+                f.number(ChangeKey::replacedGeneration), f.field(WRAPPED_KEY, ChangeKey::key)));
+    union.add("pad", PadLog.class, f -> new PadLog(f.field(SPACES, PadLog::bytes)));
   }
 
-  static Command readChangeKey(CborReader in) {
-    return new EncryptionCommand.ChangeKey(in.number(), readKey(in));
-  }
-
-  static Command readPadLog(CborReader in) {
-    return new EncryptionCommand.PadLog(in.text().length());
-  }
-
-  /** Begins the outcome's array and writes its items. */
-  static void writeOutcome(CborWriter out, EncryptionOutcome outcome) {
-    switch (outcome) {
-      case EncryptionOutcome.KeyChanged o ->
-          out.array(2).text("encryption_key").item(o.current(), EncryptionEncoding::writeRecord);
-      case EncryptionOutcome.LogPadded _ -> out.array(1).text("padded");
-    }
-  }
-
-  static Outcome readKeyChanged(CborReader in) {
-    return new EncryptionOutcome.KeyChanged(readRecord(in));
-  }
-
-  private static void writeRecord(CborWriter out, EncryptionRecord record) {
-    out.array(3)
-        .number(VERSION)
-        .number(record.generation())
-        .item(record.key(), EncryptionEncoding::writeKey)
-        .end();
-  }
-
-  private static EncryptionRecord readRecord(CborReader in) {
-    in.open().version(VERSION);
-    EncryptionRecord record = new EncryptionRecord(in.number(), readKey(in));
-    in.close();
-    return record;
-  }
-
-  private static void writeKey(CborWriter out, WrappedKey key) {
-    out.array(3).text(key.masterKeyId()).text(key.dataKeyId()).text(key.ciphertext()).end();
-  }
-
-  private static WrappedKey readKey(CborReader in) {
-    in.open();
-    WrappedKey key = new WrappedKey(in.text(), in.text(), in.text());
-    in.close();
-    return key;
+  static void addOutcomes(Union<Outcome> union) {
+    union.add(
+        "encryption_key",
+        KeyChanged.class,
+        f -> new KeyChanged(f.field(RECORD, KeyChanged::current)));
+    union.add("padded", LogPadded.class, _ -> new LogPadded());
   }
 }

@@ -1,11 +1,17 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.ValueEncoding.CLOCKS;
+import static io.tidemark.encoding.ValueEncoding.INCARNATION;
+import static io.tidemark.encoding.ValueEncoding.NODE;
+import static io.tidemark.encoding.ValueEncoding.TENANT;
+
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.core.value.TenantId;
-import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Encodes a log entry as {@code [version, [envelope, ...], ? clocks]}. {@link #decode} accepts
@@ -29,6 +35,32 @@ public final class EntryEncoding {
   /** The maximum size of an entry. */
   public static final int ENTRY_BYTES_MAX = 4 << 20;
 
+  private static final Codec<Envelope> ENVELOPE =
+      array(
+          f ->
+              new Envelope(
+                  f.field(NODE, Envelope::proposer),
+                  f.field(INCARNATION, Envelope::incarnation),
+                  f.number(Envelope::clockMillis),
+                  f.number(Envelope::nonce),
+                  f.field(TENANT, Envelope::tenant),
+                  f.text(Envelope::principal),
+                  f.text(Envelope::requestId),
+                  f.integer(Envelope::featureLevel),
+                  f.field(CommandEncoding.COMMAND, Envelope::command)));
+
+  private static final Codec<Map<NodeName, Long>> VOTER_CLOCKS =
+      CLOCKS.map(Map::copyOf, TreeMap::new);
+
+  private static final Codec<Entry> ENTRY =
+      array(
+          f -> {
+            f.version(VERSION, entry -> finishesUpgrade(entry) ? VERSION : ORDINARY_VERSION);
+            return new Entry(
+                f.list(ENVELOPE, Entry::envelopes),
+                f.optional(VOTER_CLOCKS, Entry::clockMillis, Map.of()));
+          });
+
   private EntryEncoding() {}
 
   /**
@@ -43,7 +75,7 @@ public final class EntryEncoding {
           "an entry of %d envelopes is over the limit of %d"
               .formatted(entry.envelopes().size(), ENVELOPES_MAX));
     }
-    byte[] bytes = CborWriter.encode(out -> write(out, entry));
+    byte[] bytes = ENTRY.encode(entry);
     if (bytes.length > ENTRY_BYTES_MAX) {
       throw new IllegalArgumentException(
           "an entry of %d bytes is over the limit of %d".formatted(bytes.length, ENTRY_BYTES_MAX));
@@ -63,67 +95,20 @@ public final class EntryEncoding {
       throw new MalformedEncodingException(
           "an entry of %d bytes is over the limit of %d".formatted(bytes.length, ENTRY_BYTES_MAX));
     }
-    return CborReader.decode("an entry", bytes, EntryEncoding::read);
-  }
-
-  private static void write(CborWriter out, Entry entry) {
-    boolean hasClocks = !entry.clockMillis().isEmpty();
-    out.array(hasClocks ? 3 : 2)
-        .number(finishesUpgrade(entry) ? VERSION : ORDINARY_VERSION)
-        .list(entry.envelopes(), EntryEncoding::writeEnvelope);
-    if (hasClocks) {
-      RecordEncoding.writeByNode(out, entry.clockMillis(), Long::longValue);
-    }
-    out.end();
-  }
-
-  private static boolean finishesUpgrade(Entry entry) {
-    return entry.envelopes().stream()
-        .anyMatch(envelope -> envelope.command() instanceof IncarnationCommand.FinishUpgrade);
-  }
-
-  private static Entry read(CborReader in) {
-    in.open().version(VERSION);
-    List<Envelope> envelopes = in.list(EntryEncoding::readEnvelope);
-    Entry entry =
-        in.hasMore()
-            ? new Entry(envelopes, RecordEncoding.readByNode(in, CborReader::number))
-            : new Entry(envelopes);
-    in.close();
+    Entry entry = ENTRY.decode("an entry", bytes);
     if (entry.envelopes().size() > ENVELOPES_MAX) {
-      throw in.malformed("more than %d envelopes".formatted(ENVELOPES_MAX));
+      throw new MalformedEncodingException(
+          "an entry is malformed: more than %d envelopes".formatted(ENVELOPES_MAX));
     }
     return entry;
   }
 
-  private static void writeEnvelope(CborWriter out, Envelope envelope) {
-    out.array(9)
-        .text(envelope.proposer().value())
-        .number(envelope.incarnation().value())
-        .number(envelope.clockMillis())
-        .number(envelope.nonce())
-        .text(envelope.tenant().value())
-        .text(envelope.principal())
-        .text(envelope.requestId())
-        .number(envelope.featureLevel())
-        .item(envelope.command(), CommandEncoding::write)
-        .end();
-  }
-
-  private static Envelope readEnvelope(CborReader in) {
-    in.open();
-    Envelope envelope =
-        new Envelope(
-            new NodeName(in.text()),
-            ValueEncoding.readIncarnation(in),
-            in.number(),
-            in.number(),
-            new TenantId(in.text()),
-            in.text(),
-            in.text(),
-            in.smallNumber(),
-            CommandEncoding.read(in));
-    in.close();
-    return envelope;
+  private static boolean finishesUpgrade(Entry entry) {
+    for (Envelope envelope : entry.envelopes()) {
+      if (envelope.command() instanceof IncarnationCommand.FinishUpgrade) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.TEXT;
+
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Role;
 import io.tidemark.core.command.RejectionReason;
@@ -17,15 +19,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/**
- * The stored names of an enum's constants, which are independent of their Java names.
- *
- * @param <E> enumeration
- */
-final class EnumEncoding<E extends Enum<E>> {
+/** The stored names of enum constants, which are independent of their Java names. */
+final class EnumEncoding {
 
-  static final EnumEncoding<Kind> KIND =
-      new EnumEncoding<>(
+  static final Codec<Kind> KIND =
+      named(
           "kind",
           Kind.values(),
           kind ->
@@ -42,8 +40,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case OBJECTID -> "objectid";
               });
 
-  static final EnumEncoding<UuidRendering> RENDERING =
-      new EnumEncoding<>(
+  static final Codec<UuidRendering> RENDERING =
+      named(
           "rendering",
           UuidRendering.values(),
           rendering ->
@@ -55,8 +53,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case URN -> "urn";
               });
 
-  static final EnumEncoding<FieldOrder> ORDER =
-      new EnumEncoding<>(
+  static final Codec<FieldOrder> ORDER =
+      named(
           "order of fields",
           FieldOrder.values(),
           order ->
@@ -65,8 +63,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case TIME_SEQUENCE_WORKER -> "time_sequence_worker";
               });
 
-  static final EnumEncoding<SequenceMode> MODE =
-      new EnumEncoding<>(
+  static final Codec<SequenceMode> MODE =
+      named(
           "mode",
           SequenceMode.values(),
           mode ->
@@ -76,8 +74,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case GAPLESS -> "gapless";
               });
 
-  static final EnumEncoding<TransactionState> TRANSACTION =
-      new EnumEncoding<>(
+  static final Codec<TransactionState> TRANSACTION =
+      named(
           "state of a transaction",
           TransactionState.values(),
           state ->
@@ -90,8 +88,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case UNKNOWN -> "unknown";
               });
 
-  static final EnumEncoding<CompensationState> COMPENSATION =
-      new EnumEncoding<>(
+  static final Codec<CompensationState> COMPENSATION =
+      named(
           "state of a compensation",
           CompensationState.values(),
           state ->
@@ -103,8 +101,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case DISMISSED -> "dismissed";
               });
 
-  static final EnumEncoding<GapRecord.Cause> GAP =
-      new EnumEncoding<>(
+  static final Codec<GapRecord.Cause> GAP =
+      named(
           "cause of a gap",
           GapRecord.Cause.values(),
           cause ->
@@ -119,8 +117,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case NOT_IMPORTED -> "not_imported";
               });
 
-  static final EnumEncoding<TransactionRecord.Origin> ORIGIN =
-      new EnumEncoding<>(
+  static final Codec<TransactionRecord.Origin> ORIGIN =
+      named(
           "origin of a transaction",
           TransactionRecord.Origin.values(),
           origin ->
@@ -130,8 +128,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case IMPORTED -> "imported";
               });
 
-  static final EnumEncoding<ImportRow.State> IMPORT_STATE =
-      new EnumEncoding<>(
+  static final Codec<ImportRow.State> IMPORT_STATE =
+      named(
           "state of an imported document",
           ImportRow.State.values(),
           state ->
@@ -141,8 +139,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case CANCELLED -> "cancelled";
               });
 
-  static final EnumEncoding<Reset> RESET =
-      new EnumEncoding<>(
+  static final Codec<Reset> RESET =
+      named(
           "reset",
           Reset.values(),
           reset ->
@@ -156,8 +154,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case YEARLY -> "yearly";
               });
 
-  static final EnumEncoding<AccessMode> ACCESS =
-      new EnumEncoding<>(
+  static final Codec<AccessMode> ACCESS =
+      named(
           "access mode",
           AccessMode.values(),
           mode ->
@@ -167,8 +165,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case ENFORCE -> "enforce";
               });
 
-  static final EnumEncoding<Role> ROLE =
-      new EnumEncoding<>(
+  static final Codec<Role> ROLE =
+      named(
           "role",
           Role.values(),
           role ->
@@ -184,8 +182,8 @@ final class EnumEncoding<E extends Enum<E>> {
                 case BACKUP -> "backup";
               });
 
-  static final EnumEncoding<RejectionReason> REASON =
-      new EnumEncoding<>(
+  static final Codec<RejectionReason> REASON =
+      named(
           "rejection reason",
           RejectionReason.values(),
           reason ->
@@ -236,30 +234,23 @@ final class EnumEncoding<E extends Enum<E>> {
                 case DESTINATION_NOT_FOUND -> "destination_not_found";
               });
 
-  private final String what;
-  private final Function<E, String> wordOf;
-  private final Map<String, E> byWord = new HashMap<>();
+  private EnumEncoding() {}
 
-  private EnumEncoding(String what, E[] values, Function<E, String> wordOf) {
-    this.what = what;
-    this.wordOf = wordOf;
+  private static <E> Codec<E> named(String what, E[] values, Function<E, String> nameOf) {
+    Map<String, E> byName = new HashMap<>();
     for (E value : values) {
-      if (byWord.put(wordOf.apply(value), value) != null) {
+      if (byName.put(nameOf.apply(value), value) != null) {
         throw new IllegalStateException("duplicate stored name: " + value);
       }
     }
-  }
-
-  void write(CborWriter out, E value) {
-    out.text(wordOf.apply(value));
-  }
-
-  E read(CborReader in) {
-    String word = in.text();
-    E value = byWord.get(word);
-    if (value == null) {
-      throw UnsupportedVersionException.ofWord(what, word);
-    }
-    return value;
+    return TEXT.map(
+        name -> {
+          E value = byName.get(name);
+          if (value == null) {
+            throw UnsupportedVersionException.ofWord(what, name);
+          }
+          return value;
+        },
+        nameOf);
   }
 }

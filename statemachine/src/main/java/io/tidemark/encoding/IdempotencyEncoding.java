@@ -1,14 +1,33 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.NUMBER;
+import static io.tidemark.encoding.Codec.TEXT;
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.inline;
+import static io.tidemark.encoding.Codec.versioned;
+import static io.tidemark.encoding.ValueEncoding.DETAILS;
+import static io.tidemark.encoding.ValueEncoding.HASH;
+import static io.tidemark.encoding.ValueEncoding.LABEL;
+import static io.tidemark.encoding.ValueEncoding.NAME;
+import static io.tidemark.encoding.ValueEncoding.TENANT;
+import static io.tidemark.encoding.ValueEncoding.WINDOW;
+
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.document.IdempotentCommand.BindId;
+import io.tidemark.core.document.IdempotentCommand.BindRef;
+import io.tidemark.core.document.IdempotentCommand.CancelRef;
+import io.tidemark.core.document.IdempotentCommand.EraseRef;
+import io.tidemark.core.document.IdempotentCommand.Execute;
+import io.tidemark.core.document.IdempotentCommand.KeepIds;
+import io.tidemark.core.document.IdempotentOutcome.Executed;
+import io.tidemark.core.document.IdempotentOutcome.IdsKept;
+import io.tidemark.core.document.IdempotentOutcome.RefBound;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RegisterEntry;
-import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineCommand.ReserveRange;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.IdempotencyBatch;
@@ -17,279 +36,166 @@ import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
-import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.RequestHash;
-import io.tidemark.core.value.TenantId;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /** Encodes the commands, outcomes and records of idempotent requests and refs. */
 final class IdempotencyEncoding {
 
-  private static final int VERSION = 1;
+  private static final Codec<IdempotencyRecordKey> REQUEST =
+      inline(
+          f ->
+              new IdempotencyRecordKey(
+                  f.field(TENANT, IdempotencyRecordKey::tenant),
+                  f.field(HASH, IdempotencyRecordKey::request)));
+
+  private static final Codec<IdempotencyBatch.Item> ITEM =
+      array(
+          f ->
+              new IdempotencyBatch.Item(
+                  f.field(REQUEST, IdempotencyBatch.Item::key),
+                  f.field(HASH, IdempotencyBatch.Item::fingerprint),
+                  f.field(OutcomeEncoding.OUTCOME, IdempotencyBatch.Item::outcome)));
+
+  private static final Codec<IdempotencyRecord> RECORD =
+      versioned(
+          f ->
+              new IdempotencyRecord(
+                  f.field(HASH, IdempotencyRecord::fingerprint),
+                  f.number(IdempotencyRecord::endMillis),
+                  f.number(IdempotencyRecord::epoch),
+                  f.field(OutcomeEncoding.OUTCOME, IdempotencyRecord::outcome)));
+
+  private static final Codec<RegisterEntry> ENTRY =
+      array(
+          f ->
+              new RegisterEntry(
+                  f.integer(RegisterEntry::count),
+                  f.text(RegisterEntry::id),
+                  f.text(RegisterEntry::transaction),
+                  f.text(RegisterEntry::by),
+                  f.number(RegisterEntry::serial),
+                  f.nullable(TEXT, RegisterEntry::cancelReason)));
+
+  private static final Codec<RefRecord> REF =
+      versioned(
+          f ->
+              new RefRecord(
+                  f.text(RefRecord::ref),
+                  f.field(LABEL, RefRecord::label),
+                  f.field(WINDOW, RefRecord::period),
+                  f.number(RefRecord::value),
+                  f.number(RefRecord::boundMillis),
+                  f.number(RefRecord::epoch),
+                  f.optional(DETAILS, RefRecord::details, DocumentDetails.NONE),
+                  f.withPrevious(ENTRY, RefRecord::entry, RegisterEntry.NONE)));
 
   static final TableEncoding<Long, IdempotencyBatch> IDEMPOTENCY_BATCHES =
       new TableEncoding<>(
           IdempotencyBatch.TABLE,
-          (out, endMillis) -> out.cluster().number(endMillis, Long.BYTES),
-          in -> in.cluster().number(Long.BYTES),
-          (out, batch) ->
-              out.array(3)
-                  .number(VERSION)
-                  .number(batch.epoch())
-                  .list(batch.items(), IdempotencyEncoding::writeItem)
-                  .end(),
-          in -> {
-            in.open().version(VERSION);
-            IdempotencyBatch batch =
-                new IdempotencyBatch(in.number(), in.list(IdempotencyEncoding::readItem));
-            in.close();
-            return batch;
-          });
+          Keys.CLUSTER_NUMBER,
+          versioned(
+              f ->
+                  new IdempotencyBatch(
+                      f.number(IdempotencyBatch::epoch), f.list(ITEM, IdempotencyBatch::items))));
 
   static final TableEncoding<OneRow, IdempotencyCount> IDEMPOTENCY_COUNT =
       new TableEncoding<>(
           IdempotencyCount.TABLE,
-          (out, key) -> out.cluster(),
-          IdempotencyEncoding::readOneRow,
-          (out, count) -> out.array(2).number(VERSION).number(count.requests()).end(),
-          in -> {
-            in.open().version(VERSION);
-            IdempotencyCount count = new IdempotencyCount(in.number());
-            in.close();
-            return count;
-          });
+          Keys.ONE_ROW,
+          versioned(f -> new IdempotencyCount(f.number(IdempotencyCount::requests))));
 
   static final TableEncoding<RefKey, RefRecord> REFS =
-      new TableEncoding<>(
-          RefRecord.TABLE,
-          (out, key) ->
-              out.text(key.tenant().value())
-                  .number(key.namespaceNumber(), Long.BYTES)
-                  .text(key.ref().hex()),
-          in ->
-              new RefKey(
-                  new TenantId(in.text()), in.number(Long.BYTES), new RequestHash(in.text())),
-          IdempotencyEncoding::writeRef,
-          IdempotencyEncoding::readRef);
+      new TableEncoding<>(RefRecord.TABLE, Keys.REF, REF);
 
   static final TableEncoding<RangeKey, RefOfValue> REFS_BY_VALUE =
       new TableEncoding<>(
           RefOfValue.TABLE,
-          TableEncoding::writeRangeKey,
-          TableEncoding::readRangeKey,
-          (out, ref) -> out.array(2).number(VERSION).text(ref.document().hex()).end(),
-          in -> {
-            in.open().version(VERSION);
-            RefOfValue ref = new RefOfValue(readHash(in));
-            in.close();
-            return ref;
-          });
+          Keys.RANGE,
+          versioned(f -> new RefOfValue(f.field(HASH, RefOfValue::document))));
 
   static final TableEncoding<OneRow, AgeRecord> AGE =
       new TableEncoding<>(
           AgeRecord.TABLE,
-          (out, key) -> out.cluster(),
-          IdempotencyEncoding::readOneRow,
-          (out, age) -> out.array(2).number(VERSION).number(age.lostMillis()).end(),
-          in -> {
-            in.open().version(VERSION);
-            AgeRecord age = new AgeRecord(in.number());
-            in.close();
-            return age;
-          });
+          Keys.ONE_ROW,
+          versioned(f -> new AgeRecord(f.number(AgeRecord::lostMillis))));
 
   /** The derived tables of the {@link IdempotencyIndex}. */
   static final List<TableEncoding<?, ?>> INDEX =
       List.of(
-          numbers(
-              IdempotencyIndex.REQUESTS,
-              (out, key) -> out.text(key.tenant().value()).text(key.request().hex()),
-              in -> new IdempotencyRecordKey(new TenantId(in.text()), new RequestHash(in.text()))),
-          numbers(
-              IdempotencyIndex.TENANTS,
-              (out, key) -> out.text(key.value()),
-              in -> new TenantId(in.text())),
-          numbers(
-              IdempotencyIndex.FIRST, (out, _) -> out.cluster(), IdempotencyEncoding::readOneRow),
-          numbers(
-              IdempotencyIndex.LAST, (out, _) -> out.cluster(), IdempotencyEncoding::readOneRow));
+          new TableEncoding<>(IdempotencyIndex.REQUESTS, Keys.REQUEST, NUMBER),
+          new TableEncoding<>(IdempotencyIndex.TENANTS, Keys.TENANT, NUMBER),
+          new TableEncoding<>(IdempotencyIndex.FIRST, Keys.ONE_ROW, NUMBER),
+          new TableEncoding<>(IdempotencyIndex.LAST, Keys.ONE_ROW, NUMBER));
 
   private IdempotencyEncoding() {}
 
-  private static <K extends Comparable<? super K>> TableEncoding<K, Long> numbers(
-      TableId<K, Long> id, BiConsumer<KeyWriter, K> keyWriting, Function<KeyReader, K> keyReading) {
-    return new TableEncoding<>(id, keyWriting, keyReading, CborWriter::number, CborReader::number);
+  static void addCommands(Union<Command> union) {
+    union.add(
+        "once",
+        Execute.class,
+        f ->
+            new Execute(
+                f.field(HASH, Execute::request),
+                f.field(HASH, Execute::fingerprint),
+                f.field(CommandEncoding.COMMAND, Execute::command)));
+    union.add(
+        "keep_ids",
+        KeepIds.class,
+        f ->
+            new KeepIds(
+                f.nullable(NAME, KeepIds::namespace),
+                f.number(KeepIds::generation),
+                f.list(TEXT, KeepIds::ids)));
+    union.add(
+        "bind_ref",
+        BindRef.class,
+        f ->
+            new BindRef(
+                f.text(BindRef::ref),
+                asReservation(f.field(CommandEncoding.COMMAND, BindRef::reservation))));
+    union.add(
+        "bind_id",
+        BindId.class,
+        f -> new BindId(f.text(BindId::ref), f.field(NAME, BindId::namespace), f.text(BindId::id)));
+    union.add(
+        "cancel_ref",
+        CancelRef.class,
+        f ->
+            new CancelRef(
+                f.field(NAME, CancelRef::namespace),
+                f.field(HASH, CancelRef::ref),
+                f.text(CancelRef::reason)));
+    union.add(
+        "erase_ref",
+        EraseRef.class,
+        f -> new EraseRef(f.field(NAME, EraseRef::namespace), f.field(HASH, EraseRef::ref)));
   }
 
-  static OneRow readOneRow(KeyReader in) {
-    in.cluster();
-    return OneRow.KEY;
+  static void addOutcomes(Union<Outcome> union) {
+    union.add(
+        "answered",
+        Executed.class,
+        f ->
+            new Executed(
+                f.field(RECORD, Executed::stored),
+                f.flag(Executed::replayed),
+                f.number(Executed::keptMillis)));
+    union.add("ids_kept", IdsKept.class, f -> new IdsKept(f.list(TEXT, IdsKept::ids)));
+    union.add(
+        "ref_bound",
+        RefBound.class,
+        f ->
+            new RefBound(
+                f.number(RefBound::namespaceNumber),
+                f.field(REF, RefBound::ref),
+                f.flag(RefBound::replayed)));
   }
 
-  /** Begins the command's array and writes its items. */
-  static void writeCommand(CborWriter out, IdempotentCommand command) {
-    switch (command) {
-      case IdempotentCommand.Execute c ->
-          out.array(4)
-              .text("once")
-              .text(c.request().hex())
-              .text(c.fingerprint().hex())
-              .item(c.command(), CommandEncoding::write);
-      case IdempotentCommand.KeepIds c -> {
-        NamespaceName namespace = c.namespace();
-        out.array(4).text("keep_ids");
-        (namespace == null ? out.nullValue() : out.text(namespace.value()))
-            .number(c.generation())
-            .list(c.ids(), CborWriter::text);
-      }
-      case IdempotentCommand.BindRef c ->
-          out.array(3).text("bind_ref").text(c.ref()).item(c.reservation(), CommandEncoding::write);
-      case IdempotentCommand.BindId c ->
-          out.array(4).text("bind_id").text(c.ref()).text(c.namespace().value()).text(c.id());
-      case IdempotentCommand.CancelRef c ->
-          out.array(4)
-              .text("cancel_ref")
-              .text(c.namespace().value())
-              .text(c.ref().hex())
-              .text(c.reason());
-      case IdempotentCommand.EraseRef c ->
-          out.array(3).text("erase_ref").text(c.namespace().value()).text(c.ref().hex());
+  private static ReserveRange asReservation(Command command) {
+    if (command instanceof ReserveRange reservation) {
+      return reservation;
     }
-  }
-
-  /** Reads the fields of a command of the given type. */
-  static Command readCommand(String type, CborReader in) {
-    return switch (type) {
-      case "once" ->
-          new IdempotentCommand.Execute(readHash(in), readHash(in), CommandEncoding.read(in));
-      case "keep_ids" ->
-          new IdempotentCommand.KeepIds(
-              in.optional(name -> new NamespaceName(name.text())),
-              in.number(),
-              in.list(CborReader::text));
-      case "bind_ref" -> {
-        String ref = in.text();
-        if (!(CommandEncoding.read(in) instanceof LineCommand.ReserveRange reservation)) {
-          throw in.malformed("a document gets its number by a reservation");
-        }
-        yield new IdempotentCommand.BindRef(ref, reservation);
-      }
-      case "bind_id" ->
-          new IdempotentCommand.BindId(in.text(), new NamespaceName(in.text()), in.text());
-      case "cancel_ref" ->
-          new IdempotentCommand.CancelRef(new NamespaceName(in.text()), readHash(in), in.text());
-      case "erase_ref" ->
-          new IdempotentCommand.EraseRef(new NamespaceName(in.text()), readHash(in));
-      default -> new Command.Unrecognized(type);
-    };
-  }
-
-  /** Begins the outcome's array and writes its items. */
-  static void writeOutcome(CborWriter out, IdempotentOutcome outcome) {
-    switch (outcome) {
-      case IdempotentOutcome.Executed o ->
-          out.array(4)
-              .text("answered")
-              .item(o.stored(), IdempotencyEncoding::writeIdempotencyRecord)
-              .flag(o.replayed())
-              .number(o.keptMillis());
-      case IdempotentOutcome.IdsKept o ->
-          out.array(2).text("ids_kept").list(o.ids(), CborWriter::text);
-      case IdempotentOutcome.RefBound o ->
-          out.array(4)
-              .text("ref_bound")
-              .number(o.namespaceNumber())
-              .item(o.ref(), IdempotencyEncoding::writeRef)
-              .flag(o.replayed());
-    }
-  }
-
-  /** Reads the fields of an outcome of the given type. */
-  static Outcome readOutcome(String type, CborReader in) {
-    return switch (type) {
-      case "answered" ->
-          new IdempotentOutcome.Executed(readIdempotencyRecord(in), in.flag(), in.number());
-      case "ids_kept" -> new IdempotentOutcome.IdsKept(in.list(CborReader::text));
-      case "ref_bound" -> new IdempotentOutcome.RefBound(in.number(), readRef(in), in.flag());
-      default -> throw UnsupportedVersionException.ofWord("outcome", type);
-    };
-  }
-
-  static void writeIdempotencyRecord(CborWriter out, IdempotencyRecord record) {
-    out.array(5)
-        .number(VERSION)
-        .text(record.fingerprint().hex())
-        .number(record.endMillis())
-        .number(record.epoch())
-        .item(record.outcome(), OutcomeEncoding::write)
-        .end();
-  }
-
-  static IdempotencyRecord readIdempotencyRecord(CborReader in) {
-    in.open().version(VERSION);
-    IdempotencyRecord record =
-        new IdempotencyRecord(readHash(in), in.number(), in.number(), OutcomeEncoding.read(in));
-    in.close();
-    return record;
-  }
-
-  static void writeRef(CborWriter out, RefRecord ref) {
-    boolean extended =
-        !ref.entry().equals(RegisterEntry.NONE) || !ref.details().equals(DocumentDetails.NONE);
-    out.array(extended ? 9 : 7)
-        .number(VERSION)
-        .text(ref.ref())
-        .text(ref.label().value())
-        .item(ref.period(), ValueEncoding::writeWindow)
-        .number(ref.value())
-        .number(ref.boundMillis())
-        .number(ref.epoch());
-    if (extended) {
-      out.item(ref.details(), ValueEncoding::writeDetails)
-          .item(ref.entry(), RegistryEncoding::writeEntry);
-    }
-    out.end();
-  }
-
-  static RefRecord readRef(CborReader in) {
-    in.open().version(VERSION);
-    RefRecord ref =
-        new RefRecord(
-            in.text(),
-            CommandEncoding.readLabel(in),
-            ValueEncoding.readWindow(in),
-            in.number(),
-            in.number(),
-            in.number(),
-            ValueEncoding.readDetails(in),
-            in.hasMore() ? RegistryEncoding.readEntry(in) : RegisterEntry.NONE);
-    in.close();
-    return ref;
-  }
-
-  private static void writeItem(CborWriter out, IdempotencyBatch.Item item) {
-    out.array(4)
-        .text(item.key().tenant().value())
-        .text(item.key().request().hex())
-        .text(item.fingerprint().hex())
-        .item(item.outcome(), OutcomeEncoding::write)
-        .end();
-  }
-
-  private static IdempotencyBatch.Item readItem(CborReader in) {
-    in.open();
-    IdempotencyRecordKey key = new IdempotencyRecordKey(new TenantId(in.text()), readHash(in));
-    IdempotencyBatch.Item item =
-        new IdempotencyBatch.Item(key, readHash(in), OutcomeEncoding.read(in));
-    in.close();
-    return item;
-  }
-
-  private static RequestHash readHash(CborReader in) {
-    return new RequestHash(in.text());
+    throw new IllegalArgumentException("a document gets its number by a reservation");
   }
 }

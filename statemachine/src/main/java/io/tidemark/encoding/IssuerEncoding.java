@@ -1,98 +1,65 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.versioned;
+import static io.tidemark.encoding.ValueEncoding.INCARNATION;
+import static io.tidemark.encoding.ValueEncoding.NODE;
+
 import io.tidemark.core.command.Command;
-import io.tidemark.core.issuer.IssuerCommand;
-import io.tidemark.core.issuer.IssuerOutcome;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.issuer.IssuerCommand.Leave;
+import io.tidemark.core.issuer.IssuerCommand.Register;
+import io.tidemark.core.issuer.IssuerCommand.Renew;
+import io.tidemark.core.issuer.IssuerOutcome.Leased;
+import io.tidemark.core.issuer.IssuerOutcome.Left;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.issuer.RegistrationPace;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.value.IncarnationNumber;
-import io.tidemark.core.value.NodeName;
 
 /** Encodes the leases of issuer nodes, and their commands and outcomes. */
 final class IssuerEncoding {
-  private static final int VERSION = 1;
 
   static final TableEncoding<IncarnationNumber, IssuerRecord> ISSUERS =
       new TableEncoding<>(
           IssuerRecord.TABLE,
-          TableEncoding::writeIncarnationKey,
-          TableEncoding::readIncarnationKey,
-          IssuerEncoding::writeIssuer,
-          IssuerEncoding::readIssuer);
+          Keys.INCARNATION,
+          versioned(
+              f ->
+                  new IssuerRecord(
+                      f.field(NODE, IssuerRecord::name),
+                      f.text(IssuerRecord::processNonce),
+                      f.text(IssuerRecord::httpAddress),
+                      f.text(IssuerRecord::zone),
+                      f.text(IssuerRecord::version),
+                      f.number(IssuerRecord::epoch),
+                      f.number(IssuerRecord::registeredMillis),
+                      f.number(IssuerRecord::leaseEndMillis))));
 
   static final TableEncoding<OneRow, RegistrationPace> PACE =
       new TableEncoding<>(
           RegistrationPace.TABLE,
-          (out, _) -> out.cluster(),
-          IdempotencyEncoding::readOneRow,
-          (out, pace) -> out.array(2).number(VERSION).number(pace.dueMillis()).end(),
-          IssuerEncoding::readPace);
+          Keys.ONE_ROW,
+          versioned(f -> new RegistrationPace(f.number(RegistrationPace::dueMillis))));
 
   private IssuerEncoding() {}
 
-  /** Begins the command's array and writes its items. */
-  static void writeCommand(CborWriter out, IssuerCommand command) {
-    switch (command) {
-      case IssuerCommand.Register c ->
-          out.array(5)
-              .text("issuer_register")
-              .text(c.processNonce())
-              .text(c.httpAddress())
-              .text(c.zone())
-              .text(c.version());
-      case IssuerCommand.Renew _ -> out.array(1).text("issuer_renew");
-      case IssuerCommand.Leave _ -> out.array(1).text("issuer_leave");
-    }
+  static void addCommands(Union<Command> union) {
+    union.add(
+        "issuer_register",
+        Register.class,
+        f ->
+            new Register(
+                f.text(Register::processNonce),
+                f.text(Register::httpAddress),
+                f.text(Register::zone),
+                f.text(Register::version)));
+    union.add("issuer_renew", Renew.class, _ -> new Renew());
+    union.add("issuer_leave", Leave.class, _ -> new Leave());
   }
 
-  static Command readRegister(CborReader in) {
-    return new IssuerCommand.Register(in.text(), in.text(), in.text(), in.text());
-  }
-
-  /** Begins the outcome's array and writes its items. */
-  static void writeOutcome(CborWriter out, IssuerOutcome outcome) {
-    switch (outcome) {
-      case IssuerOutcome.Leased o ->
-          out.array(2).text("issuer_leased").number(o.incarnation().value());
-      case IssuerOutcome.Left _ -> out.array(1).text("issuer_left");
-    }
-  }
-
-  private static void writeIssuer(CborWriter out, IssuerRecord issuer) {
-    out.array(9)
-        .number(VERSION)
-        .text(issuer.name().value())
-        .text(issuer.processNonce())
-        .text(issuer.httpAddress())
-        .text(issuer.zone())
-        .text(issuer.version())
-        .number(issuer.epoch())
-        .number(issuer.registeredMillis())
-        .number(issuer.leaseEndMillis())
-        .end();
-  }
-
-  private static IssuerRecord readIssuer(CborReader in) {
-    in.open().version(VERSION);
-    IssuerRecord issuer =
-        new IssuerRecord(
-            new NodeName(in.text()),
-            in.text(),
-            in.text(),
-            in.text(),
-            in.text(),
-            in.number(),
-            in.number(),
-            in.number());
-    in.close();
-    return issuer;
-  }
-
-  private static RegistrationPace readPace(CborReader in) {
-    in.open().version(VERSION);
-    RegistrationPace pace = new RegistrationPace(in.number());
-    in.close();
-    return pace;
+  static void addOutcomes(Union<Outcome> union) {
+    union.add(
+        "issuer_leased", Leased.class, f -> new Leased(f.field(INCARNATION, Leased::incarnation)));
+    union.add("issuer_left", Left.class, _ -> new Left());
   }
 }

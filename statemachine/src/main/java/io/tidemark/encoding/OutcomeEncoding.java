@@ -1,138 +1,119 @@
 package io.tidemark.encoding;
 
-import io.tidemark.core.access.AccessOutcome;
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.ValueEncoding.DETAILS;
+import static io.tidemark.encoding.ValueEncoding.ID_RANGE;
+import static io.tidemark.encoding.ValueEncoding.INCARNATION;
+import static io.tidemark.encoding.ValueEncoding.LABEL;
+import static io.tidemark.encoding.ValueEncoding.WINDOW;
+import static io.tidemark.encoding.ValueEncoding.WORKER;
+
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.compensation.CompensationOutcome;
-import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.encryption.EncryptionOutcome;
-import io.tidemark.core.event.EventOutcome;
-import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.issuer.IssuerOutcome;
-import io.tidemark.core.lease.LeaseOutcome;
-import io.tidemark.core.limit.LimitOutcome;
-import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.NamespaceOutcome;
-import io.tidemark.core.registry.RegistryOutcome;
-import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.incarnation.IncarnationOutcome.ClockReported;
+import io.tidemark.core.incarnation.IncarnationOutcome.IncarnationRegistered;
+import io.tidemark.core.incarnation.IncarnationOutcome.UpgradeFinished;
+import io.tidemark.core.line.LineOutcome.HighWaterMarkRaised;
+import io.tidemark.core.line.LineOutcome.RangeReserved;
+import io.tidemark.core.line.LineOutcome.RangeSealed;
+import io.tidemark.core.namespace.NamespaceOutcome.NamespaceDeleted;
+import io.tidemark.core.namespace.NamespaceOutcome.NamespacePut;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowOutcome.WindowExtended;
+import io.tidemark.core.window.WindowOutcome.WorkerClaimed;
+import io.tidemark.core.window.WindowOutcome.WorkerReleased;
 
 /** Encodes an outcome as an array of its type name and its fields, in fixed order. */
 final class OutcomeEncoding {
 
+  private static final Codec<FieldFault> FAULT =
+      array(f -> new FieldFault(f.text(FieldFault::field), f.text(FieldFault::detail)));
+
+  static final Codec<Outcome> OUTCOME = outcomes().items().inArray();
+
   private OutcomeEncoding() {}
 
-  static void write(CborWriter out, Outcome outcome) {
-    switch (outcome) {
-      case IncarnationOutcome.IncarnationRegistered o ->
-          out.array(3).text("registered").number(o.number().value()).number(o.epoch());
-      case IncarnationOutcome.ClockReported ignored -> out.array(1).text("clock");
-      case IncarnationOutcome.UpgradeFinished o ->
-          out.array(3).text("upgraded").number(o.from()).number(o.to());
-      case LineOutcome.RangeReserved o -> writeReserved(out, o);
-      case RegistryOutcome o -> RegistryEncoding.writeOutcome(out, o);
-      case WindowOutcome.WindowExtended o ->
-          out.array(2).text("extended").item(o.window(), ValueEncoding::writeWindow);
-      case WindowOutcome.WorkerClaimed o ->
-          out.array(3)
-              .text("claimed")
-              .item(o.worker(), ValueEncoding::writeWorker)
-              .item(o.window(), ValueEncoding::writeWindow);
-      case WindowOutcome.WorkerReleased ignored -> out.array(1).text("released");
-      case EventOutcome.Recorded ignored -> out.array(1).text("told");
-      case NamespaceOutcome.NamespacePut o ->
-          out.array(3)
-              .text("put")
-              .item(o.namespace(), RecordEncoding::writeNamespace)
-              .flag(o.created());
-      case NamespaceOutcome.NamespaceDeleted o ->
-          out.array(2).text("deleted").item(o.tombstone(), RecordEncoding::writeNamespace);
-      case LineOutcome.RangeSealed ignored -> out.array(1).text("sealed");
-      case LineOutcome.HighWaterMarkRaised o ->
-          out.array(3).text("raised").number(o.from()).number(o.to());
-      case AccessOutcome o -> AccessEncoding.writeOutcome(out, o);
-      case IdempotentOutcome o -> IdempotencyEncoding.writeOutcome(out, o);
-      case TransactionOutcome o -> TransactionEncoding.writeOutcome(out, o);
-      case LimitOutcome.LimitsSet o -> LimitEncoding.writeOutcome(out, o);
-      case EncryptionOutcome o -> EncryptionEncoding.writeOutcome(out, o);
-      case IssuerOutcome o -> IssuerEncoding.writeOutcome(out, o);
-      case LeaseOutcome o -> LeaseEncoding.writeOutcome(out, o);
-      case CompensationOutcome o -> CompensationEncoding.writeOutcome(out, o);
-      case Outcome.Rejected o ->
-          out.array(4)
-              .text("rejected")
-              .item(o.reason(), EnumEncoding.REASON::write)
-              .text(o.detail())
-              .list(o.faults(), ValueEncoding::writeFault);
-      default ->
-          throw new IllegalArgumentException("no encoding for " + outcome.getClass().getName());
-    }
-    out.end();
+  static Union<Outcome> outcomes() {
+    Union<Outcome> union = new Union<>("outcome");
+    addBasicOutcomes(union);
+    AccessEncoding.addOutcomes(union);
+    CompensationEncoding.addOutcomes(union);
+    EncryptionEncoding.addOutcomes(union);
+    EventEncoding.addOutcomes(union);
+    IdempotencyEncoding.addOutcomes(union);
+    IssuerEncoding.addOutcomes(union);
+    LeaseEncoding.addOutcomes(union);
+    LimitEncoding.addOutcomes(union);
+    RegistryEncoding.addOutcomes(union);
+    TokenEncoding.addOutcomes(union);
+    TransactionEncoding.addOutcomes(union);
+    return union;
   }
 
-  private static void writeReserved(CborWriter out, LineOutcome.RangeReserved reserved) {
-    boolean detailed = !reserved.details().equals(DocumentDetails.NONE);
-    out.array(5 + (detailed ? 2 : ValueEncoding.periodItems(reserved.period())))
-        .text("reserved")
-        .number(reserved.namespaceNumber())
-        .text(reserved.label().value())
-        .item(reserved.range(), ValueEncoding::writeRange)
-        .number(reserved.generation());
-    if (detailed) {
-      out.item(reserved.period(), ValueEncoding::writeWindow)
-          .item(reserved.details(), ValueEncoding::writeDetails);
-    } else {
-      out.item(reserved.period(), ValueEncoding::writePeriod);
-    }
-  }
-
-  static Outcome read(CborReader in) {
-    in.open();
-    String type = in.text();
-    Outcome outcome =
-        switch (type) {
-          case "registered" ->
-              new IncarnationOutcome.IncarnationRegistered(
-                  ValueEncoding.readIncarnation(in), in.number());
-          case "clock" -> new IncarnationOutcome.ClockReported();
-          case "upgraded" ->
-              new IncarnationOutcome.UpgradeFinished(in.smallNumber(), in.smallNumber());
-          case "reserved" ->
-              new LineOutcome.RangeReserved(
-                  in.number(),
-                  CommandEncoding.readLabel(in),
-                  ValueEncoding.readRange(in),
-                  in.number(),
-                  ValueEncoding.readPeriod(in),
-                  ValueEncoding.readDetails(in));
-          case "imported", "resumed" -> RegistryEncoding.readOutcome(type, in);
-          case "extended" -> new WindowOutcome.WindowExtended(ValueEncoding.readWindow(in));
-          case "claimed" ->
-              new WindowOutcome.WorkerClaimed(
-                  ValueEncoding.readWorker(in), ValueEncoding.readWindow(in));
-          case "released" -> new WindowOutcome.WorkerReleased();
-          case "told" -> new EventOutcome.Recorded();
-          case "put" ->
-              new NamespaceOutcome.NamespacePut(RecordEncoding.readNamespace(in), in.flag());
-          case "deleted" -> new NamespaceOutcome.NamespaceDeleted(RecordEncoding.readNamespace(in));
-          case "sealed" -> new LineOutcome.RangeSealed();
-          case "raised" -> new LineOutcome.HighWaterMarkRaised(in.number(), in.number());
-          case "rejected" ->
-              new Outcome.Rejected(
-                  EnumEncoding.REASON.read(in), in.text(), in.list(ValueEncoding::readFault));
-          case "answered", "ids_kept", "ref_bound" -> IdempotencyEncoding.readOutcome(type, in);
-          case "limits_set" -> LimitEncoding.readOutcome(in);
-          case "encryption_key" -> EncryptionEncoding.readKeyChanged(in);
-          case "padded" -> new EncryptionOutcome.LogPadded();
-          case "issuer_leased" -> new IssuerOutcome.Leased(ValueEncoding.readIncarnation(in));
-          case "issuer_left" -> new IssuerOutcome.Left();
-          case "tx_stands" -> TransactionEncoding.readOutcome(type, in);
-          case "leased", "lease_released", "pool_claimed" -> LeaseEncoding.readOutcome(type, in);
-          case "saga_stands", "destination_put", "destination_deleted" ->
-              CompensationEncoding.readOutcome(type, in);
-          default -> AccessEncoding.readOutcome(type, in);
-        };
-    in.close();
-    return outcome;
+  private static void addBasicOutcomes(Union<Outcome> union) {
+    union.add(
+        "rejected",
+        Rejected.class,
+        f ->
+            new Rejected(
+                f.field(EnumEncoding.REASON, Rejected::reason),
+                f.text(Rejected::detail),
+                f.list(FAULT, Rejected::faults)));
+    union.add(
+        "registered",
+        IncarnationRegistered.class,
+        f ->
+            new IncarnationRegistered(
+                f.field(INCARNATION, IncarnationRegistered::number),
+                f.number(IncarnationRegistered::epoch)));
+    union.add("clock", ClockReported.class, _ -> new ClockReported());
+    union.add(
+        "upgraded",
+        UpgradeFinished.class,
+        f -> new UpgradeFinished(f.integer(UpgradeFinished::from), f.integer(UpgradeFinished::to)));
+    union.add(
+        "reserved",
+        RangeReserved.class,
+        f ->
+            new RangeReserved(
+                f.number(RangeReserved::namespaceNumber),
+                f.field(LABEL, RangeReserved::label),
+                f.field(ID_RANGE, RangeReserved::range),
+                f.number(RangeReserved::generation),
+                f.optional(WINDOW, RangeReserved::period, TimeWindow.EMPTY),
+                f.optional(DETAILS, RangeReserved::details, DocumentDetails.NONE)));
+    union.add("sealed", RangeSealed.class, _ -> new RangeSealed());
+    union.add(
+        "raised",
+        HighWaterMarkRaised.class,
+        f ->
+            new HighWaterMarkRaised(
+                f.number(HighWaterMarkRaised::from), f.number(HighWaterMarkRaised::to)));
+    union.add(
+        "extended",
+        WindowExtended.class,
+        f -> new WindowExtended(f.field(WINDOW, WindowExtended::window)));
+    union.add(
+        "claimed",
+        WorkerClaimed.class,
+        f ->
+            new WorkerClaimed(
+                f.field(WORKER, WorkerClaimed::worker), f.field(WINDOW, WorkerClaimed::window)));
+    union.add("released", WorkerReleased.class, _ -> new WorkerReleased());
+    union.add(
+        "put",
+        NamespacePut.class,
+        f ->
+            new NamespacePut(
+                f.field(RecordEncoding.NAMESPACE_RECORD, NamespacePut::namespace),
+                f.flag(NamespacePut::created)));
+    union.add(
+        "deleted",
+        NamespaceDeleted.class,
+        f ->
+            new NamespaceDeleted(
+                f.field(RecordEncoding.NAMESPACE_RECORD, NamespaceDeleted::tombstone)));
   }
 }

@@ -1,5 +1,23 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.FLAG;
+import static io.tidemark.encoding.Codec.NUMBER;
+import static io.tidemark.encoding.Codec.TEXT;
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.inline;
+import static io.tidemark.encoding.Codec.sortedMap;
+import static io.tidemark.encoding.Codec.tuple;
+import static io.tidemark.encoding.Codec.versioned;
+import static io.tidemark.encoding.ValueEncoding.CLOCKS;
+import static io.tidemark.encoding.ValueEncoding.CLUSTER_SECRET;
+import static io.tidemark.encoding.ValueEncoding.INCARNATION;
+import static io.tidemark.encoding.ValueEncoding.NAME;
+import static io.tidemark.encoding.ValueEncoding.NODE;
+import static io.tidemark.encoding.ValueEncoding.TENANT;
+import static io.tidemark.encoding.ValueEncoding.TEXTS;
+import static io.tidemark.encoding.ValueEncoding.WINDOW;
+import static io.tidemark.encoding.ValueEncoding.WORKER_RANGE;
+
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeRecord;
@@ -10,17 +28,13 @@ import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
-import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WorkerRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /**
  * Encodes stored records as {@code [version, field, ...]}. Each record type has its own version.
@@ -33,11 +47,77 @@ public final class RecordEncoding {
    */
   private static final int CLUSTER_VERSION = 2;
 
-  private static final int NAMESPACE_VERSION = 1;
-  private static final int LINE_VERSION = 1;
-  private static final int RANGE_VERSION = 1;
-  private static final int INCARNATION_VERSION = 1;
-  private static final int WORKER_VERSION = 1;
+  static final Codec<NamespaceRecord> NAMESPACE_RECORD =
+      versioned(
+          f ->
+              new NamespaceRecord(
+                  f.field(TENANT, NamespaceRecord::tenant),
+                  f.field(NAME, NamespaceRecord::name),
+                  f.number(NamespaceRecord::number),
+                  f.number(NamespaceRecord::generation),
+                  f.field(RuleEncoding.RULE, NamespaceRecord::rule),
+                  f.flag(NamespaceRecord::reserved),
+                  f.flag(NamespaceRecord::deleted),
+                  f.number(NamespaceRecord::changeNonce),
+                  f.field(INCARNATION, NamespaceRecord::changeIncarnation),
+                  f.number(NamespaceRecord::changedMillis),
+                  f.optional(NUMBER, NamespaceRecord::closedMillis, 0L),
+                  f.optional(FLAG, NamespaceRecord::neverIssued, false),
+                  f.optional(TEXTS, NamespaceRecord::formerTemplates, List.of())));
+
+  static final Codec<LineRecord> LINE_RECORD =
+      versioned(
+          f ->
+              new LineRecord(
+                  f.number(LineRecord::highWaterMark),
+                  f.number(LineRecord::reservedTotal),
+                  f.integer(LineRecord::rangesKept),
+                  f.number(LineRecord::raiseNonce),
+                  f.field(INCARNATION, LineRecord::raiseIncarnation),
+                  f.optional(WINDOW, LineRecord::period, TimeWindow.EMPTY),
+                  f.optional(TEXT, LineRecord::lastDay, "")));
+
+  static final Codec<RangeRecord> RANGE_RECORD =
+      versioned(
+          f ->
+              new RangeRecord(
+                  f.number(RangeRecord::end),
+                  f.field(INCARNATION, RangeRecord::incarnation),
+                  f.number(RangeRecord::reservedMillis),
+                  f.number(RangeRecord::sealedEnd)));
+
+  static final Codec<IncarnationRecord> INCARNATION_RECORD =
+      versioned(
+          f ->
+              new IncarnationRecord(
+                  f.field(NODE, IncarnationRecord::node),
+                  f.number(IncarnationRecord::registeredMillis),
+                  f.text(IncarnationRecord::processNonce),
+                  f.field(WINDOW, IncarnationRecord::window),
+                  f.number(IncarnationRecord::windowNonce),
+                  f.has(row -> row.knownLevel() > 1)
+                      ? f.integer(IncarnationRecord::knownLevel)
+                      : 1));
+
+  static final Codec<WorkerRecord> WORKER_RECORD =
+      versioned(
+          f ->
+              new WorkerRecord(
+                  f.field(INCARNATION, WorkerRecord::owner),
+                  f.field(NODE, WorkerRecord::node),
+                  f.field(WINDOW, WorkerRecord::window),
+                  f.number(WorkerRecord::windowNonce),
+                  f.ifPresent(WORKER_RANGE, WorkerRecord::workers)));
+
+  private static final Codec<LogPosition> POSITION =
+      tuple(f -> new LogPosition(f.number(LogPosition::term), f.number(LogPosition::index)));
+
+  private static final Codec<SortedSet<NodeName>> NODES =
+      NODE.list().map(TreeSet::new, List::copyOf);
+  private static final Codec<SortedMap<NodeName, String>> ADDRESSES = sortedMap(NODE, TEXT);
+  private static final Codec<SortedMap<NodeName, IncarnationNumber>> CURRENT =
+      sortedMap(NODE, INCARNATION);
+  private static final Codec<ClusterRecord> CLUSTER = array(RecordEncoding::cluster);
 
   private RecordEncoding() {}
 
@@ -48,7 +128,7 @@ public final class RecordEncoding {
 
   /** Encodes the cluster record deterministically. */
   public static byte[] encode(ClusterRecord cluster) {
-    return CborWriter.encode(out -> writeCluster(out, cluster));
+    return CLUSTER.encode(cluster);
   }
 
   /**
@@ -57,65 +137,34 @@ public final class RecordEncoding {
    * @throws EncodingException if the bytes are not a cluster record
    */
   public static ClusterRecord decodeCluster(byte[] bytes) {
-    return CborReader.decode("a cluster record", bytes, RecordEncoding::readCluster);
+    return CLUSTER.decode("a cluster record", bytes);
   }
 
-  private static void writeCluster(CborWriter out, ClusterRecord cluster) {
-    ClusterSecret secret = cluster.secret();
-    Membership members = cluster.members();
-    boolean floored = !cluster.floor().equals(EpochFloor.NONE);
-    boolean located = floored || members.index() >= 0 || !members.listeners().isEmpty();
-    boolean appended = located || secret != null || !cluster.lineage().equals(cluster.clusterId());
-    out.array(floored ? 19 : located ? 18 : appended ? 15 : 13)
-        .number(cluster.floor().exact() ? CLUSTER_VERSION : 1)
-        .text(cluster.clusterId())
-        .number(cluster.epoch())
-        .number(cluster.featureLevel())
-        .item(cluster.applied(), ValueEncoding::writePosition)
-        .number(cluster.replicatedTimeMillis())
-        .number(cluster.nextIncarnation())
-        .number(cluster.nextNamespaceNumber())
-        .number(cluster.rows())
-        .number(cluster.rowsMax())
-        .list(new TreeSet<>(members.voters()), (item, voter) -> item.text(voter.value()));
-    writeByNode(out, cluster.clockMillis(), Long::longValue);
-    writeByNode(out, cluster.current(), IncarnationNumber::value);
-    if (appended) {
-      (secret == null ? out.nullValue() : out.text(secret.hex())).text(cluster.lineage());
-    }
-    if (located) {
-      out.number(members.index())
-          .list(new TreeSet<>(members.listeners()), (item, node) -> item.text(node.value()));
-      writeAddresses(out, members.addresses());
-    }
-    if (floored) {
-      out.array(2).number(cluster.floor().values()).number(cluster.floor().timeMillis()).end();
-    }
-    out.end();
-  }
-
-  private static ClusterRecord readCluster(CborReader in) {
-    boolean exact = in.open().version(CLUSTER_VERSION) > 1;
-    String clusterId = in.text();
-    long epoch = in.number();
-    int featureLevel = in.smallNumber();
-    LogPosition applied = ValueEncoding.readPosition(in);
-    long replicatedTimeMillis = in.number();
-    long nextIncarnation = in.number();
-    long nextNamespaceNumber = in.number();
-    long rows = in.number();
-    long rowsMax = in.number();
-    SortedSet<NodeName> voters = readNodes(in);
-    SortedMap<NodeName, Long> clockMillis = readByNode(in, CborReader::number);
-    SortedMap<NodeName, IncarnationNumber> current = readByNode(in, ValueEncoding::readIncarnation);
-    ClusterSecret secret = in.hasMore() ? in.optional(RecordEncoding::readSecret) : null;
-    String lineage = in.hasMore() ? in.text() : clusterId;
+  private static ClusterRecord cluster(Fields<ClusterRecord> f) {
+    boolean exact = f.version(CLUSTER_VERSION, c -> c.floor().exact() ? CLUSTER_VERSION : 1) > 1;
+    String clusterId = f.text(ClusterRecord::clusterId);
+    long epoch = f.number(ClusterRecord::epoch);
+    int featureLevel = f.integer(ClusterRecord::featureLevel);
+    LogPosition applied = f.field(POSITION, ClusterRecord::applied);
+    long replicatedTimeMillis = f.number(ClusterRecord::replicatedTimeMillis);
+    long nextIncarnation = f.number(ClusterRecord::nextIncarnation);
+    long nextNamespaceNumber = f.number(ClusterRecord::nextNamespaceNumber);
+    long rows = f.number(ClusterRecord::rows);
+    long rowsMax = f.number(ClusterRecord::rowsMax);
+    SortedSet<NodeName> voters = f.field(NODES, c -> c.members().voters());
+    SortedMap<NodeName, Long> clockMillis = f.field(CLOCKS, ClusterRecord::clockMillis);
+    SortedMap<NodeName, IncarnationNumber> current = f.field(CURRENT, ClusterRecord::current);
+    ClusterSecret secret =
+        f.has(RecordEncoding::storesLineage)
+            ? f.nullable(CLUSTER_SECRET, ClusterRecord::secret)
+            : null;
+    String lineage =
+        f.has(RecordEncoding::storesLineage) ? f.text(ClusterRecord::lineage) : clusterId;
     Membership members =
-        in.hasMore()
-            ? new Membership(in.number(), voters, readNodes(in), readByNode(in, CborReader::text))
+        f.has(RecordEncoding::storesMembers)
+            ? f.field(members(voters), ClusterRecord::members)
             : Membership.ofVoters(voters);
-    EpochFloor floor = in.hasMore() ? readFloor(in, exact) : EpochFloor.NONE;
-    in.close();
+    EpochFloor floor = f.optional(floor(exact), ClusterRecord::floor, EpochFloor.NONE);
     return new ClusterRecord(
         clusterId,
         epoch,
@@ -134,194 +183,30 @@ public final class RecordEncoding {
         floor);
   }
 
-  private static void writeAddresses(CborWriter out, Map<NodeName, String> addresses) {
-    out.array(2 * addresses.size());
-    new TreeMap<>(addresses).forEach((node, address) -> out.text(node.value()).text(address));
-    out.end();
+  private static Codec<Membership> members(SortedSet<NodeName> voters) {
+    return inline(
+        f ->
+            new Membership(
+                f.number(Membership::index),
+                voters,
+                f.field(NODES, Membership::listeners),
+                f.field(ADDRESSES, Membership::addresses)));
   }
 
-  private static EpochFloor readFloor(CborReader in, boolean exact) {
-    in.open();
-    EpochFloor floor = new EpochFloor(in.number(), in.number(), exact);
-    in.closeExactly();
-    return floor;
+  private static Codec<EpochFloor> floor(boolean exact) {
+    return tuple(
+        f -> new EpochFloor(f.number(EpochFloor::values), f.number(EpochFloor::timeMillis), exact));
   }
 
-  private static ClusterSecret readSecret(CborReader in) {
-    return new ClusterSecret(in.text());
+  private static boolean storesLineage(ClusterRecord cluster) {
+    return storesMembers(cluster)
+        || cluster.secret() != null
+        || !cluster.lineage().equals(cluster.clusterId());
   }
 
-  /** Writes alternating names and numbers, sorted by name. */
-  static <V> void writeByNode(CborWriter out, Map<NodeName, V> byNode, Function<V, Long> numberOf) {
-    out.array(2 * byNode.size());
-    new TreeMap<>(byNode)
-        .forEach((node, value) -> out.text(node.value()).number(numberOf.apply(value)));
-    out.end();
-  }
-
-  static <V> SortedMap<NodeName, V> readByNode(CborReader in, Function<CborReader, V> value) {
-    in.open();
-    SortedMap<NodeName, V> byNode = new TreeMap<>();
-    while (in.hasMore()) {
-      byNode.put(new NodeName(in.text()), value.apply(in));
-    }
-    in.closeExactly();
-    return byNode;
-  }
-
-  private static SortedSet<NodeName> readNodes(CborReader in) {
-    return new TreeSet<>(in.list(item -> new NodeName(item.text())));
-  }
-
-  static void writeNamespace(CborWriter out, NamespaceRecord namespace) {
-    boolean reprinted = !namespace.formerTemplates().isEmpty();
-    boolean flagged = reprinted || namespace.neverIssued();
-    boolean closed = flagged || namespace.closedMillis() != 0;
-    out.array(11 + (closed ? 1 : 0) + (flagged ? 1 : 0) + (reprinted ? 1 : 0))
-        .number(NAMESPACE_VERSION)
-        .text(namespace.tenant().value())
-        .text(namespace.name().value())
-        .number(namespace.number())
-        .number(namespace.generation())
-        .item(namespace.rule(), ValueEncoding::writeRule)
-        .flag(namespace.reserved())
-        .flag(namespace.deleted())
-        .number(namespace.changeNonce())
-        .number(namespace.changeIncarnation().value())
-        .number(namespace.changedMillis());
-    if (closed) {
-      out.number(namespace.closedMillis());
-    }
-    if (flagged) {
-      out.flag(namespace.neverIssued());
-    }
-    if (reprinted) {
-      out.list(namespace.formerTemplates(), CborWriter::text);
-    }
-    out.end();
-  }
-
-  static NamespaceRecord readNamespace(CborReader in) {
-    in.open().version(NAMESPACE_VERSION);
-    NamespaceRecord namespace =
-        new NamespaceRecord(
-            new TenantId(in.text()),
-            new NamespaceName(in.text()),
-            in.number(),
-            in.number(),
-            ValueEncoding.readRule(in),
-            in.flag(),
-            in.flag(),
-            in.number(),
-            ValueEncoding.readIncarnation(in),
-            in.number(),
-            in.hasMore() ? in.number() : 0,
-            in.hasMore() && in.flag(),
-            in.hasMore() ? in.list(CborReader::text) : List.of());
-    in.close();
-    return namespace;
-  }
-
-  static void writeLine(CborWriter out, LineRecord line) {
-    boolean dated = !line.lastDay().isEmpty();
-    out.array(6 + (dated ? 2 : ValueEncoding.periodItems(line.period())))
-        .number(LINE_VERSION)
-        .number(line.highWaterMark())
-        .number(line.reservedTotal())
-        .number(line.rangesKept())
-        .number(line.raiseNonce())
-        .number(line.raiseIncarnation().value());
-    if (dated) {
-      out.item(line.period(), ValueEncoding::writeWindow).text(line.lastDay());
-    } else {
-      out.item(line.period(), ValueEncoding::writePeriod);
-    }
-    out.end();
-  }
-
-  static LineRecord readLine(CborReader in) {
-    in.open().version(LINE_VERSION);
-    LineRecord line =
-        new LineRecord(
-            in.number(),
-            in.number(),
-            in.smallNumber(),
-            in.number(),
-            ValueEncoding.readIncarnation(in),
-            ValueEncoding.readPeriod(in),
-            in.hasMore() ? in.text() : "");
-    in.close();
-    return line;
-  }
-
-  static void writeRange(CborWriter out, RangeRecord range) {
-    out.array(5)
-        .number(RANGE_VERSION)
-        .number(range.end())
-        .number(range.incarnation().value())
-        .number(range.reservedMillis())
-        .number(range.sealedEnd())
-        .end();
-  }
-
-  static RangeRecord readRange(CborReader in) {
-    in.open().version(RANGE_VERSION);
-    RangeRecord range =
-        new RangeRecord(in.number(), ValueEncoding.readIncarnation(in), in.number(), in.number());
-    in.close();
-    return range;
-  }
-
-  static void writeIncarnation(CborWriter out, IncarnationRecord incarnation) {
-    boolean appended = incarnation.knownLevel() > 1;
-    out.array(appended ? 7 : 6)
-        .number(INCARNATION_VERSION)
-        .text(incarnation.node().value())
-        .number(incarnation.registeredMillis())
-        .text(incarnation.processNonce())
-        .item(incarnation.window(), ValueEncoding::writeWindow)
-        .number(incarnation.windowNonce());
-    if (appended) {
-      out.number(incarnation.knownLevel());
-    }
-    out.end();
-  }
-
-  static IncarnationRecord readIncarnation(CborReader in) {
-    in.open().version(INCARNATION_VERSION);
-    IncarnationRecord incarnation =
-        new IncarnationRecord(
-            new NodeName(in.text()),
-            in.number(),
-            in.text(),
-            ValueEncoding.readWindow(in),
-            in.number(),
-            in.hasMore() ? in.smallNumber() : 1);
-    in.close();
-    return incarnation;
-  }
-
-  static void writeWorker(CborWriter out, WorkerRecord worker) {
-    out.array(5 + WorkerRangeEncoding.items(worker.workers()))
-        .number(WORKER_VERSION)
-        .number(worker.owner().value())
-        .text(worker.node().value())
-        .item(worker.window(), ValueEncoding::writeWindow)
-        .number(worker.windowNonce());
-    WorkerRangeEncoding.append(out, worker.workers());
-    out.end();
-  }
-
-  static WorkerRecord readWorker(CborReader in) {
-    in.open().version(WORKER_VERSION);
-    WorkerRecord worker =
-        new WorkerRecord(
-            ValueEncoding.readIncarnation(in),
-            new NodeName(in.text()),
-            ValueEncoding.readWindow(in),
-            in.number(),
-            WorkerRangeEncoding.read(in));
-    in.close();
-    return worker;
+  private static boolean storesMembers(ClusterRecord cluster) {
+    return cluster.members().index() >= 0
+        || !cluster.members().listeners().isEmpty()
+        || !cluster.floor().equals(EpochFloor.NONE);
   }
 }

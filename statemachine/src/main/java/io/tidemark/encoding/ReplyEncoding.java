@@ -1,5 +1,9 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.versioned;
+import static io.tidemark.encoding.ValueEncoding.INCARNATION;
+
 import io.tidemark.core.command.Reply;
 import java.util.List;
 
@@ -9,15 +13,23 @@ import java.util.List;
  */
 public final class ReplyEncoding {
 
-  /** The format version that this node writes, and the highest that it reads. */
-  public static final int VERSION = 1;
+  private static final Codec<Reply> REPLY =
+      array(
+          f ->
+              new Reply(
+                  f.field(INCARNATION, Reply::incarnation),
+                  f.number(Reply::nonce),
+                  f.number(Reply::replicatedTimeMillis),
+                  f.field(OutcomeEncoding.OUTCOME, Reply::outcome)));
+
+  private static final Codec<List<Reply>> REPLIES =
+      versioned(f -> List.copyOf(f.list(REPLY, replies -> replies)));
 
   private ReplyEncoding() {}
 
   /** Encodes replies deterministically. */
   public static byte[] encode(List<Reply> replies) {
-    return CborWriter.encode(
-        out -> out.array(2).number(VERSION).list(replies, ReplyEncoding::writeReply).end());
+    return REPLIES.encode(replies);
   }
 
   /**
@@ -28,31 +40,6 @@ public final class ReplyEncoding {
    *     rejection reason that this version doesn't know
    */
   public static List<Reply> decode(byte[] bytes) {
-    return CborReader.decode("a list of replies", bytes, ReplyEncoding::read);
-  }
-
-  private static List<Reply> read(CborReader in) {
-    in.open().version(VERSION);
-    List<Reply> replies = List.copyOf(in.list(ReplyEncoding::readReply));
-    in.close();
-    return replies;
-  }
-
-  private static void writeReply(CborWriter out, Reply reply) {
-    out.array(4)
-        .number(reply.incarnation().value())
-        .number(reply.nonce())
-        .number(reply.replicatedTimeMillis())
-        .item(reply.outcome(), OutcomeEncoding::write)
-        .end();
-  }
-
-  private static Reply readReply(CborReader in) {
-    in.open();
-    Reply reply =
-        new Reply(
-            ValueEncoding.readIncarnation(in), in.number(), in.number(), OutcomeEncoding.read(in));
-    in.close();
-    return reply;
+    return REPLIES.decode("a list of replies", bytes);
   }
 }

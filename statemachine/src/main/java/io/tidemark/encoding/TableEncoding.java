@@ -9,14 +9,8 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
 import io.tidemark.core.window.WorkerRecord;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /**
  * Encodes the rows of one table. A key starts with its tenant, or with the empty tenant in a
@@ -32,71 +26,33 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
   public static final int KEY_BYTES_MAX = 511;
 
   public static final TableEncoding<NamespaceKey, NamespaceRecord> NAMESPACES =
-      new TableEncoding<>(
-          NamespaceRecord.TABLE,
-          TableEncoding::writeNameKey,
-          TableEncoding::readNameKey,
-          RecordEncoding::writeNamespace,
-          RecordEncoding::readNamespace);
+      new TableEncoding<>(NamespaceRecord.TABLE, Keys.NAMESPACE, RecordEncoding.NAMESPACE_RECORD);
 
   public static final TableEncoding<LineKey, LineRecord> LINES =
-      new TableEncoding<>(
-          LineRecord.TABLE,
-          TableEncoding::writeLineKey,
-          TableEncoding::readLineKey,
-          RecordEncoding::writeLine,
-          RecordEncoding::readLine);
+      new TableEncoding<>(LineRecord.TABLE, Keys.LINE, RecordEncoding.LINE_RECORD);
 
   public static final TableEncoding<RangeKey, RangeRecord> RANGES =
-      new TableEncoding<>(
-          RangeRecord.TABLE,
-          TableEncoding::writeRangeKey,
-          TableEncoding::readRangeKey,
-          RecordEncoding::writeRange,
-          RecordEncoding::readRange);
+      new TableEncoding<>(RangeRecord.TABLE, Keys.RANGE, RecordEncoding.RANGE_RECORD);
 
   public static final TableEncoding<IncarnationNumber, IncarnationRecord> INCARNATIONS =
       new TableEncoding<>(
-          IncarnationRecord.TABLE,
-          TableEncoding::writeIncarnationKey,
-          TableEncoding::readIncarnationKey,
-          RecordEncoding::writeIncarnation,
-          RecordEncoding::readIncarnation);
+          IncarnationRecord.TABLE, Keys.INCARNATION, RecordEncoding.INCARNATION_RECORD);
 
   public static final TableEncoding<WorkerKey, WorkerRecord> WORKERS =
-      new TableEncoding<>(
-          WorkerRecord.TABLE,
-          (out, key) ->
-              out.cluster()
-                  .number(key.workerClass().timeUnitMillis(), Short.BYTES)
-                  .number(key.workerClass().workerBits(), Byte.BYTES)
-                  .number(key.number(), Integer.BYTES),
-          TableEncoding::readWorkerKey,
-          RecordEncoding::writeWorker,
-          RecordEncoding::readWorker);
+      new TableEncoding<>(WorkerRecord.TABLE, Keys.WORKER, RecordEncoding.WORKER_RECORD);
 
   private final TableId<K, V> id;
-  private final BiConsumer<KeyWriter, K> keyWriting;
-  private final Function<KeyReader, K> keyReading;
-  private final BiConsumer<CborWriter, V> recordWriting;
-  private final Function<CborReader, V> recordReading;
+  private final KeyCodec<K> keys;
+  private final Codec<V> records;
+  private final String keyDescription;
+  private final String recordDescription;
 
-  /**
-   * @param id the table
-   * @param keyWriting encodes a key, preserving its order
-   * @param recordWriting encodes a record, beginning with a version
-   */
-  TableEncoding(
-      TableId<K, V> id,
-      BiConsumer<KeyWriter, K> keyWriting,
-      Function<KeyReader, K> keyReading,
-      BiConsumer<CborWriter, V> recordWriting,
-      Function<CborReader, V> recordReading) {
+  TableEncoding(TableId<K, V> id, KeyCodec<K> keys, Codec<V> records) {
     this.id = id;
-    this.keyWriting = keyWriting;
-    this.keyReading = keyReading;
-    this.recordWriting = recordWriting;
-    this.recordReading = recordReading;
+    this.keys = keys;
+    this.records = records;
+    this.keyDescription = "a key of table " + id;
+    this.recordDescription = "a record of table " + id;
   }
 
   public TableId<K, V> id() {
@@ -105,7 +61,7 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
 
   public byte[] encodeKey(K key) {
     KeyWriter out = new KeyWriter();
-    keyWriting.accept(out, key);
+    keys.writer().accept(out, key);
     return out.toBytes();
   }
 
@@ -115,12 +71,12 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
    * @throws MalformedEncodingException if the bytes are not a key of this table
    */
   public K decodeKey(byte[] bytes) {
-    return KeyReader.decode("a key of table " + id, bytes, keyReading);
+    return KeyReader.decode(keyDescription, bytes, keys.reader());
   }
 
   /** Encodes a record deterministically. */
   public byte[] encode(V record) {
-    return CborWriter.encode(out -> recordWriting.accept(out, record));
+    return records.encode(record);
   }
 
   /**
@@ -129,47 +85,6 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
    * @throws EncodingException if the bytes are not a record of this table
    */
   public V decode(byte[] bytes) {
-    return CborReader.decode("a record of table " + id, bytes, recordReading);
-  }
-
-  static void writeNameKey(KeyWriter out, NamespaceKey key) {
-    out.text(key.tenant().value()).text(key.name().value());
-  }
-
-  static NamespaceKey readNameKey(KeyReader in) {
-    return new NamespaceKey(new TenantId(in.text()), new NamespaceName(in.text()));
-  }
-
-  static void writeIncarnationKey(KeyWriter out, IncarnationNumber key) {
-    out.cluster().number(key.value(), Integer.BYTES);
-  }
-
-  static IncarnationNumber readIncarnationKey(KeyReader in) {
-    return new IncarnationNumber(in.cluster().number(Integer.BYTES));
-  }
-
-  static void writeRangeKey(KeyWriter out, RangeKey key) {
-    writeLineKey(out, key.line());
-    out.number(key.first(), Long.BYTES);
-  }
-
-  static RangeKey readRangeKey(KeyReader in) {
-    return new RangeKey(readLineKey(in), in.number(Long.BYTES));
-  }
-
-  static void writeLineKey(KeyWriter out, LineKey key) {
-    out.text(key.tenant().value())
-        .number(key.namespaceNumber(), Long.BYTES)
-        .text(key.label().value());
-  }
-
-  static LineKey readLineKey(KeyReader in) {
-    return new LineKey(new TenantId(in.text()), in.number(Long.BYTES), new PeriodLabel(in.text()));
-  }
-
-  private static WorkerKey readWorkerKey(KeyReader in) {
-    WorkerClass workerClass =
-        new WorkerClass((int) in.cluster().number(Short.BYTES), (int) in.number(Byte.BYTES));
-    return new WorkerKey(workerClass, (int) in.number(Integer.BYTES));
+    return records.decode(recordDescription, bytes);
   }
 }

@@ -33,7 +33,7 @@ final class EntryEncodingTest {
 
   @Test
   void anEntryOfALaterVersionIsRefusedWithAnUpgradeHint() {
-    byte[] later = CborWriter.encode(out -> out.array(3).number(3).array(0).end().flag(true).end());
+    byte[] later = CborWriter.encode(out -> out.open().number(3).open().close().flag(true).close());
     UnsupportedVersionException refused =
         assertThrows(UnsupportedVersionException.class, () -> EntryEncoding.decode(later));
     assertEquals(
@@ -55,10 +55,10 @@ final class EntryEncodingTest {
     byte[] appended =
         CborWriter.encode(
             out ->
-                out.array(4)
+                out.open()
                     .number(1)
-                    .array(1)
-                    .array(11)
+                    .open()
+                    .open()
                     .text("n3")
                     .number(77)
                     .number(1_800_000_000_001L)
@@ -67,22 +67,22 @@ final class EntryEncodingTest {
                     .text("alice@example.com")
                     .text("req-01")
                     .number(1)
-                    .array(2)
+                    .open()
                     .text("clock")
                     .text("a field of the command")
-                    .end()
+                    .close()
                     .text("a field of the envelope")
-                    .array(1)
-                    .array(1)
+                    .open()
+                    .open()
                     .nullValue()
-                    .end()
-                    .end()
-                    .end()
-                    .end()
-                    .array(0) // No clock readings.
-                    .end()
+                    .close()
+                    .close()
+                    .close()
+                    .close()
+                    .open() // No clock readings.
+                    .close()
                     .text("a field of the entry")
-                    .end());
+                    .close());
     assertEquals(entry, EntryEncoding.decode(appended));
   }
 

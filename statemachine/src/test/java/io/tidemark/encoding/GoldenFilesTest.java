@@ -141,10 +141,10 @@ final class GoldenFilesTest {
     byte[] bytes =
         CborWriter.encode(
             out ->
-                out.array(2)
+                out.open()
                     .number(1)
-                    .array(1)
-                    .array(9)
+                    .open()
+                    .open()
                     .text("n3")
                     .number(77)
                     .number(5)
@@ -153,17 +153,17 @@ final class GoldenFilesTest {
                     .text("")
                     .text("")
                     .number(2)
-                    .array(3)
+                    .open()
                     .text("teleport")
-                    .array(2)
+                    .open()
                     .number(1)
                     .nullValue()
-                    .end()
+                    .close()
                     .flag(true)
-                    .end()
-                    .end()
-                    .end()
-                    .end());
+                    .close()
+                    .close()
+                    .close()
+                    .close());
     byte[] stored =
         stored(UNKNOWN_COMMAND, GoldenFile.diagnosticOf(bytes), HexFormat.of().formatHex(bytes));
     assertArrayEquals(stored, bytes);

@@ -26,10 +26,8 @@ public final class Notes {
   private static final TableEncoding<Key, Note> ENCODING =
       new TableEncoding<>(
           TABLE,
-          (out, key) -> out.text(key.tenant().value()).text(key.title()),
-          in -> new Key(new TenantId(in.text()), in.text()),
-          Notes::write,
-          Notes::read);
+          KeyCodec.concat(Key::new, Keys.TENANT.of(Key::tenant), Keys.ASCII.of(Key::title)),
+          Codec.versioned(f -> new Note(f.text(Note::text), f.list(Codec.TEXT, Note::readers))));
 
   /** The current tables plus this one. */
   public static final Schema SCHEMA = schema();
@@ -40,16 +38,5 @@ public final class Notes {
     List<TableEncoding<?, ?>> tables = new ArrayList<>(Schema.CURRENT.tables());
     tables.add(ENCODING);
     return new Schema(tables);
-  }
-
-  private static void write(CborWriter out, Note note) {
-    out.array(3).number(1).text(note.text()).list(note.readers(), CborWriter::text).end();
-  }
-
-  private static Note read(CborReader in) {
-    in.open().version(1);
-    Note note = new Note(in.text(), in.list(CborReader::text));
-    in.close();
-    return note;
   }
 }
