@@ -22,6 +22,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.state.Transition;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.transaction.TransactionService;
 import java.io.Serializable;
 import java.util.HashSet;
 import java.util.List;
@@ -181,6 +184,18 @@ final class LayeringTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(RAFT, LMDB);
+
+  /** These services leave the check of namespace permissions to their guards. */
+  @ArchTest
+  static final ArchRule clientFacingCodeCallsNoUnguardedService =
+      noClasses()
+          .that()
+          .resideInAnyPackage(HTTP, REDIS)
+          .should()
+          .accessClassesThat(
+              type(IssuingService.class)
+                  .or(type(TransactionService.class))
+                  .or(type(CompensationService.class)));
 
   @ArchTest
   static final ArchRule onlyTheStoreDependsOnLmdb =

@@ -10,7 +10,7 @@ import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestLogScope;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.edge.Ticker;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -90,9 +90,8 @@ final class CommandLog {
    */
   String refused(Entry entry, Session session, int commands, Problem problem) {
     refused.increment(commands);
-    ApiError error = ApiError.of(problem);
-    ServerErrorLog.write(error, entry.command(), entry.key(), entry.requestId(), null);
-    int status = error.type().status();
+    ServerErrorLog.write(problem, entry.command(), entry.key(), entry.requestId(), null);
+    int status = problem.code().status();
     note(entry, session, status);
     if (AccessLog.isEnabled()) {
       log(entry, status);
@@ -113,7 +112,7 @@ final class CommandLog {
     try (var _ = new RequestLogScope(entry.requestId(), null)) {
       ErrorHandler.report(entry.requestId(), entry.command(), entry.key(), cause);
     }
-    return "ERR internal_error: " + ApiError.internalError(entry.requestId(), false).detail();
+    return "ERR internal_error: " + HttpProblems.internalError(entry.requestId(), false).detail();
   }
 
   private void note(Entry entry, Session session, int status) {

@@ -3,7 +3,7 @@ package io.tidemark.redis;
 import io.tidemark.access.Permission;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.problem.ServerLimits;
-import io.tidemark.node.service.NodeServices;
+import io.tidemark.node.NodeServices;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;

@@ -2,7 +2,7 @@ package io.tidemark.redis;
 
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
-import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;

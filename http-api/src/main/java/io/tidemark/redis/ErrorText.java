@@ -1,7 +1,6 @@
 package io.tidemark.redis;
 
 import io.tidemark.node.service.request.Problem;
-import java.util.Locale;
 
 /**
  * Formats a problem as a Redis error: an upper-case prefix that clients recognize, then the problem
@@ -17,8 +16,7 @@ final class ErrorText {
             word(problem),
             problem.code() == Problem.Code.CREDENTIALS_REQUIRED
                 ? "Authentication required: send AUTH with a Tidemark API key as the password"
-                : "%s: %s"
-                    .formatted(problem.code().name().toLowerCase(Locale.ROOT), problem.detail()));
+                : "%s: %s".formatted(problem.code().word(), problem.detail()));
   }
 
   private static String word(Problem problem) {

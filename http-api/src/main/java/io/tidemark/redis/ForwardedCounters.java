@@ -23,8 +23,8 @@ import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.forward.ResponseSink;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.node.service.Namespaces.Consistency;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
@@ -95,7 +95,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     }
     Response response = new Response();
     // The forwarder abandons the request without a word if the connection closes.
-    ChannelFutureListener closed = _ -> response.failed(ApiError.of(NO_RESPONSE));
+    ChannelFutureListener closed = _ -> response.failed(NO_RESPONSE);
     var _ = connection.closeFuture().addListener(closed);
     ForwardedRequest request =
         forwarder.send(connection, head, client.context().requestId(), body, response);
@@ -120,6 +120,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   private static Problem problem(ProblemDetails details) {
     Problem.Code code =
         ApiNames.find(Problem.Code.class, details.code())
+            .filter(found -> !HttpProblems.isOwn(found))
             .orElseThrow(
                 () ->
                     new IllegalStateException(
@@ -167,10 +168,10 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     }
 
     @Override
-    public void failed(ApiError error) {
+    public void failed(Problem error) {
       if (!complete.isDone()) {
         succeeded = false;
-        complete.complete(error.json("", true));
+        complete.complete(HttpProblems.json(error, "", true));
       }
     }
   }

@@ -36,8 +36,8 @@ final class ErrorsTest extends SharedServer {
   private static final int BODY_BYTES_MAX = 1 << 20;
 
   @ParameterizedTest
-  @EnumSource(Problem.Code.class)
-  void everyProblemCodeHasAResponse(Problem.Code code) throws Exception {
+  @EnumSource(from = "NAMESPACE_NOT_FOUND")
+  void everyProblemCodeOfTheNodeHasAResponse(Problem.Code code) throws Exception {
     server.node.problem = Problem.refused(code, "detail of it");
     Reply reply = server.get("/v1/namespaces");
     assertProblem(reply, reply.status(), code.name().toLowerCase(Locale.ROOT));

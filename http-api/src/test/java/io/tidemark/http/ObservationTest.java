@@ -17,6 +17,14 @@ import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.http.api.id.DecodedId;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.Zones;
+import io.tidemark.node.decode.Reading;
+import io.tidemark.node.decode.Reading.Origin;
+import io.tidemark.node.operate.ClusterObservation;
+import io.tidemark.node.operate.ClusterObservation.Check;
+import io.tidemark.node.operate.ClusterObservation.Health;
+import io.tidemark.node.operate.ClusterObservation.Overview;
+import io.tidemark.node.operate.LimitService;
+import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.NodeTraffic;
@@ -24,14 +32,6 @@ import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
 import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.peer.Vitals;
-import io.tidemark.node.service.ClusterLimits;
-import io.tidemark.node.service.ClusterObservation;
-import io.tidemark.node.service.ClusterObservation.Check;
-import io.tidemark.node.service.ClusterObservation.Health;
-import io.tidemark.node.service.ClusterObservation.Overview;
-import io.tidemark.node.service.Decoding.Origin;
-import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.request.Problem;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -410,7 +410,7 @@ final class ObservationTest extends SharedServer {
   private static List<String> encryptionFindings(boolean encrypted) throws Exception {
     HistoryLimits limits = new HistoryLimits(100_000_000, 100_000_000, 100_000_000);
     server.node.stateReport =
-        new StateReport(new ClusterLimits.Status(limits, 0, 0, 0), encrypted, 0, List.of());
+        new StateReport(new LimitService.Status(limits, 0, 0, 0), encrypted, 0, List.of());
     List<String> found = new ArrayList<>();
     for (JsonNode finding : server.get("/v1/cluster/findings").json().required("findings")) {
       if (finding.path("check").asText().equals("encryption")) {

@@ -11,18 +11,19 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.InMemoryMember;
 import io.tidemark.node.InMemoryNode;
+import io.tidemark.node.NodeServices;
+import io.tidemark.node.ServiceSet;
+import io.tidemark.node.operate.ClusterObservation.Health;
+import io.tidemark.node.operate.ClusterObservation.Overview;
+import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.ClusterObservation.Health;
-import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
@@ -142,9 +143,12 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   }
 
   @Override
-  public Result<ServingNode> serving() {
+  public ServiceSet serving() {
     Problem failure = failure();
-    return failure == null ? real.serving() : Result.failure(failure);
+    if (failure != null) {
+      throw new ProblemException(failure);
+    }
+    return real.serving();
   }
 
   @Override
@@ -211,17 +215,17 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   }
 
   @Override
-  public Overview overview(RequestContext context) {
-    return Objects.requireNonNullElse(overview, real.overview(context));
+  public Overview overview() {
+    return Objects.requireNonNullElse(overview, real.overview());
   }
 
   @Override
-  public Optional<StateReport> stateReport(RequestContext context) {
+  public Optional<StateReport> stateReport() {
     return Optional.ofNullable(stateReport);
   }
 
   @Override
-  public List<NodeTraffic> traffic(RequestContext context) {
+  public List<NodeTraffic> traffic() {
     return traffic;
   }
 

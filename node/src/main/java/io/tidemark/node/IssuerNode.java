@@ -27,23 +27,21 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.meter.NodeMeters;
+import io.tidemark.node.operate.ClusterObservation.Check;
+import io.tidemark.node.operate.ClusterObservation.Health;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ClockWatch;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.ClusterObservation.Check;
-import io.tidemark.node.service.ClusterObservation.Health;
-import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.tls.PeerTransport;
 import java.security.SecureRandom;
@@ -302,8 +300,8 @@ public final class IssuerNode implements NodeServices {
   }
 
   @Override
-  public Result<ServingNode> serving() {
-    return Result.failure(LocalIssuing.FOR_VOTERS);
+  public ServiceSet serving() {
+    throw new ProblemException(LocalIssuing.FOR_VOTERS);
   }
 
   @Override
@@ -317,7 +315,7 @@ public final class IssuerNode implements NodeServices {
 
   /** Only a voter knows the state of the cluster. */
   @Override
-  public Overview overview(RequestContext context) {
+  public Overview overview() {
     return new Overview(
         Optional.empty(),
         0,

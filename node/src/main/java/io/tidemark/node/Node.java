@@ -22,9 +22,12 @@ import io.tidemark.node.meter.NodeMeters;
 import io.tidemark.node.meter.RaftEventMeters;
 import io.tidemark.node.meter.RaftMeters;
 import io.tidemark.node.meter.VitalsMeters;
+import io.tidemark.node.operate.ClusterObservation.Health;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.ClusterStatusService;
 import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.operate.LeaderZoneService;
+import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.TrafficCounts;
@@ -36,18 +39,13 @@ import io.tidemark.node.process.HistoryComparison;
 import io.tidemark.node.process.HistorySampler;
 import io.tidemark.node.process.LiveStores;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.ClusterObservation.Health;
-import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.service.StateReport;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.ReplicaDirectory;
@@ -280,7 +278,7 @@ public final class Node implements NodeServices {
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Serving open = servingIfInitialized();
-    return open == null ? Result.failure(notReady()) : open.issuing().tryIssue(request, text);
+    return open == null ? Result.failure(notReady()) : open.tryIssue(request, text);
   }
 
   @Override
@@ -288,27 +286,30 @@ public final class Node implements NodeServices {
     Serving open = servingIfInitialized();
     return open == null || draining
         ? CompletableFuture.completedFuture(Result.failure(notServing()))
-        : open.issuing().issue(request, blocking);
+        : open.issue(request, blocking);
   }
 
   @Override
-  public Result<ServingNode> serving() {
+  public ServiceSet serving() {
     Serving open = servingIfInitialized();
-    return open == null || draining ? Result.failure(notServing()) : Result.of(open.services());
+    if (open == null || draining) {
+      throw new ProblemException(notServing());
+    }
+    return open.services();
   }
 
   @Override
-  public Overview overview(RequestContext context) {
+  public Overview overview() {
     return ClusterStatusService.overview(config, member, trouble(), wall.millis());
   }
 
   @Override
-  public List<NodeTraffic> traffic(RequestContext context) {
+  public List<NodeTraffic> traffic() {
     return ClusterStatusService.traffic(member);
   }
 
   @Override
-  public Optional<StateReport> stateReport(RequestContext context) {
+  public Optional<StateReport> stateReport() {
     Serving open = servingIfInitialized();
     return open == null || draining ? Optional.empty() : open.survey().report();
   }

@@ -1,47 +1,54 @@
 package io.tidemark.node;
 
-import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.Backups;
-import io.tidemark.node.service.ClusterLimits;
-import io.tidemark.node.service.ClusterMembership;
-import io.tidemark.node.service.ClusterOperations;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Decoding;
-import io.tidemark.node.service.Destinations;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.Encryption;
-import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Gaps;
-import io.tidemark.node.service.Imports;
-import io.tidemark.node.service.Leases;
-import io.tidemark.node.service.Marks;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Search;
-import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.service.TokenIssuers;
-import io.tidemark.node.service.Tokens;
-import io.tidemark.node.service.Transactions;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.TokenIssuerService;
+import io.tidemark.node.access.TokenService;
+import io.tidemark.node.access.guard.GuardedCompensations;
+import io.tidemark.node.access.guard.GuardedTransactions;
+import io.tidemark.node.backup.BackupService;
+import io.tidemark.node.compensation.DestinationService;
+import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.encryption.EncryptionService;
+import io.tidemark.node.event.EventService;
+import io.tidemark.node.imports.ImportService;
+import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.operate.LimitService;
+import io.tidemark.node.operate.MembershipService;
+import io.tidemark.node.operate.OperationsService;
+import io.tidemark.node.operate.UpgradeService;
+import io.tidemark.node.search.SearchService;
+import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.transaction.GapService;
 
-/** The services of a serving node, one per subject. */
-record ServiceSet(
-    Namespaces namespaces,
-    Marks marks,
-    Decoding decoding,
-    Documents documents,
-    Imports imports,
-    Transactions transactions,
-    Gaps gaps,
-    Leases leases,
-    Events events,
-    Search search,
-    ClusterOperations operations,
-    ClusterMembership membership,
-    ClusterLimits limits,
-    Encryption encryption,
-    Backups backups,
-    AccessControl access,
-    Tokens tokens,
-    TokenIssuers tokenIssuers,
-    Compensations compensations,
-    Destinations destinations)
-    implements ServingNode {}
+/**
+ * The services of a serving node, one per subject. Their methods can block, so call them from a
+ * virtual thread. They fail with a {@link ProblemException}.
+ *
+ * <p>The permissions for a transaction or a compensation depend on what is stored, so a route can't
+ * check them. These two services are reachable only through their guards.
+ */
+public record ServiceSet(
+    NamespaceService namespaces,
+    MarkService marks,
+    DecodingService decoding,
+    DocumentService documents,
+    ImportService imports,
+    GuardedTransactions transactions,
+    GapService gaps,
+    LeaseService leases,
+    EventService events,
+    SearchService search,
+    OperationsService operations,
+    UpgradeService upgrades,
+    MembershipService membership,
+    LimitService limits,
+    EncryptionService encryption,
+    BackupService backups,
+    AccessControlService access,
+    TokenService tokens,
+    TokenIssuerService tokenIssuers,
+    GuardedCompensations compensations,
+    DestinationService destinations) {}

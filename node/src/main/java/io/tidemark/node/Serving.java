@@ -18,6 +18,8 @@ import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationComponents;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.compensation.DestinationService;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
@@ -29,13 +31,12 @@ import io.tidemark.node.event.EventService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingRules;
-import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
@@ -65,13 +66,18 @@ import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.search.SearchService;
 import io.tidemark.node.service.IdIssuing;
-import io.tidemark.node.service.ServingNode;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.GapService;
 import io.tidemark.node.transaction.TransactionService;
 import io.tidemark.replica.Trial;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -82,7 +88,7 @@ import org.jspecify.annotations.Nullable;
  * The part of a node that serves requests on top of a running Raft member, from registration until
  * the last range is sealed at shutdown.
  */
-public final class Serving {
+public final class Serving implements IdIssuing {
 
   /** The timeout of one attempt to catch up before the node accepts requests. */
   private static final long CATCH_UP_MILLIS_MAX = 5_000;
@@ -119,7 +125,7 @@ public final class Serving {
   private final CompensationComponents compensations;
   private final EncryptionComponents encryption;
   private final IdIssuing guarded;
-  private final ServingNode services;
+  private final ServiceSet services;
   private final ScanThread scans = new ScanThread();
   private final StateSurvey survey;
   private final @Nullable ScheduledExecutorService backupThread;
@@ -183,26 +189,11 @@ public final class Serving {
             proposer,
             new KnownState(state),
             printing);
-    IssuingService issuing = issuance.service();
     LeaderTracker leaderTracker = issuance.leaderTracker();
     ClientCommands commands =
         new ClientCommands(
             proposer, leaderTracker, entry -> state.read(view -> Trial.apply(view, entry)));
-    NamespaceService namespaces =
-        new NamespaceService(
-            commands, log, peers, state, scans, limits, leaderTracker, wall, printing);
-    QuorumRead quorumRead = issuance.quorumRead();
     this.disk = new DiskWatch(peers, state, limits.diskReserveBytes());
-    BackupService backups =
-        new BackupService(
-            state,
-            member::openBackup,
-            quorumRead,
-            leaderTracker,
-            config.dataDir().resolve(BACKUP_WORK),
-            disk::reserveBytes,
-            new BackupRecorder(commands, nanos));
-
     this.access =
         new AccessComponents(
             config,
@@ -222,10 +213,8 @@ public final class Serving {
             log,
             commands,
             state,
-            leaderTracker,
             scheduler,
             new OutboundTrust(config.outboundCaFile()),
-            random,
             wall,
             issuance.periodClock()::majorityMillis,
             nanos);
@@ -234,55 +223,55 @@ public final class Serving {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
-    TransactionService transactions =
-        new TransactionService(
-            commands,
-            state,
-            quorumRead,
-            leaderTracker,
-            shares,
-            disk,
-            printing,
-            random::nextLong,
-            request -> issuing.issue(request, IdIssuing.BlockingRunner.CALLING_THREAD).join());
-    DecodingService decoding = new DecodingService(state, leaderTracker, log, printing);
-    this.services =
-        new ServiceSet(
-            namespaces,
-            new MarkService(commands, peers, state, quorumRead, leaderTracker, wall, printing),
-            decoding,
-            new DocumentService(commands, state, quorumRead, leaderTracker, printing),
-            new ImportService(commands, state, quorumRead, leaderTracker, shares, disk, printing),
-            new GuardedTransactions(transactions, access.authorizer()),
-            new GapService(state, quorumRead, leaderTracker, printing),
-            new LeaseService(commands, state, quorumRead, leaderTracker, shares, clocks, nanos),
-            new EventService(
-                commands, state, quorumRead, leaderTracker, access::signCheckpoint, nanos),
-            new SearchService(state, scans, quorumRead, leaderTracker, decoding, printing),
-            new OperationsService(
-                commands,
-                log,
-                peers,
-                leaderTracker,
-                nanos,
-                limits.drainMillisMax(),
-                new UpgradeService(commands, state, quorumRead, peers, leaderTracker)),
-            new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
-            new LimitService(commands, state, quorumRead, leaderTracker),
-            encryption.service(
-                commands, state, quorumRead, leaderTracker, peers, disk::reserveBytes),
-            backups,
-            access.accessControl(),
-            access.tokens(),
-            access.issuers(),
-            new GuardedCompensations(
-                compensations.compensations(), transactions, access.authorizer()),
-            compensations.destinations());
+    this.services = createServices(config, commands, clocks, random);
     this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
     applied.setAuthorizer(access.authorizer());
-    this.guarded =
-        new GuardedIssuing(new ExplainedIssuing(issuing, namespaces), access.authorizer());
-    this.backupThread = ScheduledBackup.begin(config, state, backups, wall, registry);
+    this.guarded = new GuardedIssuing(issuance.service(), access.authorizer());
+    this.backupThread = ScheduledBackup.begin(config, state, services.backups(), wall, registry);
+  }
+
+  private ServiceSet createServices(
+      NodeConfig config, ClientCommands commands, VoterClocks clocks, SecureRandom random) {
+    NodeLimits limits = config.limits();
+    Peers peers = member.peers();
+    LeaderTracker leaderTracker = issuance.leaderTracker();
+    ClusterState cluster = new ClusterState(state, log, leaderTracker);
+    DecodingService decoding = new DecodingService(cluster, printing);
+    TransactionService transactions =
+        new TransactionService(
+            commands, cluster, shares, disk, printing, random::nextLong, this::issueUnguarded);
+    return new ServiceSet(
+        new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
+        new MarkService(commands, peers, cluster, wall, printing),
+        decoding,
+        new DocumentService(commands, cluster, printing),
+        new ImportService(commands, cluster, shares, disk, printing),
+        new GuardedTransactions(transactions, access.authorizer()),
+        new GapService(cluster, printing),
+        new LeaseService(commands, cluster, shares, clocks, nanos),
+        new EventService(commands, cluster, access.tokens()::signCheckpoint, nanos),
+        new SearchService(cluster, scans, decoding, printing),
+        new OperationsService(commands, log, peers, leaderTracker, nanos, limits.drainMillisMax()),
+        new UpgradeService(commands, cluster, peers),
+        new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
+        new LimitService(commands, cluster),
+        encryption.service(commands, cluster, peers, disk::reserveBytes),
+        new BackupService(
+            cluster,
+            member::openBackup,
+            config.dataDir().resolve(BACKUP_WORK),
+            disk::reserveBytes,
+            new BackupRecorder(commands, nanos)),
+        access.accessControl(),
+        access.tokens(),
+        access.issuers(),
+        new GuardedCompensations(
+            new CompensationService(commands, cluster), transactions, access.authorizer()),
+        new DestinationService(commands, cluster, random));
+  }
+
+  private IssuedIds issueUnguarded(IssueRequest request) {
+    return issuance.service().issue(request, BlockingRunner.CALLING_THREAD).join().orThrow();
   }
 
   private static byte[] generateSecret(SecureRandom random) {
@@ -292,13 +281,24 @@ public final class Serving {
   }
 
   /** Returns all services other than ID generation. */
-  ServingNode services() {
+  ServiceSet services() {
     return services;
   }
 
-  /** Returns the ID generation service, which checks permissions. */
-  IdIssuing issuing() {
-    return guarded;
+  @Override
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
+    return guarded.tryIssue(request, text);
+  }
+
+  @Override
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
+    return guarded.issue(request, blocking).thenApply(result -> explained(request, result));
+  }
+
+  private Result<IssuedIds> explained(IssueRequest request, Result<IssuedIds> result) {
+    return result instanceof Result.Failure<IssuedIds>(Problem problem)
+        ? Result.failure(services.namespaces().explained(request, problem))
+        : result;
   }
 
   /**

@@ -25,16 +25,14 @@ import io.tidemark.node.encryption.KeySource;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.operate.ClusterObservation.Health;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.ClusterObservation.Health;
-import io.tidemark.node.service.ClusterObservation.Overview;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.replica.KeyStatus;
@@ -191,23 +189,23 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
   }
 
   @Override
-  public Result<ServingNode> serving() {
-    return Result.of(serving.services());
+  public ServiceSet serving() {
+    return serving.services();
   }
 
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
-    return serving.issuing().tryIssue(request, text);
+    return serving.tryIssue(request, text);
   }
 
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
-    return serving.issuing().issue(request, blocking);
+    return serving.issue(request, blocking);
   }
 
   /** Without Raft, this is the overview of a cluster that is not formed. */
   @Override
-  public Overview overview(RequestContext context) {
+  public Overview overview() {
     return new Overview(
         Optional.empty(),
         0,

@@ -19,6 +19,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.NodeConfig;
@@ -27,16 +28,14 @@ import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.log.RecordedFaults;
+import io.tidemark.node.mark.MarkService.Raise;
 import io.tidemark.node.member.TestPorts;
+import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.restore.RestorePlan;
 import io.tidemark.node.restore.RestoredDirectory;
-import io.tidemark.node.service.AccessControl;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -173,7 +172,7 @@ final class IssuerNodeTest {
   void anIssuerThatOutlivesARestoreHaltsAndItsSuccessorRepeatsNoId() throws Exception {
     put(ANYONE, "orders", NamespaceRule.of(SequenceRule.DEFAULT));
     Path backup = root.resolve("backup");
-    try (InputStream content = valueOf(services().backups().backup(ANYONE, false)).content()) {
+    try (InputStream content = services().backups().backup(ANYONE, false).content()) {
       Files.copy(content, backup);
     }
     take(first, ANYONE, SEQUENCE); // From a range that the backup lacks.
@@ -220,21 +219,21 @@ final class IssuerNodeTest {
     Awaitility.await()
         .atMost(WAIT_MAX)
         .until(
-            () ->
-                voter.traffic(ANYONE).stream().filter(node -> node.counts().ids() == 200).count()
-                    == 3);
+            () -> voter.traffic().stream().filter(node -> node.counts().ids() == 200).count() == 3);
 
     assertEquals(
         Set.of("n1 voter 20", "i1 issuer 20", "i2 issuer 20"),
-        voter.traffic(ANYONE).stream()
+        voter.traffic().stream()
             .map(node -> "%s %s %d".formatted(node.name(), node.role(), node.counts().requests()))
             .collect(Collectors.toSet()));
-    assertEquals(List.of(), voter.stateReport(ANYONE).orElseThrow().risks());
+    assertEquals(List.of(), voter.stateReport().orElseThrow().risks());
   }
 
   private void changesAreInForceOnIssuers() {
-    valueOf(services().marks().raise(ANYONE, ORDERS, Optional.empty(), 1_000_000_000));
-    Namespaces.Change later = put(ANYONE, "later", NamespaceRule.of(Kind.ULID));
+    services()
+        .marks()
+        .raise(ANYONE, ORDERS, new Raise(Optional.empty(), "", 1_000_000_000, ""), null);
+    NamespaceService.Change later = put(ANYONE, "later", NamespaceRule.of(Kind.ULID));
 
     assertEquals(List.of(I1, I2, N1), later.inForceOn());
     assertEquals(List.of(), later.stillHolding());
@@ -242,26 +241,17 @@ final class IssuerNodeTest {
   }
 
   private RequestContext aRevokedKeyStopsAtOnce() throws IOException {
-    AccessControl access = services().access();
+    AccessControlService access = services().access();
     String rootKey =
-        valueOf(access.resetRootKey(ANYONE, Files.readString(access.proofFile()).strip()))
-            .key()
-            .reveal();
+        access.resetRootKey(ANYONE, Files.readString(access.proofFile()).strip()).key().reveal();
     RequestContext admin = as(voter, rootKey);
-    valueOf(access.setMode(admin, AccessMode.ENFORCE));
-    AccessControl.Issued key =
-        valueOf(
-            access.createKey(
-                admin,
-                "",
-                new Grants(List.of(new Grant(Role.ISSUER))),
-                List.of(),
-                0,
-                Optional.empty()));
+    access.setMode(admin, AccessMode.ENFORCE);
+    AccessControlService.Issued key =
+        access.createKey(
+            admin, "", new Grants(List.of(new Grant(Role.ISSUER))), List.of(), 0, Optional.empty());
     take(first, as(first, key.key().reveal()), SEQUENCE);
 
-    assertEquals(
-        List.of(I1, I2, N1), valueOf(access.revokeKey(admin, key.record().id())).inForce().on());
+    assertEquals(List.of(I1, I2, N1), access.revokeKey(admin, key.record().id()).inForce().on());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
         codeOf(issue(first, as(first, key.key().reveal()), SEQUENCE)));
@@ -283,18 +273,19 @@ final class IssuerNodeTest {
     take(voter, admin, SEQUENCE);
   }
 
-  private ServingNode services() {
-    return valueOf(voter.serving());
+  private ServiceSet services() {
+    return voter.serving();
   }
 
-  private Namespaces.Change put(RequestContext context, String name, NamespaceRule rule) {
-    return valueOf(
-        services().namespaces().put(context, new NamespaceName(name), rule, Precondition.none()));
+  private NamespaceService.Change put(RequestContext context, String name, NamespaceRule rule) {
+    return services()
+        .namespaces()
+        .put(context, new NamespaceName(name), rule, Precondition.none(), false);
   }
 
   private static RequestContext as(NodeServices node, String key) {
     Credential credential = new Credential(key, InetAddress.getLoopbackAddress());
-    return new RequestContext(valueOf(node.admission().authenticate(credential)), "");
+    return new RequestContext(node.admission().authenticate(credential).orThrow(), "");
   }
 
   private static Result<IssuedIds> issue(
@@ -305,16 +296,9 @@ final class IssuerNodeTest {
   }
 
   private List<String> take(NodeServices node, RequestContext context, IssueRequest.Source source) {
-    List<String> ids = valueOf(issue(node, context, source)).ids();
+    List<String> ids = issue(node, context, source).orThrow().ids();
     ids.forEach(id -> assertTrue(issued.add(source + id), id));
     return ids;
-  }
-
-  private static <T> T valueOf(Result<T> result) {
-    return switch (result) {
-      case Result.Success<T>(T value) -> value;
-      case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem);
-    };
   }
 
   private static Problem.Code codeOf(Result<?> result) {

@@ -1,7 +1,5 @@
 package io.tidemark.http.edge;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
@@ -9,11 +7,10 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +36,7 @@ final class AuthenticationFilter {
    * Checks the request and returns its exchange with the authenticated caller. Blocks if this node
    * does not know the credential yet.
    */
-  Exchange admit(Exchange exchange) throws ApiErrorException {
+  Exchange admit(Exchange exchange) {
     RouteMatch<?> route =
         RouteAttributes.getRouteMatch(exchange.request())
             .orElseThrow(() -> new IllegalStateException("the request has no route"));
@@ -54,12 +51,12 @@ final class AuthenticationFilter {
                 () -> new IllegalStateException(route + " declares no access requirement"));
     Problem stale = admission.confirm(permission);
     if (stale != null) {
-      throw ApiError.of(stale).asException();
+      throw new ProblemException(stale);
     }
-    Caller caller = valueOrThrow(admission.authenticate(contexts.credential(exchange)));
+    Caller caller = admission.authenticate(contexts.credential(exchange)).orThrow();
     TenantId tenant = tenant(exchange);
     if (tenant != null) {
-      caller = valueOrThrow(admission.switchTenant(caller, tenant));
+      caller = admission.switchTenant(caller, tenant).orThrow();
     }
     NamespaceName namespace = namespace(route, permission);
     for (Permission other :
@@ -70,14 +67,11 @@ final class AuthenticationFilter {
         permission = other;
       }
     }
-    Problem refusal = admission.refusal(caller, permission, namespace);
-    if (refusal != null) {
-      throw ApiError.of(refusal).asException();
-    }
+    admission.require(caller, permission, namespace);
     return exchange.withContext(new RequestContext(caller, exchange.id()));
   }
 
-  private static @Nullable TenantId tenant(Exchange exchange) throws ApiErrorException {
+  private static @Nullable TenantId tenant(Exchange exchange) {
     String text = exchange.parameter(TENANT).orElse(null);
     if (text == null) {
       return null;
@@ -85,8 +79,7 @@ final class AuthenticationFilter {
     return Requests.tenant(TENANT, text);
   }
 
-  private static @Nullable NamespaceName namespace(RouteMatch<?> route, Permission permission)
-      throws ApiErrorException {
+  private static @Nullable NamespaceName namespace(RouteMatch<?> route, Permission permission) {
     Object name = route.getVariableValues().get("name");
     return permission.scope() == Permission.PermissionScope.NAMESPACE && name != null
         ? Requests.namespace(name.toString())

@@ -1,7 +1,6 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.node.service.request.Problem;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -24,7 +23,7 @@ public final class ContentCodings {
    * @param contentEncoding the values of that header
    * @param transferEncoding the values of that header
    */
-  public static @Nullable ApiError check(
+  public static @Nullable Problem check(
       List<String> contentEncoding, List<String> transferEncoding) {
     String codings =
         Stream.concat(contentEncoding.stream(), transferEncoding.stream())
@@ -34,8 +33,8 @@ public final class ContentCodings {
             .collect(Collectors.joining(", "));
     return codings.isEmpty()
         ? null
-        : ApiError.of(
-            HttpProblem.ENCODING_NOT_SUPPORTED,
+        : Problem.refused(
+            Problem.Code.ENCODING_NOT_SUPPORTED,
             "the body is encoded with %s; send it uncompressed".formatted(codings));
   }
 }

@@ -1,8 +1,7 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -50,16 +49,15 @@ public final class ContentNegotiation {
    * @param lines the values of the {@code Accept} header
    * @param offers in the server's order of preference
    */
-  public static String negotiate(List<String> lines, List<String> offers) throws ApiErrorException {
+  public static String negotiate(List<String> lines, List<String> offers) {
     String header = lines.isEmpty() ? null : String.join(",", lines);
     return choose(header, offers)
         .orElseThrow(
             () ->
-                ApiError.of(
-                        HttpProblem.NOT_ACCEPTABLE,
-                        "Accept: %s excludes every media type available here: %s"
-                            .formatted(header, String.join(", ", offers)))
-                    .asException());
+                ProblemException.refused(
+                    Problem.Code.NOT_ACCEPTABLE,
+                    "Accept: %s excludes every media type available here: %s"
+                        .formatted(header, String.join(", ", offers))));
   }
 
   /** The most specific range that matches decides. */

@@ -12,9 +12,9 @@ import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.tidemark.http.edge.MalformedBodyHandler.MalformedBodyException;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.service.request.Problem;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.util.List;
@@ -44,34 +44,29 @@ public final class ErrorHandler
   public MutableHttpResponse<byte[]> processResponse(
       ErrorContext error, MutableHttpResponse<?> response) {
     HttpRequest<?> request = error.getRequest();
-    HttpProblem problem = problemOf(request, response.code());
+    Problem.Code code = codeOf(request, response.code());
     Exchange exchange = exchanges.of(request);
-    if (problem == HttpProblem.INTERNAL_ERROR) {
+    if (code == Problem.Code.INTERNAL_ERROR) {
       return responses.complete(
           exchange, responses.problem(exchange, internalError(exchange), response));
     }
     String detail =
-        switch (problem) {
+        switch (code) {
           case PATH_NOT_FOUND -> notFoundDetail(request.getPath());
           case METHOD_NOT_ALLOWED ->
-              ApiError.methodNotAllowed(
+              HttpProblems.methodNotAllowed(
                       request.getMethodName(), request.getPath(), allowed(response))
                   .detail();
-          case BODY_TOO_LARGE -> ApiError.bodyTooLarge().detail();
+          case BODY_TOO_LARGE -> HttpProblems.bodyTooLarge().detail();
           case URI_TOO_LONG ->
               "the request line is longer than %d bytes"
                   .formatted(ServerLimits.REQUEST_LINE_BYTES_MAX);
           case HEADERS_TOO_LARGE ->
               "the headers are longer than %d bytes".formatted(ServerLimits.HEADERS_BYTES_MAX);
-          case REQUEST_MALFORMED,
-              REQUEST_INVALID,
-              NOT_ACCEPTABLE,
-              ENCODING_NOT_SUPPORTED,
-              INTERNAL_ERROR ->
-              malformedDetail(error);
+          default -> malformedDetail(error);
         };
     return responses.complete(
-        exchange, responses.problem(exchange, ApiError.of(problem, detail), response));
+        exchange, responses.problem(exchange, Problem.refused(code, detail), response));
   }
 
   @Override
@@ -81,11 +76,11 @@ public final class ErrorHandler
     try (var _ = new RequestLogScope(exchange)) {
       if (cause instanceof IOException) {
         LOG.debug("the body of request {} was not received", exchange.id(), cause);
-        ApiError refusal =
+        Problem refusal =
             cause instanceof MalformedBodyException
-                ? ApiError.malformedBody()
-                : ApiError.of(
-                    HttpProblem.REQUEST_MALFORMED,
+                ? HttpProblems.malformedBody()
+                : Problem.refused(
+                    Problem.Code.REQUEST_MALFORMED,
                     "the connection closed before the body was complete");
         return responses
             .complete(exchange, responses.problem(exchange, refusal))
@@ -107,9 +102,9 @@ public final class ErrorHandler
         : detail;
   }
 
-  private static ApiError internalError(Exchange exchange) {
+  private static Problem internalError(Exchange exchange) {
     HttpMethod method = exchange.request().getMethod();
-    return ApiError.internalError(
+    return HttpProblems.internalError(
         exchange.id(), method == HttpMethod.GET || method == HttpMethod.HEAD);
   }
 
@@ -118,11 +113,11 @@ public final class ErrorHandler
     LOG.error("request {} ({} {}) failed with an internal error", requestId, method, path, cause);
   }
 
-  private static HttpProblem problemOf(HttpRequest<?> request, int status) {
+  private static Problem.Code codeOf(HttpRequest<?> request, int status) {
     return switch (decodeFailure(request)) {
-      case TooLongHttpLineException _ -> HttpProblem.URI_TOO_LONG;
-      case TooLongHttpHeaderException _ -> HttpProblem.HEADERS_TOO_LARGE;
-      case null, default -> HttpProblem.ofStatus(status);
+      case TooLongHttpLineException _ -> Problem.Code.URI_TOO_LONG;
+      case TooLongHttpHeaderException _ -> Problem.Code.HEADERS_TOO_LARGE;
+      case null, default -> HttpProblems.codeOf(status);
     };
   }
 

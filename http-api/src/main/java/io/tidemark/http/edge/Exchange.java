@@ -2,8 +2,7 @@ package io.tidemark.http.edge;
 
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpRequestWrapper;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +60,10 @@ public final class Exchange extends HttpRequestWrapper<Object> {
   }
 
   /** Returns a query parameter, and rejects the request if it is repeated. */
-  public Optional<String> parameter(String name) throws ApiErrorException {
+  public Optional<String> parameter(String name) {
     var values = getParameters().getAll(name);
     if (values.size() > 1) {
-      throw ApiError.invalid(name, "is given more than once").asException();
+      throw HttpProblems.invalid(name, "is given more than once");
     }
     return values.stream().findFirst();
   }

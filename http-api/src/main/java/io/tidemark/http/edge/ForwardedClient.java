@@ -3,10 +3,9 @@ package io.tidemark.http.edge;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.ForwardingKey;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -23,12 +22,11 @@ public final class ForwardedClient {
   public static final AsciiString HEADER = AsciiString.cached("Tidemark-Client");
 
   /** Retryable, because an issuer uses the old key for a moment after a voter has restarted. */
-  public static final ApiError UNVERIFIED =
-      ApiError.of(
-          Problem.unavailable(
-              Problem.Code.NOT_READY,
-              "this node can't verify the header Tidemark-Client, which only an issuer may send to"
-                  + " a voter"));
+  public static final Problem UNVERIFIED =
+      Problem.unavailable(
+          Problem.Code.NOT_READY,
+          "this node can't verify the header Tidemark-Client, which only an issuer may send to"
+              + " a voter");
 
   private ForwardedClient() {}
 
@@ -43,11 +41,11 @@ public final class ForwardedClient {
    * Returns the address of the client, or null if the request was not forwarded.
    *
    * @param key supplies this node's key, or null if it accepts no forwarded requests
-   * @throws ApiErrorException if the header is not authentic; the connection's address is no
+   * @throws ProblemException if the header is not authentic; the connection's address is no
    *     substitute, because it may be an issuer's
    */
   public static @Nullable InetAddress verify(
-      HttpRequest request, Supplier<@Nullable ForwardingKey> key) throws ApiErrorException {
+      HttpRequest request, Supplier<@Nullable ForwardingKey> key) {
     String value = request.headers().get(HEADER);
     if (value == null) {
       return null;
@@ -55,12 +53,12 @@ public final class ForwardedClient {
     ForwardingKey own = key.get();
     int space = value.indexOf(' ');
     if (own == null || space < 0) {
-      throw UNVERIFIED.asException();
+      throw new ProblemException(UNVERIFIED);
     }
     String address = value.substring(0, space);
     if (!MessageDigest.isEqual(
         bytes(signature(request, address, own)), bytes(value.substring(space + 1)))) {
-      throw UNVERIFIED.asException();
+      throw new ProblemException(UNVERIFIED);
     }
     return InetAddress.ofLiteral(address);
   }

@@ -1,8 +1,7 @@
 package io.tidemark.http.edge;
 
 import io.netty.util.AsciiString;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.Idempotency;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ public final class IdempotencyKey {
    * @param values the values of the header
    * @return null if the header is absent
    */
-  public static Idempotency.@Nullable ByKey of(List<String> values) throws ApiErrorException {
+  public static Idempotency.@Nullable ByKey of(List<String> values) {
     if (values.isEmpty()) {
       return null;
     }
@@ -37,11 +36,10 @@ public final class IdempotencyKey {
         || key.isEmpty()
         || key.length() > Idempotency.LENGTH_MAX
         || !key.chars().allMatch(c -> c > ' ' && c < 0x7F)) {
-      throw ApiError.invalid(
-              NAME.toString(),
-              "must be a single value of 1 to %d visible ASCII characters"
-                  .formatted(Idempotency.LENGTH_MAX))
-          .asException();
+      throw HttpProblems.invalid(
+          NAME.toString(),
+          "must be a single value of 1 to %d visible ASCII characters"
+              .formatted(Idempotency.LENGTH_MAX));
     }
     return new Idempotency.ByKey(key);
   }

@@ -4,7 +4,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblems;
 import java.io.IOException;
 
 /**
@@ -22,7 +22,7 @@ public final class MalformedBodyHandler extends ChannelInboundHandlerAdapter {
     private static final long serialVersionUID = 1L;
 
     MalformedBodyException(Throwable cause) {
-      super(ApiError.malformedBody().detail(), cause);
+      super(HttpProblems.malformedBody().detail(), cause);
     }
   }
 

@@ -4,10 +4,8 @@ import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.tidemark.core.namespace.Precondition;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.HttpProblem;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -31,8 +29,7 @@ public sealed interface Preconditions {
   record OneOf(NavigableSet<Long> generations) implements Preconditions {}
 
   /** Parses the values of the two headers. */
-  static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch)
-      throws ApiErrorException {
+  static Preconditions parse(List<String> ifMatch, List<String> ifNoneMatch) {
     if (!ifNoneMatch.isEmpty()) {
       return absent(ifMatch, String.join(",", ifNoneMatch).strip());
     }
@@ -74,12 +71,11 @@ public sealed interface Preconditions {
   }
 
   /** Returns the exception for a failed precondition. */
-  static ApiErrorException unmet(String detail) {
-    return ApiError.of(Problem.refused(Problem.Code.PRECONDITION_FAILED, detail)).asException();
+  static ProblemException unmet(String detail) {
+    return ProblemException.refused(Problem.Code.PRECONDITION_FAILED, detail);
   }
 
-  private static Preconditions absent(List<String> ifMatch, String ifNoneMatch)
-      throws ApiErrorException {
+  private static Preconditions absent(List<String> ifMatch, String ifNoneMatch) {
     if (!ifMatch.isEmpty()) {
       throw malformed("If-Match and If-None-Match can't be given together");
     }
@@ -92,7 +88,7 @@ public sealed interface Preconditions {
   }
 
   /** Returns the generations among the strong tags of a list. Other tags match nothing. */
-  private static NavigableSet<Long> generations(String header) throws ApiErrorException {
+  private static NavigableSet<Long> generations(String header) {
     NavigableSet<Long> generations = new TreeSet<>();
     int tags = 0;
     int at = 0;
@@ -113,7 +109,7 @@ public sealed interface Preconditions {
     return generations;
   }
 
-  private static int afterComma(String header, int from) throws ApiErrorException {
+  private static int afterComma(String header, int from) {
     int at = skipBlanks(header, from);
     if (at == header.length()) {
       return at;
@@ -136,7 +132,7 @@ public sealed interface Preconditions {
     return tag.matches("[1-9][0-9]{0,17}") ? Optional.of(Long.valueOf(tag)) : Optional.empty();
   }
 
-  private static ApiErrorException malformed(String detail) {
-    return ApiError.of(HttpProblem.REQUEST_MALFORMED, detail).asException();
+  private static ProblemException malformed(String detail) {
+    return ProblemException.refused(Problem.Code.REQUEST_MALFORMED, detail);
   }
 }

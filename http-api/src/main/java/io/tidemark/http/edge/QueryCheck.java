@@ -1,6 +1,5 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.http.problem.ApiErrorException;
 import java.util.Set;
 
 /** Rejects query parameters that a client would expect to have an effect but the route ignores. */
@@ -12,5 +11,5 @@ public interface QueryCheck {
    * @param route method and path template, such as {@code GET /v1/leases/{name}}
    * @param parameters the names in the query
    */
-  void check(String route, Set<String> parameters) throws ApiErrorException;
+  void check(String route, Set<String> parameters);
 }

@@ -4,16 +4,14 @@ import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.node.NodeServices;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.ForwardingKey;
-import io.tidemark.node.service.NodeServices;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
@@ -61,21 +59,17 @@ public final class RequestContexts {
   }
 
   /** Returns the context for acting on another tenant, which requires a root key. */
-  public RequestContext forTenant(RequestContext context, TenantId tenant)
-      throws ApiErrorException {
+  public RequestContext forTenant(RequestContext context, TenantId tenant) {
     Caller caller = context.caller();
     if (caller.pending() != null) {
       return new RequestContext(caller.in(tenant), context.requestId());
     }
-    return switch (admission.switchTenant(caller, tenant)) {
-      case Result.Success<Caller>(Caller switched) ->
-          new RequestContext(switched, context.requestId());
-      case Result.Failure<Caller>(Problem problem) -> throw ApiError.of(problem).asException();
-    };
+    return new RequestContext(
+        admission.switchTenant(caller, tenant).orThrow(), context.requestId());
   }
 
   /** Returns the credential of a routed request, with the address of its client. */
-  public Credential credential(Exchange exchange) throws ApiErrorException {
+  public Credential credential(Exchange exchange) {
     InetSocketAddress from = exchange.request().getRemoteAddress();
     return Credentials.of(
         exchange.getHeaders().get(Credentials.AUTHORIZATION),
@@ -87,8 +81,7 @@ public final class RequestContexts {
 
   /** Returns the address that an issuer vouches for, or else that of the socket. */
   private static InetAddress clientAddress(
-      HttpRequest head, SocketAddress from, Supplier<@Nullable ForwardingKey> forwardingKey)
-      throws ApiErrorException {
+      HttpRequest head, SocketAddress from, Supplier<@Nullable ForwardingKey> forwardingKey) {
     InetAddress forwarded = ForwardedClient.verify(head, forwardingKey);
     if (forwarded != null) {
       return forwarded;
@@ -116,7 +109,7 @@ public final class RequestContexts {
     private final Admission admission;
     private final Supplier<@Nullable ForwardingKey> forwardingKey;
     private @Nullable InetAddress address;
-    private @Nullable ApiError refusal;
+    private @Nullable Problem refusal;
     private @Nullable String authorization;
     private @Nullable String apiKey;
     private long generation = NEVER;
@@ -137,8 +130,8 @@ public final class RequestContexts {
       try {
         client = clientAddress(head, from, forwardingKey);
         refusal = null;
-      } catch (ApiErrorException e) {
-        refusal = e.error();
+      } catch (ProblemException e) {
+        refusal = e.problem();
         return UNVERIFIED;
       }
       if (generation != now
@@ -157,7 +150,7 @@ public final class RequestContexts {
     }
 
     /** Returns why the request last given to {@link #of} must be rejected unread, or null. */
-    public @Nullable ApiError refusal() {
+    public @Nullable Problem refusal() {
       return refusal;
     }
 

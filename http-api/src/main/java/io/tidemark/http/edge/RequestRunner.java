@@ -8,14 +8,14 @@ import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.body.ByteBody;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.UriRouteInfo;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the
- * request id into the logging context, checks access, and converts a {@link ApiErrorException} into
+ * request id into the logging context, checks access, and converts a {@link ProblemException} into
  * an error response.
  */
 @Singleton
@@ -52,7 +52,7 @@ final class RequestRunner {
   @FunctionalInterface
   interface Handler {
     /** Handles the request. */
-    HttpResponse<?> handle(Exchange exchange) throws ApiErrorException;
+    HttpResponse<?> handle(Exchange exchange);
   }
 
   /** A handler for a request with a body. */
@@ -63,7 +63,7 @@ final class RequestRunner {
      *
      * @param body the whole body; empty if there was none
      */
-    HttpResponse<?> handle(Exchange exchange, byte[] body) throws ApiErrorException;
+    HttpResponse<?> handle(Exchange exchange, byte[] body);
   }
 
   /** Runs a non-blocking handler of a public route on the calling thread. */
@@ -79,7 +79,7 @@ final class RequestRunner {
   private CompletionStage<HttpResponse<?>> blocking(Exchange exchange, Handler handler) {
     return executor.run(
         () -> respond(exchange, handler),
-        problem -> responses.complete(exchange, responses.problem(exchange, ApiError.of(problem))));
+        problem -> responses.complete(exchange, responses.problem(exchange, problem)));
   }
 
   /**
@@ -120,16 +120,16 @@ final class RequestRunner {
             });
   }
 
-  private static void requireReadable(Exchange exchange, byte[] body) throws ApiErrorException {
+  private static void requireReadable(Exchange exchange, byte[] body) {
     HttpHeaders headers = exchange.request().getHeaders();
-    ApiError refusal =
+    Problem refusal =
         body.length == 0
             ? null
             : ContentCodings.check(
                 headers.getAll(HttpHeaders.CONTENT_ENCODING),
                 headers.getAll(HttpHeaders.TRANSFER_ENCODING));
     if (refusal != null) {
-      throw refusal.asException();
+      throw new ProblemException(refusal);
     }
   }
 
@@ -146,12 +146,12 @@ final class RequestRunner {
       TargetText.requireUtf8(exchange.request().getUri().toString());
       checkQuery(exchange.request());
       return handler.handle(admitted);
-    } catch (ApiErrorException e) {
-      return responses.problem(exchange, e.error());
+    } catch (ProblemException e) {
+      return responses.problem(exchange, e.problem());
     }
   }
 
-  private void checkQuery(HttpRequest<?> request) throws ApiErrorException {
+  private void checkQuery(HttpRequest<?> request) {
     if (request.getParameters().isEmpty()) {
       return;
     }

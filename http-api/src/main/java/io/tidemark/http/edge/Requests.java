@@ -8,9 +8,9 @@ import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
 import io.tidemark.http.json.RecordBinder;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,50 +24,49 @@ public final class Requests {
   private Requests() {}
 
   /** Parses a JSON body. */
-  public static JsonFields fields(byte[] body) throws ApiErrorException {
+  public static JsonFields fields(byte[] body) {
     try {
       return JsonFields.parse(body);
     } catch (MalformedJsonException e) {
-      throw ApiError.of(HttpProblem.REQUEST_MALFORMED, e.reason()).asException();
+      throw ProblemException.refused(Problem.Code.REQUEST_MALFORMED, e.reason());
     }
   }
 
   /** Rejects the request if any field is invalid or unknown. Call it after reading all fields. */
-  public static void check(JsonFields fields) throws ApiErrorException {
+  public static void check(JsonFields fields) {
     var faults = fields.errors();
     if (!faults.isEmpty()) {
-      throw ApiError.invalid(faults).asException();
+      throw HttpProblems.invalid(faults);
     }
   }
 
   /** Binds the fields to a request record, and rejects the request if any is invalid or unknown. */
-  public static <T> T bind(JsonFields fields, Class<T> type) throws ApiErrorException {
+  public static <T> T bind(JsonFields fields, Class<T> type) {
     T request = RecordBinder.bind(fields, type);
     check(fields);
     return request;
   }
 
   /** Parses a namespace name from the query. */
-  public static Optional<NamespaceName> namespace(String parameter, @Nullable String text)
-      throws ApiErrorException {
+  public static Optional<NamespaceName> namespace(String parameter, @Nullable String text) {
     if (text != null && !NamespaceName.isValid(text)) {
-      throw ApiError.invalid(parameter, NAME_GRAMMAR).asException();
+      throw HttpProblems.invalid(parameter, NAME_GRAMMAR);
     }
     return Optional.ofNullable(text).map(NamespaceName::new);
   }
 
   /** Parses a namespace name from a path. */
-  public static NamespaceName namespace(String text) throws ApiErrorException {
+  public static NamespaceName namespace(String text) {
     if (!NamespaceName.isValid(text)) {
-      throw ApiError.invalid("name", NAME_GRAMMAR).asException();
+      throw HttpProblems.invalid("name", NAME_GRAMMAR);
     }
     return new NamespaceName(text);
   }
 
   /** Parses a node name from a path. */
-  public static NodeName member(String text) throws ApiErrorException {
+  public static NodeName member(String text) {
     if (!NodeName.isValid(text)) {
-      throw ApiError.invalid("name", "is not the name of a node").asException();
+      throw HttpProblems.invalid("name", "is not the name of a node");
     }
     return new NodeName(text);
   }
@@ -83,26 +82,24 @@ public final class Requests {
   }
 
   /** Parses a tenant name from a path or a parameter. */
-  public static TenantId tenant(String field, String text) throws ApiErrorException {
+  public static TenantId tenant(String field, String text) {
     // Tenant names have the same syntax as namespace names.
     if (!NamespaceName.isValid(text)) {
-      throw ApiError.invalid(field, NAME_GRAMMAR.replace("namespace", "tenant")).asException();
+      throw HttpProblems.invalid(field, NAME_GRAMMAR.replace("namespace", "tenant"));
     }
     return new TenantId(text);
   }
 
   /** Parses the long-poll timeout from the query parameter {@code wait}. */
-  public static Optional<Duration> wait(@Nullable String wait, Duration max)
-      throws ApiErrorException {
+  public static Optional<Duration> wait(@Nullable String wait, Duration max) {
     Optional<String> text = Optional.ofNullable(wait);
     if (text.isEmpty()) {
       return Optional.empty();
     }
     OptionalLong millis = DurationText.parse(text.get());
     if (millis.isEmpty() || millis.getAsLong() > max.toMillis()) {
-      throw ApiError.invalid(
-              "wait", "must be a duration of %d s at most".formatted(max.toSeconds()))
-          .asException();
+      throw HttpProblems.invalid(
+          "wait", "must be a duration of %d s at most".formatted(max.toSeconds()));
     }
     return Optional.of(Duration.ofMillis(millis.getAsLong()));
   }

@@ -12,9 +12,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.ProblemType;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.service.request.Problem;
 import jakarta.inject.Singleton;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -128,9 +127,9 @@ public final class ResponseFactory {
   }
 
   /** Returns an error response. */
-  MutableHttpResponse<byte[]> problem(Exchange exchange, ApiError refusal) {
+  MutableHttpResponse<byte[]> problem(Exchange exchange, Problem refusal) {
     return problem(
-        exchange, refusal, HttpResponse.status(HttpStatus.valueOf(refusal.type().status())));
+        exchange, refusal, HttpResponse.status(HttpStatus.valueOf(refusal.code().status())));
   }
 
   /**
@@ -139,15 +138,14 @@ public final class ResponseFactory {
    * @param response its status is replaced by the error's
    */
   MutableHttpResponse<byte[]> problem(
-      Exchange exchange, ApiError refusal, MutableHttpResponse<?> response) {
-    ProblemType type = refusal.type();
+      Exchange exchange, Problem refusal, MutableHttpResponse<?> response) {
     HttpRequest<?> request = exchange.request();
     ServerErrorLog.write(
         refusal, request.getMethodName(), request.getPath(), exchange.id(), exchange.traceparent());
-    response.status(HttpStatus.valueOf(type.status()));
+    response.status(HttpStatus.valueOf(refusal.code().status()));
     problemHeaders(refusal, response::header);
-    byte[] body = refusal.json(exchange.id(), false);
-    return finished(exchange, response, ApiError.MEDIA_TYPE, body);
+    byte[] body = HttpProblems.json(refusal, exchange.id(), false);
+    return finished(exchange, response, HttpProblems.MEDIA_TYPE, body);
   }
 
   /**
@@ -155,7 +153,7 @@ public final class ResponseFactory {
    *
    * @param offers in the server's order of preference
    */
-  public String negotiate(Exchange exchange, List<String> offers) throws ApiErrorException {
+  public String negotiate(Exchange exchange, List<String> offers) {
     return ContentNegotiation.negotiate(
         exchange.request().getHeaders().getAll(HttpHeaders.ACCEPT), offers);
   }
@@ -178,11 +176,11 @@ public final class ResponseFactory {
   }
 
   /** Sets the headers that the status of an error calls for. */
-  public static void problemHeaders(ApiError error, BiConsumer<String, String> header) {
-    int status = error.type().status();
+  public static void problemHeaders(Problem error, BiConsumer<String, String> header) {
+    int status = error.code().status();
     if (status == HttpStatus.SERVICE_UNAVAILABLE.getCode()
         || status == HttpStatus.TOO_MANY_REQUESTS.getCode()) {
-      header.accept(HttpHeaders.RETRY_AFTER, String.valueOf(error.retryAfter()));
+      header.accept(HttpHeaders.RETRY_AFTER, HttpProblems.retryAfter(error));
     } else if (status == HttpStatus.UNAUTHORIZED.getCode()) {
       header.accept(HttpHeaders.WWW_AUTHENTICATE, Credentials.BEARER);
     } else if (status == HttpStatus.UNSUPPORTED_MEDIA_TYPE.getCode()) {

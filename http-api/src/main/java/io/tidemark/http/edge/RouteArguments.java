@@ -10,8 +10,7 @@ import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.web.router.MethodBasedRouteMatch;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.RecordBinder;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.Optional;
@@ -32,8 +31,8 @@ final class RouteArguments {
 
   private RouteArguments() {}
 
-  static @Nullable Object[] bind(MethodBasedRouteMatch<?, ?> route, Exchange exchange, byte[] body)
-      throws ApiErrorException {
+  static @Nullable Object[] bind(
+      MethodBasedRouteMatch<?, ?> route, Exchange exchange, byte[] body) {
     if (route.hasAnnotation(EmptyBody.class)) {
       Requests.check(Requests.fields(body));
     }
@@ -56,8 +55,7 @@ final class RouteArguments {
   }
 
   private static @Nullable Object scalar(
-      MethodBasedRouteMatch<?, ?> route, Exchange exchange, Argument<?> parameter)
-      throws ApiErrorException {
+      MethodBasedRouteMatch<?, ?> route, Exchange exchange, Argument<?> parameter) {
     AnnotationMetadata annotations = parameter.getAnnotationMetadata();
     String name = annotations.stringValue(Bindable.class).orElse(parameter.getName());
     Optional<String> given;
@@ -72,17 +70,15 @@ final class RouteArguments {
     return text.isEmpty() ? null : convert(name, text.get(), parameter);
   }
 
-  private static Object convert(String name, String text, Argument<?> parameter)
-      throws ApiErrorException {
+  private static Object convert(String name, String text, Argument<?> parameter) {
     Class<?> type = parameter.getType();
     if (type.isEnum()) {
       return ApiNames.find(type, text)
-          .orElseThrow(
-              () -> ApiError.invalid(name, "must be one of " + ApiNames.list(type)).asException());
+          .orElseThrow(() -> HttpProblems.invalid(name, "must be one of " + ApiNames.list(type)));
     }
     if (parameter.getWrapperType() == Boolean.class) {
       if (!text.equals("true") && !text.equals("false")) {
-        throw ApiError.invalid(name, "must be true or false").asException();
+        throw HttpProblems.invalid(name, "must be true or false");
       }
       return Boolean.valueOf(text);
     }
@@ -90,8 +86,7 @@ final class RouteArguments {
       long min = parameter.getAnnotationMetadata().longValue(Min.class, "value").orElseThrow();
       long max = parameter.getAnnotationMetadata().longValue(Max.class, "value").orElseThrow();
       if (!text.matches("[0-9]{1,9}") || Long.parseLong(text) < min || Long.parseLong(text) > max) {
-        throw ApiError.invalid(name, "must be an integer from %d to %d".formatted(min, max))
-            .asException();
+        throw HttpProblems.invalid(name, "must be an integer from %d to %d".formatted(min, max));
       }
       return Integer.valueOf(text);
     }

@@ -10,7 +10,6 @@ import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.web.router.MethodBasedRouteMatch;
 import io.micronaut.web.router.RouteAttributes;
-import io.tidemark.http.problem.ApiErrorException;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +64,7 @@ final class RouteInvoker {
   }
 
   private <T> HttpResponse<?> invoke(
-      MethodBasedRouteMatch<T, ?> route, Exchange exchange, byte[] body) throws ApiErrorException {
+      MethodBasedRouteMatch<T, ?> route, Exchange exchange, byte[] body) {
     Argument<?> returned = route.getReturnType().asArgument();
     boolean json = returned.getFirstTypeVariable().orElse(returned).getType().isRecord();
     if (json && !route.hasAnnotation(NonBlocking.class)) {

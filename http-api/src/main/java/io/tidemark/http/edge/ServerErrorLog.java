@@ -1,8 +1,6 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.HttpProblem;
-import io.tidemark.http.problem.ProblemType;
+import io.tidemark.node.service.request.Problem;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,11 +25,11 @@ public final class ServerErrorLog {
   private static final int SERVER_FAULT = 500;
 
   /** Codes that have a 5xx status but are caused by the namespace's rule. */
-  private static final Set<String> CAUSED_BY_RULE =
-      Set.of("sequence_exhausted", "layout_exhausted");
+  private static final Set<Problem.Code> CAUSED_BY_RULE =
+      Set.of(Problem.Code.SEQUENCE_EXHAUSTED, Problem.Code.LAYOUT_EXHAUSTED);
 
   /** Internal errors are logged with their cause where they are caught. */
-  private static final String LOGGED_ELSEWHERE = HttpProblem.INTERNAL_ERROR.type().code();
+  private static final Problem.Code LOGGED_ELSEWHERE = Problem.Code.INTERNAL_ERROR;
 
   private static final ServerErrorLog PROCESS =
       new ServerErrorLog(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS), LOG::warn);
@@ -58,30 +56,22 @@ public final class ServerErrorLog {
    * @param traceparent null if the request has none
    */
   public static void write(
-      ApiError refusal,
-      String method,
-      String path,
-      String requestId,
-      @Nullable String traceparent) {
-    if (isServerError(refusal.type())) {
+      Problem refusal, String method, String path, String requestId, @Nullable String traceparent) {
+    if (isServerError(refusal.code())) {
       PROCESS.log(refusal, method, path, requestId, traceparent);
     }
   }
 
   /** Returns whether a healthy cluster might have served the same request. */
-  static boolean isServerError(ProblemType type) {
-    return type.status() >= SERVER_FAULT
-        && !CAUSED_BY_RULE.contains(type.code())
-        && !type.code().equals(LOGGED_ELSEWHERE);
+  static boolean isServerError(Problem.Code code) {
+    return code.status() >= SERVER_FAULT
+        && !CAUSED_BY_RULE.contains(code)
+        && code != LOGGED_ELSEWHERE;
   }
 
   void log(
-      ApiError refusal,
-      String method,
-      String path,
-      String requestId,
-      @Nullable String traceparent) {
-    String code = refusal.type().code();
+      Problem refusal, String method, String path, String requestId, @Nullable String traceparent) {
+    String code = refusal.code().word();
     int number = counts.merge(code, 1, Integer::sum);
     if (number == 1) {
       afterASecond.execute(() -> end(code));
@@ -90,7 +80,7 @@ public final class ServerErrorLog {
       try (var _ = new RequestLogScope(requestId, traceparent)) {
         lines.accept(
             "refused %s %s with %d %s: %s"
-                .formatted(method, path, refusal.type().status(), code, refusal.detail()));
+                .formatted(method, path, refusal.code().status(), code, refusal.detail()));
       }
     }
   }

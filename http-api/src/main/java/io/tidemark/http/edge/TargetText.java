@@ -1,8 +1,7 @@
 package io.tidemark.http.edge;
 
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.HttpProblem;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +21,7 @@ public final class TargetText {
    *
    * @param raw all or part of a request target, with one character for each byte received
    */
-  public static void requireUtf8(String raw) throws ApiErrorException {
+  public static void requireUtf8(String raw) {
     boolean escaped = false;
     for (int i = 0; i < raw.length(); i++) {
       if (raw.charAt(i) > 0x7F) {
@@ -39,7 +38,7 @@ public final class TargetText {
     }
   }
 
-  private static ByteBuffer unescaped(String raw) throws ApiErrorException {
+  private static ByteBuffer unescaped(String raw) {
     ByteBuffer bytes = ByteBuffer.allocate(raw.length());
     int i = 0;
     while (i < raw.length()) {
@@ -57,10 +56,9 @@ public final class TargetText {
     return bytes.flip();
   }
 
-  private static ApiErrorException malformed(String fault) {
-    return ApiError.of(
-            HttpProblem.REQUEST_MALFORMED,
-            "the URL " + fault + "; percent-encode text as UTF-8, such as M%C3%BCller")
-        .asException();
+  private static ProblemException malformed(String fault) {
+    return ProblemException.refused(
+        Problem.Code.REQUEST_MALFORMED,
+        "the URL " + fault + "; percent-encode text as UTF-8, such as M%C3%BCller");
   }
 }

@@ -34,7 +34,7 @@ import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.ServerErrorLog;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.edge.TraceContext;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
 import java.io.ByteArrayOutputStream;
@@ -67,12 +67,11 @@ public final class ForwardHandler extends ChannelDuplexHandler {
   private static final int FREE_BODY_BYTES = ServerLimits.HEADERS_BYTES_MAX;
 
   private static final int BODY_SECONDS_MAX = 30;
-  private static final ApiError BODY_TOO_SLOW =
-      ApiError.of(
-          Problem.unavailable(
-              Problem.Code.OVERLOADED,
-              "the request's body did not arrive within %d s; retry, or send the request to a voter"
-                  .formatted(BODY_SECONDS_MAX)));
+  private static final Problem BODY_TOO_SLOW =
+      Problem.unavailable(
+          Problem.Code.OVERLOADED,
+          "the request's body did not arrive within %d s; retry, or send the request to a voter"
+              .formatted(BODY_SECONDS_MAX));
 
   private final Forwarder forwarder;
   private final Supplier<? extends CharSequence> date;
@@ -197,7 +196,7 @@ public final class ForwardHandler extends ChannelDuplexHandler {
 
     void begin() {
       boolean continues = HttpUtil.is100ContinueExpected(request);
-      ApiError refusal = refusal();
+      Problem refusal = refusal();
       if (refusal != null) {
         closes |= continues; // The client may or may not send the body.
         failed(refusal);
@@ -207,13 +206,13 @@ public final class ForwardHandler extends ChannelDuplexHandler {
       }
     }
 
-    private @Nullable ApiError refusal() {
+    private @Nullable Problem refusal() {
       // Also ends a loop, if a voter's address leads to an issuer.
       if (request.headers().contains(ForwardedClient.HEADER)) {
         return ForwardedClient.UNVERIFIED;
       }
       return HttpUtil.getContentLength(request, 0L) > ServerLimits.BODY_BYTES_MAX
-          ? ApiError.bodyTooLarge()
+          ? HttpProblems.bodyTooLarge()
           : ContentCodings.check(
               List.of(), request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
     }
@@ -222,9 +221,9 @@ public final class ForwardHandler extends ChannelDuplexHandler {
       int length = part.content().readableBytes();
       if (part.decoderResult().isFailure()) {
         closes = true;
-        failed(ApiError.malformedBody());
+        failed(HttpProblems.malformedBody());
       } else if (length > ServerLimits.BODY_BYTES_MAX - body.size()) {
-        failed(ApiError.bodyTooLarge());
+        failed(HttpProblems.bodyTooLarge());
       } else if (!reserve(body.size() + length)) {
         failed(Forwarder.OVERLOADED);
       } else {
@@ -319,20 +318,20 @@ public final class ForwardHandler extends ChannelDuplexHandler {
     }
 
     @Override
-    public void failed(ApiError error) {
+    public void failed(Problem error) {
       takeBody();
       if (begun) {
         reset();
         return;
       }
       ServerErrorLog.write(error, request.method().name(), path, id, traceparent());
-      byte[] problem = error.json(id, false);
+      byte[] problem = HttpProblems.json(error, id, false);
       HttpResponse head =
           new DefaultHttpResponse(
-              HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(error.type().status()));
+              HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(error.code().status()));
       head.headers()
           .set(HttpHeaderNames.DATE, date.get())
-          .set(HttpHeaderNames.CONTENT_TYPE, ApiError.MEDIA_TYPE)
+          .set(HttpHeaderNames.CONTENT_TYPE, HttpProblems.MEDIA_TYPE)
           .setInt(HttpHeaderNames.CONTENT_LENGTH, problem.length);
       ResponseFactory.commonHeaders(id, head.headers()::set);
       ResponseFactory.problemHeaders(error, head.headers()::set);

@@ -18,7 +18,7 @@ import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
@@ -172,7 +172,7 @@ public final class ForwardedRequest {
     } catch (IllegalArgumentException e) {
       // HTTP/2 is more lenient. The exception's text may quote a credential.
       end();
-      sink.failed(ApiError.invalid("headers", "must not contain control characters"));
+      sink.failed(HttpProblems.invalid("headers", "must not contain control characters").problem());
     }
   }
 
@@ -209,7 +209,7 @@ public final class ForwardedRequest {
   private void fail(Problem problem) {
     if (!ended) {
       end();
-      sink.failed(ApiError.of(problem));
+      sink.failed(problem);
     }
   }
 

@@ -15,7 +15,6 @@ import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.ForwardedClient;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiError;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.request.Problem;
@@ -35,12 +34,11 @@ public final class Forwarder {
   /** Request bodies are kept until their response ends, so that they can be sent again. */
   static final int BODY_BYTES_MAX = 32 << 20;
 
-  static final ApiError OVERLOADED =
-      ApiError.of(
-          Problem.unavailable(
-              Problem.Code.OVERLOADED,
-              "this issuer is forwarding too many requests; retry, or send the request to another"
-                  + " node"));
+  static final Problem OVERLOADED =
+      Problem.unavailable(
+          Problem.Code.OVERLOADED,
+          "this issuer is forwarding too many requests; retry, or send the request to another"
+              + " node");
 
   private final Forwarding voters;
   private final CorsPolicy crossOrigin;

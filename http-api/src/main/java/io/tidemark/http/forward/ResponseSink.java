@@ -2,7 +2,7 @@ package io.tidemark.http.forward;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponse;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.node.service.request.Problem;
 
 /**
  * Receives the response to a forwarded request, on the client's event loop: {@link #head}, then
@@ -14,5 +14,5 @@ public interface ResponseSink {
   /** Takes ownership of a part of the body. */
   void content(ByteBuf part, boolean last);
 
-  void failed(ApiError error);
+  void failed(Problem error);
 }

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.util.AsciiString;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.forward.ResponseSink;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.node.service.request.Problem;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +62,7 @@ final class ForwardedReply implements ResponseSink {
   }
 
   @Override
-  public void failed(ApiError error) {
+  public void failed(Problem error) {
     callback.accept(HttpReply.problem(envelope, error));
   }
 }

@@ -18,8 +18,9 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.tidemark.http.edge.ContinueResponse;
 import io.tidemark.http.edge.Ticker;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -276,9 +277,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
       boolean last = part instanceof LastHttpContent;
       if (part.decoderResult().isFailure()) {
         lastRequestRead = true;
-        refuse(context, current, ApiError.malformedBody(), last);
+        refuse(context, current, HttpProblems.malformedBody(), last);
       } else if (requestReader.exceedsLimit(part.content())) {
-        refuse(context, current, ApiError.bodyTooLarge(), last);
+        refuse(context, current, HttpProblems.bodyTooLarge(), last);
       } else if (last) {
         reading = Reading.HEAD;
         respond(context, current, part);
@@ -299,7 +300,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   private void refuse(
-      ChannelHandlerContext context, RequestEnvelope current, ApiError error, boolean last) {
+      ChannelHandlerContext context, RequestEnvelope current, Problem error, boolean last) {
     reading = last ? Reading.HEAD : Reading.UNWANTED_BODY;
     requestReader.clear();
     respond(context, current, HttpReply.problem(current, error));
@@ -312,10 +313,10 @@ final class GenerateHandler extends ChannelDuplexHandler {
       request =
           service.resolve(
               current, requestReader.read(lastPart.content(), current, context.alloc()));
-    } catch (ApiErrorException e) {
+    } catch (ProblemException e) {
       requestReader.clear();
       requestReader.takeBody();
-      respond(context, current, HttpReply.problem(current, e.error()));
+      respond(context, current, HttpReply.problem(current, e.problem()));
       return;
     }
     byte[] body = requestReader.takeBody();

@@ -11,8 +11,7 @@ import io.tidemark.http.edge.TargetText;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.openapi.QueryParameters;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.Idempotency;
@@ -74,8 +73,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
    *
    * @param query still URL-encoded; empty if there is none
    */
-  static GenerateRequest read(RequestContext context, String query, byte[] body, boolean plain)
-      throws ApiErrorException {
+  static GenerateRequest read(RequestContext context, String query, byte[] body, boolean plain) {
     JsonFields fields = Requests.fields(body);
     if (!query.isEmpty()) {
       addParameters(fields, query);
@@ -127,13 +125,13 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   }
 
   /** Returns the tenant named in the query, or null if there is none. */
-  static @Nullable TenantId tenant(String query) throws ApiErrorException {
+  static @Nullable TenantId tenant(String query) {
     if (!query.contains(TENANT)) {
       return null;
     }
     List<String> values = parameters(query).getOrDefault(TENANT, List.of());
     if (values.size() > 1) {
-      throw ApiError.invalid(TENANT, "is given more than once in the query").asException();
+      throw HttpProblems.invalid(TENANT, "is given more than once in the query");
     }
     return values.isEmpty() ? null : Requests.tenant(TENANT, values.getFirst());
   }
@@ -177,7 +175,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   }
 
   /** Adds the query parameters that stand for body fields, and rejects those of related routes. */
-  private static void addParameters(JsonFields fields, String query) throws ApiErrorException {
+  private static void addParameters(JsonFields fields, String query) {
     Map<String, List<String>> parameters = parameters(query);
     if (!FIELDS.containsAll(parameters.keySet())) {
       QUERY_CHECK.check(QueryParameters.GENERATE, parameters.keySet());
@@ -194,7 +192,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     }
   }
 
-  private static Map<String, List<String>> parameters(String query) throws ApiErrorException {
+  private static Map<String, List<String>> parameters(String query) {
     TargetText.requireUtf8(query);
     return QueryStringDecoder.builder()
         .hasPath(false)

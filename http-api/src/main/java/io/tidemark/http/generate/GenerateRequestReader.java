@@ -5,7 +5,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.tidemark.http.edge.RequestContexts;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.problem.ServerLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -58,8 +57,7 @@ final class GenerateRequestReader {
    *
    * @param part the last part, not yet added
    */
-  GenerateRequest read(ByteBuf part, RequestEnvelope envelope, ByteBufAllocator allocator)
-      throws ApiErrorException {
+  GenerateRequest read(ByteBuf part, RequestEnvelope envelope, ByteBufAllocator allocator) {
     ByteBuf body = collected;
     if (body == null) {
       return read(part, envelope);
@@ -88,7 +86,7 @@ final class GenerateRequestReader {
     }
   }
 
-  private GenerateRequest read(ByteBuf body, RequestEnvelope envelope) throws ApiErrorException {
+  private GenerateRequest read(ByteBuf body, RequestEnvelope envelope) {
     boolean plain = envelope.wantsPlain();
     String query = envelope.query();
     if (body.isReadable()) {

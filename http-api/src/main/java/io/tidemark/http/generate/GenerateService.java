@@ -15,8 +15,7 @@ import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.forward.Forwarder;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
@@ -107,8 +106,7 @@ final class GenerateService {
   }
 
   /** Applies the query's tenant and the idempotency key, if any, to a request. */
-  GenerateRequest resolve(RequestEnvelope envelope, GenerateRequest parsed)
-      throws ApiErrorException {
+  GenerateRequest resolve(RequestEnvelope envelope, GenerateRequest parsed) {
     TenantId tenant = GenerateRequest.tenant(envelope.query());
     GenerateRequest addressed =
         tenant == null
@@ -148,7 +146,7 @@ final class GenerateService {
     return switch (result) {
       case null -> null;
       case Result.Success<IdText> _ -> finishReply(parsed, text, OBJECT_END, allocator);
-      case Result.Failure<IdText>(var problem) -> HttpReply.problem(envelope, ApiError.of(problem));
+      case Result.Failure<IdText>(var problem) -> HttpReply.problem(envelope, problem);
     };
   }
 
@@ -263,8 +261,7 @@ final class GenerateService {
             finishReply(parsed, text, ids.cancelled() ? CANCELLED_END : OBJECT_END, allocator);
         yield parsed.request().idempotency() == null ? reply : reply.with(idempotencyHeaders(ids));
       }
-      case Result.Failure<IssuedIds>(var problem) ->
-          HttpReply.problem(envelope, ApiError.of(problem));
+      case Result.Failure<IssuedIds>(var problem) -> HttpReply.problem(envelope, problem);
     };
   }
 
@@ -286,7 +283,7 @@ final class GenerateService {
     try (var _ = envelope.logScope()) {
       ErrorHandler.report(envelope.id(), envelope.method(), envelope.path(), cause);
     }
-    return HttpReply.problem(envelope, ApiError.internalError(envelope.id(), false));
+    return HttpReply.problem(envelope, HttpProblems.internalError(envelope.id(), false));
   }
 
   private IdText beginBody(GenerateRequest parsed) {

@@ -20,7 +20,8 @@ import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.ServerErrorLog;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.service.request.Problem;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -44,7 +45,7 @@ record HttpReply(
   static final AsciiString PLAIN_UTF8 =
       AsciiString.cached(ResponseFactory.PLAIN + "; charset=utf-8");
 
-  private static final AsciiString PROBLEM = AsciiString.cached(ApiError.MEDIA_TYPE);
+  private static final AsciiString PROBLEM = AsciiString.cached(HttpProblems.MEDIA_TYPE);
   static final AsciiString REQUEST_ID = AsciiString.cached(ResponseFactory.REQUEST_ID);
   static final AsciiString CONTENT_TYPE = AsciiString.cached("Content-Type");
   static final AsciiString CONTENT_LENGTH = AsciiString.cached("Content-Length");
@@ -84,10 +85,10 @@ record HttpReply(
   }
 
   /** Logs an error and returns its response. */
-  static HttpReply problem(RequestEnvelope envelope, ApiError error) {
+  static HttpReply problem(RequestEnvelope envelope, Problem error) {
     ServerErrorLog.write(
         error, envelope.method(), envelope.path(), envelope.id(), envelope.traceparent());
-    int status = error.type().status();
+    int status = error.code().status();
     RecentRequests.PROCESS.add(
         new RecentRequests.Request(
             Instant.now().truncatedTo(ChronoUnit.MILLIS),
@@ -105,7 +106,7 @@ record HttpReply(
     } else if (status == HttpResponseStatus.SERVICE_UNAVAILABLE.code()
         || status == HttpResponseStatus.TOO_MANY_REQUESTS.code()) {
       extraName = HttpHeaderNames.RETRY_AFTER;
-      extraValue = error.retryAfter();
+      extraValue = HttpProblems.retryAfter(error);
     } else if (status == HttpResponseStatus.METHOD_NOT_ALLOWED.code()) {
       extraName = HttpHeaderNames.ALLOW;
       extraValue = "POST";
@@ -114,7 +115,7 @@ record HttpReply(
       extraValue = ContentCodings.NONE;
     }
     // Skipped IDs are harmless, so a request with an unknown outcome can be retried.
-    ByteBuf body = Unpooled.wrappedBuffer(error.json(envelope.id(), true));
+    ByteBuf body = Unpooled.wrappedBuffer(HttpProblems.json(error, envelope.id(), true));
     return new HttpReply(
         HttpResponseStatus.valueOf(status),
         PROBLEM,

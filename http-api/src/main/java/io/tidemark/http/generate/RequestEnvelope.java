@@ -12,9 +12,10 @@ import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestLogScope;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.edge.TraceContext;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Map;
@@ -76,23 +77,23 @@ record RequestEnvelope(
     if (!head.method().equals(HttpMethod.POST)) {
       return crossOrigin.containsKey(CorsPolicy.ALLOW_METHODS)
           ? HttpReply.preflight()
-          : HttpReply.problem(this, ApiError.methodNotAllowed(method(), path(), "POST"));
+          : HttpReply.problem(this, HttpProblems.methodNotAllowed(method(), path(), "POST"));
     }
     boolean tooLarge = HttpUtil.getContentLength(head, 0L) > ServerLimits.BODY_BYTES_MAX;
-    return tooLarge ? HttpReply.problem(this, ApiError.bodyTooLarge()) : null;
+    return tooLarge ? HttpReply.problem(this, HttpProblems.bodyTooLarge()) : null;
   }
 
   /** Rejects a compressed body. */
-  void requireReadableBody() throws ApiErrorException {
+  void requireReadableBody() {
     HttpHeaders headers = head.headers();
     if (headers.contains(HttpHeaderNames.CONTENT_ENCODING)
         || headers.contains(HttpHeaderNames.TRANSFER_ENCODING)) {
-      ApiError error =
+      Problem error =
           ContentCodings.check(
               headers.getAll(HttpHeaderNames.CONTENT_ENCODING),
               headers.getAll(HttpHeaderNames.TRANSFER_ENCODING));
       if (error != null) {
-        throw error.asException();
+        throw new ProblemException(error);
       }
     }
   }
@@ -105,7 +106,7 @@ record RequestEnvelope(
   }
 
   /** Returns whether the client wants the IDs as lines of text. */
-  boolean wantsPlain() throws ApiErrorException {
+  boolean wantsPlain() {
     // Most clients send no Accept header.
     return head.headers().contains(HttpHeaderNames.ACCEPT)
         && ContentNegotiation.negotiate(head.headers().getAll(HttpHeaderNames.ACCEPT), OFFERS)

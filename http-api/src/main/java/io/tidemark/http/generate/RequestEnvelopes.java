@@ -10,7 +10,7 @@ import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
-import io.tidemark.http.problem.ApiError;
+import io.tidemark.node.service.request.Problem;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +71,7 @@ final class RequestEnvelopes {
 
   /** Returns the response if the headers of the latest request determine it, or else null. */
   @Nullable HttpReply earlyResponse(RequestEnvelope latest) {
-    ApiError refusal = contexts.refusal();
+    Problem refusal = contexts.refusal();
     return refusal != null ? HttpReply.problem(latest, refusal) : latest.earlyResponse();
   }
 

@@ -16,9 +16,7 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.openapi.GeneratedDocument.Operation;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.HttpProblem;
-import io.tidemark.http.problem.ProblemType;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -161,12 +159,12 @@ final class OpenApiDocument {
         forms.isEmpty()
             || forms.properties().stream().anyMatch(form -> form.getKey().endsWith("json"));
     boolean authenticated = addSecurity(operation, method);
-    List<ProblemType> types = declaredErrors(method);
+    List<Problem.Code> types = declaredErrors(method);
     // Linters expect a 4xx response. All routes but the non-blocking probes negotiate.
     if (!authenticated
         && !method.isAnnotationPresent(NonBlocking.class)
         && types.stream().noneMatch(type -> type.status() < 500)) {
-      types.add(HttpProblem.NOT_ACCEPTABLE.type());
+      types.add(Problem.Code.NOT_ACCEPTABLE);
     }
     codesByStatus(types.stream())
         .forEach(
@@ -187,11 +185,10 @@ final class OpenApiDocument {
     }
   }
 
-  private static List<ProblemType> declaredErrors(Method method) {
+  private static List<Problem.Code> declaredErrors(Method method) {
     return Stream.of(method.getDeclaringClass(), method)
         .flatMap(element -> Stream.of(element.getAnnotationsByType(Errors.class)))
         .flatMap(errors -> Stream.of(errors.value()))
-        .map(OpenApiDocument::type)
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
@@ -222,12 +219,9 @@ final class OpenApiDocument {
   private void addComponents(ObjectNode components) {
     components.putObject("schemas").setAll(schemas.used());
     ObjectNode code = components.withObject("/schemas/Problem/properties/code");
-    Stream<ProblemType> all =
-        Stream.concat(
-            Stream.of(HttpProblem.values()).map(HttpProblem::type),
-            Stream.of(Problem.Code.values()).map(OpenApiDocument::type));
     StringBuilder text = new StringBuilder(code.path(DESCRIPTION).asText());
-    codesByStatus(all).forEach((status, codes) -> text.append(". %d: %s".formatted(status, codes)));
+    codesByStatus(Stream.of(Problem.Code.values()))
+        .forEach((status, codes) -> text.append(". %d: %s".formatted(status, codes)));
     code.put(DESCRIPTION, text + ". Later releases may add codes.");
 
     components
@@ -248,7 +242,7 @@ final class OpenApiDocument {
   }
 
   private void addProblem(ObjectNode response) {
-    response.putObject(CONTENT).putObject(ApiError.MEDIA_TYPE).set(SCHEMA, problem);
+    response.putObject(CONTENT).putObject(HttpProblems.MEDIA_TYPE).set(SCHEMA, problem);
   }
 
   private static void addHeader(ObjectNode response, String name, String type, String description) {
@@ -260,15 +254,11 @@ final class OpenApiDocument {
         .put("type", type);
   }
 
-  private static SortedMap<Integer, String> codesByStatus(Stream<ProblemType> types) {
+  private static SortedMap<Integer, String> codesByStatus(Stream<Problem.Code> types) {
     return types.collect(
         Collectors.groupingBy(
-            ProblemType::status,
+            Problem.Code::status,
             TreeMap::new,
-            Collectors.mapping(type -> "`" + type.code() + "`", Collectors.joining(", "))));
-  }
-
-  private static ProblemType type(Problem.Code code) {
-    return ApiError.of(Problem.refused(code, "")).type();
+            Collectors.mapping(type -> "`" + type.word() + "`", Collectors.joining(", "))));
   }
 }

@@ -12,7 +12,6 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiErrorException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +63,7 @@ final class OpenApiResource {
   @ApiResponse(
       responseCode = "200",
       content = @Content(schema = @Schema(implementation = OpenApi.class)))
-  HttpResponse<?> getOpenApi(Exchange exchange) throws ApiErrorException {
+  HttpResponse<?> getOpenApi(Exchange exchange) {
     responses.negotiate(exchange, List.of(ResponseFactory.JSON));
     return responses.text(exchange, ResponseFactory.JSON, document());
   }
@@ -74,7 +73,7 @@ final class OpenApiResource {
   @ApiResponse(
       responseCode = "200",
       content = @Content(mediaType = MediaType.TEXT_HTML, schema = @Schema(type = "string")))
-  HttpResponse<?> getDocs(Exchange exchange) throws ApiErrorException {
+  HttpResponse<?> getDocs(Exchange exchange) {
     responses.negotiate(exchange, List.of(MediaType.TEXT_HTML));
     return responses
         .text(exchange, "text/html; charset=utf-8", PAGE)

@@ -2,8 +2,7 @@ package io.tidemark.http.openapi;
 
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.edge.QueryCheck;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +34,7 @@ public final class QueryParameters implements QueryCheck {
       Set.of("GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
 
   @Override
-  public void check(String route, Set<String> parameters) throws ApiErrorException {
+  public void check(String route, Set<String> parameters) {
     Map<String, String> refused = Table.REFUSED.getOrDefault(route, Map.of());
     List<FieldFault> faults =
         refused.entrySet().stream()
@@ -44,7 +43,7 @@ public final class QueryParameters implements QueryCheck {
             .map(entry -> new FieldFault(entry.getKey(), entry.getValue()))
             .toList();
     if (!faults.isEmpty()) {
-      throw ApiError.invalid(faults).asException();
+      throw HttpProblems.invalid(faults);
     }
   }
 

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -26,13 +24,12 @@ import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.EventScope;
-import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Events.Missing;
-import io.tidemark.node.service.Events.Page;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.event.EventFilter;
+import io.tidemark.node.event.EventScope;
+import io.tidemark.node.event.EventService;
+import io.tidemark.node.event.EventService.Missing;
+import io.tidemark.node.event.EventService.Page;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -128,7 +125,7 @@ final class EventsResource {
       Exchange exchange,
       @QueryValue @Nullable String after,
       @QueryValue @Nullable String wait,
-      @QueryValue(defaultValue = "1000") @Min(1) @Max(Events.PAGE_MAX) int limit,
+      @QueryValue(defaultValue = "1000") @Min(1) @Max(EventService.PAGE_MAX) int limit,
       @QueryValue
           @Schema(
               type = "string",
@@ -141,14 +138,13 @@ final class EventsResource {
       @QueryValue("request_id") @Nullable String requestId,
       @QueryValue @Nullable String from,
       @QueryValue @Nullable String to,
-      @io.micronaut.http.annotation.Header(LAST_EVENT) @Nullable String lastEvent)
-      throws ApiErrorException {
+      @io.micronaut.http.annotation.Header(LAST_EVENT) @Nullable String lastEvent) {
     String type = responses.negotiate(exchange, List.of(LINES, STREAM));
     boolean stream = type.equals(STREAM);
     Optional<String> cursor =
         Optional.ofNullable(lastEvent == null ? after : lastEvent).filter(text -> !text.isEmpty());
     Duration timeout =
-        Requests.wait(wait, Events.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
+        Requests.wait(wait, EventService.WAIT_MAX).orElse(stream ? STREAM_WAIT : Duration.ZERO);
     // Released clients may tag their requests with from=my-service.
     boolean isTag =
         from != null
@@ -169,10 +165,9 @@ final class EventsResource {
         isNewestFirst(
             orEmpty(order), end.isPresent(), cursor.isPresent() || wait != null || stream);
     Page page =
-        valueOrThrow(
-            newest
-                ? events().before(exchange.context(), end, filter, limit)
-                : events().after(exchange.context(), cursor, filter, limit, timeout));
+        newest
+            ? events().before(exchange.context(), end, filter, limit)
+            : events().after(exchange.context(), cursor, filter, limit, timeout);
     return responses
         .text(exchange, type + "; charset=utf-8", stream ? stream(page) : lines(page))
         .header(LAST_EVENT, page.last())
@@ -188,10 +183,9 @@ final class EventsResource {
   @Get("/checkpoint")
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.EVENT_NOT_FOUND)
-  Checkpoint getCheckpoint(Exchange exchange, @QueryValue @Nullable String event)
-      throws ApiErrorException {
+  Checkpoint getCheckpoint(Exchange exchange, @QueryValue @Nullable String event) {
     return Checkpoint.of(
-        valueOrThrow(events().checkpoint(exchange.context(), Optional.ofNullable(event))),
+        events().checkpoint(Optional.ofNullable(event)),
         EventScope.of(exchange.context().caller()));
   }
 
@@ -199,8 +193,8 @@ final class EventsResource {
   @Get("/persons/{name}")
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.PERSON_NOT_FOUND)
-  Person getPerson(Exchange exchange, @PathVariable String name) throws ApiErrorException {
-    return new Person(name, valueOrThrow(events().person(exchange.context(), name)));
+  Person getPerson(@PathVariable String name) {
+    return new Person(name, events().person(name));
   }
 
   /** Erase the identity behind a pseudonym. */
@@ -209,30 +203,28 @@ final class EventsResource {
   @PerTenant
   @EmptyBody
   @Errors(Code.PERSON_NOT_FOUND)
-  ErasedPerson erasePerson(Exchange exchange, @PathVariable String name) throws ApiErrorException {
-    return new ErasedPerson(valueOrThrow(events().erase(exchange.context(), name)));
+  ErasedPerson erasePerson(Exchange exchange, @PathVariable String name) {
+    events().erase(exchange.context(), name);
+    return new ErasedPerson(true);
   }
 
-  private static boolean isNewestFirst(String order, boolean hasBefore, boolean follows)
-      throws ApiErrorException {
+  private static boolean isNewestFirst(String order, boolean hasBefore, boolean follows) {
     boolean newest = order.equals(NEWEST);
     if (!newest && !order.isEmpty() && !order.equals(OLDEST)) {
-      throw ApiError.invalid("order", "must be oldest or newest").asException();
+      throw HttpProblems.invalid("order", "must be oldest or newest");
     }
     if (newest && follows) {
-      throw ApiError.invalid(
-              "order",
-              "must be oldest with after, wait or a stream; newest first, continue with before")
-          .asException();
+      throw HttpProblems.invalid(
+          "order",
+          "must be oldest with after, wait or a stream; newest first, continue with before");
     }
     if (!newest && hasBefore) {
-      throw ApiError.invalid("before", "needs order=newest").asException();
+      throw HttpProblems.invalid("before", "needs order=newest");
     }
     return newest;
   }
 
-  private static @Nullable Instant time(String parameter, @Nullable String text, LocalTime ofDay)
-      throws ApiErrorException {
+  private static @Nullable Instant time(String parameter, @Nullable String text, LocalTime ofDay) {
     if (text == null || text.isEmpty()) {
       return null;
     }
@@ -243,9 +235,8 @@ final class EventsResource {
               : LocalDate.parse(text).atTime(ofDay).toInstant(ZoneOffset.UTC);
       return Instant.ofEpochMilli(time.toEpochMilli());
     } catch (DateTimeException | ArithmeticException e) {
-      throw ApiError.invalid(
-              parameter, "must be a time such as 2026-12-22T10:00:00Z, or a day such as 2026-12-22")
-          .asException();
+      throw HttpProblems.invalid(
+          parameter, "must be a time such as 2026-12-22T10:00:00Z, or a day such as 2026-12-22");
     }
   }
 
@@ -270,7 +261,7 @@ final class EventsResource {
                     .append("\ndata: ")
                     .append(notice(missing))
                     .append("\n\n"));
-    for (Events.Event event : page.events()) {
+    for (EventService.Event event : page.events()) {
       text.append("id: ").append(event.id());
       text.append("\ndata: ").append(event.line()).append("\n\n");
     }
@@ -283,7 +274,7 @@ final class EventsResource {
     return "{\"%s\":{\"after\":\"%s\"%s}}".formatted(missing.sort(), missing.after(), common);
   }
 
-  private Events events() throws ApiErrorException {
+  private EventService events() {
     return services.open().events();
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -30,11 +28,10 @@ import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.RecordBinder;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.node.service.Leases;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.lease.LeaseService;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -67,18 +64,15 @@ final class LeasesResource {
       Exchange exchange,
       @PathVariable String name,
       @QueryValue @Nullable String wait,
-      @QueryValue @Nullable String token)
-      throws ApiErrorException {
+      @QueryValue @Nullable String token) {
     NamespaceName lease = Requests.namespace(name);
-    Optional<Duration> timeout = Requests.wait(wait, Leases.WAIT_MAX);
-    Optional<Leases.Held> held =
-        valueOrThrow(
-            timeout.isPresent()
-                ? leases().watch(exchange.context(), lease, watchedToken(token), timeout.get())
-                : leases().holder(exchange.context(), lease));
+    Optional<Duration> timeout = Requests.wait(wait, LeaseService.WAIT_MAX);
+    Optional<LeaseService.Held> held =
+        timeout.isPresent()
+            ? leases().watch(exchange.context(), lease, watchedToken(token), timeout.get())
+            : leases().holder(exchange.context(), lease);
     if (held.isEmpty()) {
-      throw ApiError.of(Problem.refused(Code.LEASE_NOT_FOUND, "nobody holds lease " + name))
-          .asException();
+      throw ProblemException.refused(Code.LEASE_NOT_FOUND, "nobody holds lease " + name);
     }
     return Lease.of(held.get());
   }
@@ -87,16 +81,11 @@ final class LeasesResource {
   @Put("/v1/leases/{name}")
   @RequiresPermission(Permission.ISSUE)
   @Errors(Code.LEASE_HELD)
-  Lease acquireLease(Exchange exchange, @PathVariable String name, @Body LeaseRequest body)
-      throws ApiErrorException {
+  Lease acquireLease(Exchange exchange, @PathVariable String name, @Body LeaseRequest body) {
     return Lease.of(
-        valueOrThrow(
-            leases()
-                .acquire(
-                    exchange.context(),
-                    Requests.namespace(name),
-                    body.holder(),
-                    body.timeToLive())));
+        leases()
+            .acquire(
+                exchange.context(), Requests.namespace(name), body.holder(), body.timeToLive()));
   }
 
   /** Release a lease. */
@@ -110,8 +99,7 @@ final class LeasesResource {
       description = "the holder's fencing token",
       schema = @Schema(type = "string"))
   ReleasedLease releaseLease(
-      Exchange exchange, @PathVariable String name, @Parameter(hidden = true) @Body byte[] body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String name, @Parameter(hidden = true) @Body byte[] body) {
     // The token is also accepted in the body, which generated clients can't send with DELETE.
     JsonFields fields = Requests.fields(body);
     exchange.parameter("token").ifPresent(text -> fields.addText("token", text));
@@ -120,8 +108,7 @@ final class LeasesResource {
     }
     long token = fields.wideInteger("token").orElse(0);
     Requests.check(fields);
-    return new ReleasedLease(
-        valueOrThrow(leases().release(exchange.context(), Requests.namespace(name), token)));
+    return new ReleasedLease(leases().release(exchange.context(), Requests.namespace(name), token));
   }
 
   /** Lease a worker number and a timestamp range to an external generator. */
@@ -133,8 +120,7 @@ final class LeasesResource {
       Exchange exchange,
       @PathVariable String name,
       @PathVariable String holder,
-      @Parameter(hidden = true) @Body byte[] body)
-      throws ApiErrorException {
+      @Parameter(hidden = true) @Body byte[] body) {
     // Micronaut decodes a plus in the holder as a space, as in form data.
     String path = exchange.request().getUri().getPath();
     String exactHolder =
@@ -146,27 +132,25 @@ final class LeasesResource {
     Requests.check(fields);
     NamespaceName pool = Requests.namespace(name);
     return WorkerNumber.of(
-        valueOrThrow(
-            leases()
-                .claimNumber(
-                    exchange.context(),
-                    pool,
-                    exactHolder,
-                    request.width(),
-                    request.timeToLive(),
-                    request.range())));
+        leases()
+            .claimNumber(
+                exchange.context(),
+                pool,
+                exactHolder,
+                request.width(),
+                request.timeToLive(),
+                request.range()));
   }
 
-  private static long watchedToken(@Nullable String token) throws ApiErrorException {
+  private static long watchedToken(@Nullable String token) {
     if (token == null || !token.matches("[0-9]{1,18}")) {
-      throw ApiError.invalid(
-              "token", "is required with wait: the fencing token of the holder to watch")
-          .asException();
+      throw HttpProblems.invalid(
+          "token", "is required with wait: the fencing token of the holder to watch");
     }
     return Long.parseLong(token);
   }
 
-  private Leases leases() throws ApiErrorException {
+  private LeaseService leases() {
     return services.open().leases();
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.micronaut.http.MediaType;
@@ -19,11 +17,10 @@ import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.layout.CopiedText;
-import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Search;
+import io.tidemark.node.event.EventService;
+import io.tidemark.node.search.SearchService;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,15 +55,13 @@ final class SearchResource {
       value = Permission.READ,
       or = {Permission.ISSUE, Permission.MONITOR, Permission.BACKUP})
   SearchResult search(
-      Exchange exchange, @QueryValue @Nullable String q, @QueryValue @Nullable String namespace)
-      throws ApiErrorException {
+      Exchange exchange, @QueryValue @Nullable String q, @QueryValue @Nullable String namespace) {
     if (q == null || q.isBlank() || q.length() > LENGTH_MAX) {
-      throw ApiError.invalid(
-              "q", "must be the text to search for, with 1 to %d characters".formatted(LENGTH_MAX))
-          .asException();
+      throw HttpProblems.invalid(
+          "q", "must be the text to search for, with 1 to %d characters".formatted(LENGTH_MAX));
     }
     Optional<NamespaceName> only = Requests.namespace("namespace", namespace);
-    Search.Found found = valueOrThrow(services.open().search().find(exchange.context(), q, only));
+    SearchService.Found found = services.open().search().find(exchange.context(), q, only);
     List<SearchMatch> matches = new ArrayList<>();
     if (only.isEmpty() && exchange.context().caller().may(Permission.OPERATE, null)) {
       List<String> forms = CopiedText.forms(q);
@@ -78,7 +73,7 @@ final class SearchResource {
     matches.addAll(
         0,
         found.matches().stream()
-            .filter(match -> !(isLogged && match instanceof Search.Match.OfRequest))
+            .filter(match -> !(isLogged && match instanceof SearchService.Match.OfRequest))
             .map(SearchMatch::of)
             .toList());
     return new SearchResult(
@@ -88,7 +83,7 @@ final class SearchResource {
         found.events().stream().map(SearchResource::json).toList());
   }
 
-  private static JsonNode json(Events.Event event) {
+  private static JsonNode json(EventService.Event event) {
     try {
       return ApiJson.MAPPER.readTree(event.line());
     } catch (JsonProcessingException e) {

@@ -4,11 +4,8 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.NodeServices;
+import io.tidemark.node.ServiceSet;
 import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
 import java.util.Optional;
@@ -24,27 +21,22 @@ public final class Services {
   }
 
   /** Returns the request's context, switched to {@code tenant} if one is given. */
-  public RequestContext forTenant(Exchange exchange, Optional<TenantId> tenant)
-      throws ApiErrorException {
+  public RequestContext forTenant(Exchange exchange, Optional<TenantId> tenant) {
     RequestContext context = exchange.context();
     return tenant.isEmpty()
         ? context
         : new RequestContext(
-            ApiError.valueOrThrow(node.admission().switchTenant(context.caller(), tenant.get())),
+            node.admission().switchTenant(context.caller(), tenant.get()).orThrow(),
             context.requestId());
   }
 
   /** Rejects the request unless the caller has the permission on the namespace. */
-  public void require(Exchange exchange, Permission permission, NamespaceName namespace)
-      throws ApiErrorException {
-    Problem refusal = node.admission().refusal(exchange.context().caller(), permission, namespace);
-    if (refusal != null) {
-      throw ApiError.of(refusal).asException();
-    }
+  public void require(Exchange exchange, Permission permission, NamespaceName namespace) {
+    node.admission().require(exchange.context().caller(), permission, namespace);
   }
 
   /** Returns the node's services, or rejects the request while the node is starting or stopping. */
-  public ServingNode open() throws ApiErrorException {
-    return ApiError.valueOrThrow(node.serving());
+  public ServiceSet open() {
+    return node.serving();
   }
 }

@@ -16,10 +16,10 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Findings.Finding;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.node.service.ClusterLimits;
-import io.tidemark.node.service.StateReport;
-import io.tidemark.node.service.StateReport.Cause;
-import io.tidemark.node.service.StateReport.Risk;
+import io.tidemark.node.operate.LimitService;
+import io.tidemark.node.operate.StateReport;
+import io.tidemark.node.operate.StateReport.Cause;
+import io.tidemark.node.operate.StateReport.Risk;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import java.io.IOException;
@@ -75,7 +75,7 @@ final class DiagnosisTest {
 
   private static StateReport state(long documents, long deadLetters, Risk... risks) {
     return new StateReport(
-        new ClusterLimits.Status(
+        new LimitService.Status(
             new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0),
         false,
         deadLetters,

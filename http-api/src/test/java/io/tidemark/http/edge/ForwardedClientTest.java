@@ -7,8 +7,8 @@ import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.node.service.ForwardingKey;
+import io.tidemark.node.service.request.ProblemException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,7 +26,7 @@ final class ForwardedClientTest {
   }
 
   @Test
-  void theVoterLearnsTheAddressThatTheIssuerSaw() throws ApiErrorException {
+  void theVoterLearnsTheAddressThatTheIssuerSaw() {
     assertEquals(client, ForwardedClient.verify(signed(), () -> key));
   }
 
@@ -44,14 +44,14 @@ final class ForwardedClientTest {
     for (Consumer<HttpRequest> change : changes) {
       HttpRequest request = signed();
       change.accept(request);
-      assertThrows(ApiErrorException.class, () -> ForwardedClient.verify(request, () -> key));
+      assertThrows(ProblemException.class, () -> ForwardedClient.verify(request, () -> key));
     }
   }
 
   @Test
   void aStartingOrRestartedVoterRefusesTheRequest() {
-    assertThrows(ApiErrorException.class, () -> ForwardedClient.verify(signed(), () -> null));
+    assertThrows(ProblemException.class, () -> ForwardedClient.verify(signed(), () -> null));
     assertThrows(
-        ApiErrorException.class, () -> ForwardedClient.verify(signed(), ForwardingKey::generate));
+        ProblemException.class, () -> ForwardedClient.verify(signed(), ForwardingKey::generate));
   }
 }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.http.problem.HttpProblem;
-import io.tidemark.http.problem.ProblemType;
 import io.tidemark.node.service.request.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +15,6 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ReferenceTest {
@@ -30,10 +27,8 @@ final class ReferenceTest {
   @Test
   void theReferenceListsExactlyTheProblemsThatExist() throws IOException {
     Map<String, Integer> existing =
-        Stream.concat(
-                Arrays.stream(Problem.Code.values()).map(ProblemType::of),
-                Arrays.stream(HttpProblem.values()).map(HttpProblem::type))
-            .collect(Collectors.toMap(ProblemType::code, ProblemType::status));
+        Arrays.stream(Problem.Code.values())
+            .collect(Collectors.toMap(Problem.Code::word, Problem.Code::status));
     Map<String, Integer> documented = new TreeMap<>();
     for (MatchResult row : ROW.matcher(Files.readString(ERRORS)).results().toList()) {
       boolean repeated = documented.put(row.group(1), Integer.valueOf(row.group(2))) != null;

@@ -4,9 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.HttpProblem;
-import io.tidemark.http.problem.ProblemType;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.ArrayList;
@@ -21,7 +18,7 @@ final class ServerErrorLogTest {
 
   private void refuse(Code code, int times) {
     for (int i = 0; i < times; i++) {
-      log.log(ApiError.of(Problem.unavailable(code, "why")), "POST", "/generate", "r-" + i, null);
+      log.log(Problem.unavailable(code, "why"), "POST", "/generate", "r-" + i, null);
     }
   }
 
@@ -50,11 +47,11 @@ final class ServerErrorLogTest {
   @Test
   void clientErrorsAndErrorsLoggedWithTheirCauseAreSkipped() {
     for (Code code : List.of(Code.SEQUENCE_EXHAUSTED, Code.RULE_FROZEN, Code.NAMESPACE_NOT_FOUND)) {
-      assertFalse(ServerErrorLog.isServerError(ProblemType.of(code)), code::name);
+      assertFalse(ServerErrorLog.isServerError(code), code::name);
     }
-    assertFalse(ServerErrorLog.isServerError(HttpProblem.INTERNAL_ERROR.type()));
+    assertFalse(ServerErrorLog.isServerError(Problem.Code.INTERNAL_ERROR));
     for (Code code : List.of(Code.STATE_FULL, Code.OVERLOADED, Code.CLOCK_OUT_OF_BOUNDS)) {
-      assertTrue(ServerErrorLog.isServerError(ProblemType.of(code)), code::name);
+      assertTrue(ServerErrorLog.isServerError(code), code::name);
     }
   }
 }

@@ -18,7 +18,6 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.CorsPolicy;
-import io.tidemark.http.problem.ApiError;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.ForwardingKey;
@@ -142,7 +141,7 @@ final class ForwarderTest {
               }
 
               @Override
-              public void failed(ApiError error) {
+              public void failed(Problem error) {
                 result.complete(error.effect().name());
               }
             });

@@ -192,8 +192,8 @@ final class Mutants {
             List.of(
                 new Edit(
                     NODE + "namespace/NamespaceService.java",
-                    "case LINEARIZABLE -> quorumRead.confirm(leaderTracker.deadlineNanos());",
-                    "case LINEARIZABLE -> null;"))),
+                    "if (consistency == Consistency.LINEARIZABLE) {",
+                    "if (false) {"))),
         new Mutant(
             "incarnation-number-used-again",
             "ranges",

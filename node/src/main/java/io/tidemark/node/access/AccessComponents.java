@@ -5,6 +5,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.QuorumRead;
@@ -13,21 +14,14 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
-import io.tidemark.node.service.TokenIssuers;
-import io.tidemark.node.service.Tokens;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Wires together the access control components of a serving node. */
 public final class AccessComponents {
@@ -61,7 +55,7 @@ public final class AccessComponents {
       LongSupplier nanos,
       InstantSource wall) {
     QuorumRead quorum = new QuorumRead(log, leaderTracker);
-    Supplier<@Nullable Problem> read = () -> quorum.confirm(leaderTracker.deadlineNanos());
+    ClusterState cluster = new ClusterState(state, log, leaderTracker);
     this.http = config.http();
     AccessState known = new StoredAccess(state, beginsClosed);
     TokenState tokenState = new StoredTokens(state);
@@ -76,8 +70,7 @@ public final class AccessComponents {
             config.name(),
             commands,
             peers,
-            state,
-            read,
+            cluster,
             authorizer,
             proof(config, random),
             random,
@@ -86,7 +79,7 @@ public final class AccessComponents {
     this.tokens = new TokenService(commands, known, tokenState, authorizer, random, wall);
     KeyFetcher fetch = new KeyFetcher(new OutboundTrust(config.outboundCaFile()));
     this.issuers =
-        new TokenIssuerService(commands, tokenState, read, accessControl::inForce, fetch);
+        new TokenIssuerService(commands, tokenState, cluster, accessControl::inForce, fetch);
     this.issuerKeys =
         proposer ->
             new IssuerKeys(
@@ -106,17 +99,12 @@ public final class AccessComponents {
     return accessControl;
   }
 
-  public Tokens tokens() {
+  public TokenService tokens() {
     return tokens;
   }
 
-  public TokenIssuers issuers() {
+  public TokenIssuerService issuers() {
     return issuers;
-  }
-
-  /** Signs a checkpoint that covers all events up to this one, with a publicly verifiable key. */
-  public Result<String> signCheckpoint(String event, String hash, Instant time) {
-    return tokens.signCheckpoint(event, hash, time);
   }
 
   /**

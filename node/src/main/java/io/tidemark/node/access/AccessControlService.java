@@ -6,6 +6,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.KeyText;
 import io.tidemark.access.Permission;
+import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
@@ -19,17 +20,13 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.Peers;
-import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.AccessControl.Changed;
-import io.tidemark.node.service.AccessControl.Issued;
-import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -40,12 +37,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the access mode, API keys and tenants through the replicated log. */
-public final class AccessControlService implements AccessControl {
+public final class AccessControlService {
 
   /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
@@ -53,8 +48,7 @@ public final class AccessControlService implements AccessControl {
   private final NodeName self;
   private final ClientCommands commands;
   private final Peers peers;
-  private final StateReader state;
-  private final Supplier<@Nullable Problem> read;
+  private final ClusterState state;
   private final Authorizer authorizer;
   private final DiskProof proof;
   private final SecureRandom random;
@@ -64,15 +58,13 @@ public final class AccessControlService implements AccessControl {
   /**
    * Creates the service.
    *
-   * @param read performs a blocking linearizable read; returns null, or why it failed
    * @param holdMillisMax how long an unreachable member can keep using outdated state
    */
   public AccessControlService(
       NodeName self,
       ClientCommands commands,
       Peers peers,
-      StateReader state,
-      Supplier<@Nullable Problem> read,
+      ClusterState state,
       Authorizer authorizer,
       DiskProof proof,
       SecureRandom random,
@@ -82,7 +74,6 @@ public final class AccessControlService implements AccessControl {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
-    this.read = read;
     this.authorizer = authorizer;
     this.proof = proof;
     this.random = random;
@@ -90,45 +81,41 @@ public final class AccessControlService implements AccessControl {
     this.wall = wall;
   }
 
-  @Override
+  /**
+   * Returns the path of the file whose content proves read access to this node's data directory.
+   * The path is not secret.
+   */
   public Path proofFile() {
     return proof.file();
   }
 
-  @Override
-  public Result<AccessStatus> access(RequestContext context) {
-    return readLinearizable(
-        view -> {
-          AccessRecord access = AccessRecord.of(view);
-          return Result.of(
-              new AccessStatus(access.mode(), access.roots().size(), authorizer.denials()));
-        });
+  /** Returns the status of access control. */
+  public AccessStatus access() {
+    AccessRecord access = state.read(AccessRecord::of);
+    return new AccessStatus(access.mode(), access.roots().size(), authorizer.denials());
   }
 
-  @Override
-  public Result<Changed<AccessMode>> setMode(RequestContext context, AccessMode mode) {
-    return commands.untilDecided(
-        context,
-        new AccessCommand.SetAccessMode(mode),
-        (outcome, position) ->
-            outcome instanceof AccessOutcome.AccessSet(AccessRecord access)
-                ? new Changed<>(access.mode(), inForce(position))
-                : null);
+  /** Sets the access mode, which decides what happens to unauthorized requests. */
+  public Changed<AccessMode> setMode(RequestContext context, AccessMode mode) {
+    var committed =
+        commands.untilDecided(
+            context, new AccessCommand.SetAccessMode(mode), AccessOutcome.AccessSet.class);
+    return new Changed<>(committed.outcome().access().mode(), inForce(committed.position()));
   }
 
-  @Override
-  public Result<Issued> resetRootKey(RequestContext context, String offered) {
+  /**
+   * Replaces all root keys with a new one, for a caller that can read this node's data directory.
+   *
+   * @param offered the content of {@link #proofFile}
+   */
+  public Issued resetRootKey(RequestContext context, String offered) {
     ApiKeyGenerator generator = keyGenerator();
-    if (generator == null) {
-      return Result.failure(secretless());
-    }
     try {
       if (!proof.take(offered)) {
-        return Result.failure(
-            Problem.refused(
-                Problem.Code.CREDENTIALS_INVALID,
-                "the proof does not match the content of %s on node %s; it changes with every use and every start"
-                    .formatted(proof.file(), self)));
+        throw ProblemException.refused(
+            Problem.Code.CREDENTIALS_INVALID,
+            "the proof does not match the content of %s on node %s; it changes with every use and every start"
+                .formatted(proof.file(), self));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the proof in the data directory can't be written", e);
@@ -141,23 +128,22 @@ public final class AccessControlService implements AccessControl {
         new AccessCommand.ResetRootKey(key.id(), key.hash()));
   }
 
-  @Override
-  public Result<Issued> createKey(
+  /**
+   * Creates an API key.
+   *
+   * @param networks the addresses or CIDR blocks from which the key is valid; empty for any
+   * @param idsPerSecond the key's rate limit on each node; 0 for unlimited
+   * @param life how long the key is valid; empty if it never expires
+   */
+  public Issued createKey(
       RequestContext context,
       String description,
       Grants grants,
       List<String> networks,
       long idsPerSecond,
       Optional<Duration> life) {
-    Problem refusal = GrantCheck.refusal(context.tenant(), grants, featureLevel());
-    if (refusal != null) {
-      return Result.failure(refusal);
-    }
-    ApiKeyGenerator generator = keyGenerator();
-    if (generator == null) {
-      return Result.failure(secretless());
-    }
-    KeyText key = generator.generate();
+    GrantCheck.requireAllowed(context.tenant(), grants, state.featureLevel());
+    KeyText key = keyGenerator().generate();
     return storeKey(
         context,
         key,
@@ -171,40 +157,34 @@ public final class AccessControlService implements AccessControl {
             life.map(Duration::toMillis).orElse(0L)));
   }
 
-  @Override
-  public Result<Issued> rotateKey(RequestContext context, KeyId id, Duration overlap) {
-    Problem refusal =
-        state
-            .read(view -> Optional.ofNullable(view.table(KeyRecord.TABLE).get(id)))
-            .filter(stored -> stored.tenant().equals(context.tenant()))
-            .map(stored -> GrantCheck.refusal(stored.tenant(), stored.grants(), featureLevel()))
-            .orElse(null);
-    if (refusal != null) {
-      return Result.failure(refusal);
-    }
+  /** Gives a key a new secret. The previous secret stays valid during the overlap. */
+  public Issued rotateKey(RequestContext context, KeyId id, Duration overlap) {
+    state
+        .findLocal(KeyRecord.TABLE, id)
+        .filter(stored -> stored.tenant().equals(context.tenant()))
+        .ifPresent(
+            stored ->
+                GrantCheck.requireAllowed(stored.tenant(), stored.grants(), state.featureLevel()));
     KeyText key = ApiKeyGenerator.secretFor(id, random);
     return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
   }
 
-  @Override
-  public Result<Changed<KeyId>> revokeKey(RequestContext context, KeyId id) {
-    return commands.untilDecided(
-        context,
-        new AccessCommand.RevokeKey(id),
-        (outcome, position) ->
-            outcome instanceof AccessOutcome.KeyRevoked(KeyId revoked)
-                ? new Changed<>(revoked, inForce(position))
-                : null);
+  /** Revokes a key immediately and permanently. */
+  public Changed<KeyId> revokeKey(RequestContext context, KeyId id) {
+    var committed =
+        commands.untilDecided(
+            context, new AccessCommand.RevokeKey(id), AccessOutcome.KeyRevoked.class);
+    return new Changed<>(id, inForce(committed.position()));
   }
 
-  @Override
-  public Result<KeyRecord> key(RequestContext context, KeyId id) {
-    return readLinearizable(view -> key(view, context.tenant(), id));
+  /** Returns one of the tenant's keys, without its secret. */
+  public KeyRecord key(RequestContext context, KeyId id) {
+    return state.read(view -> key(view, context.tenant(), id));
   }
 
-  @Override
-  public Result<List<KeyRecord>> keys(RequestContext context, @Nullable KeyId after, int limit) {
-    return readLinearizable(
+  /** Returns the tenant's keys, ordered by id. */
+  public List<KeyRecord> keys(RequestContext context, @Nullable KeyId after, int limit) {
+    return state.read(
         view -> {
           List<KeyRecord> keys = new ArrayList<>();
           view.table(KeyRecord.TABLE)
@@ -218,68 +198,55 @@ public final class AccessControlService implements AccessControl {
                     }
                     return keys.size() < limit;
                   });
-          return Result.of(keys);
+          return keys;
         });
   }
 
-  @Override
-  public Result<Verdict> check(
+  /** Checks whether a key has a permission, and through which grant. */
+  public Verdict check(
       RequestContext context, KeyId id, Permission permission, Optional<NamespaceName> namespace) {
-    return readLinearizable(
+    return state.read(
         view ->
-            switch (key(view, context.tenant(), id)) {
-              case Result.Failure<KeyRecord>(Problem problem) -> Result.failure(problem);
-              case Result.Success<KeyRecord>(KeyRecord key) ->
-                  Result.of(
-                      verdict(
-                          key,
-                          permission,
-                          namespace.map(NamespaceName::value).orElse(null),
-                          view.cluster().replicatedTimeMillis()));
-            });
+            verdict(
+                key(view, context.tenant(), id),
+                permission,
+                namespace.map(NamespaceName::value).orElse(null),
+                view.cluster().replicatedTimeMillis()));
   }
 
-  @Override
-  public Result<TenantChange> putTenant(
-      RequestContext context, TenantId name, TenantLimits limits) {
-    return commands.untilDecided(
-        context,
-        new AccessCommand.PutTenant(name, limits),
-        (outcome, position) -> {
-          if (outcome instanceof AccessOutcome.TenantStored(TenantRecord tenant, boolean created)) {
-            return new TenantChange(tenant, created, inForce(position));
-          }
-          return null;
-        });
+  /** Creates a tenant or changes its limits. */
+  public TenantChange putTenant(RequestContext context, TenantId name, TenantLimits limits) {
+    var committed =
+        commands.untilDecided(
+            context, new AccessCommand.PutTenant(name, limits), AccessOutcome.TenantStored.class);
+    return new TenantChange(
+        committed.outcome().tenant(), committed.outcome().created(), inForce(committed.position()));
   }
 
-  @Override
-  public Result<Changed<TenantId>> deleteTenant(RequestContext context, TenantId name) {
-    return commands.untilDecided(
-        context,
-        new AccessCommand.DeleteTenant(name),
-        (outcome, position) ->
-            outcome instanceof AccessOutcome.TenantDeleted(TenantId deleted)
-                ? new Changed<>(deleted, inForce(position))
-                : null);
+  /** Deletes an empty tenant. */
+  public Changed<TenantId> deleteTenant(RequestContext context, TenantId name) {
+    var committed =
+        commands.untilDecided(
+            context, new AccessCommand.DeleteTenant(name), AccessOutcome.TenantDeleted.class);
+    return new Changed<>(name, inForce(committed.position()));
   }
 
-  @Override
-  public Result<TenantRecord> tenant(RequestContext context, TenantId name) {
-    return readLinearizable(
+  /** Returns the tenant with this name. */
+  public TenantRecord tenant(TenantId name) {
+    return state.read(
         view -> {
           TenantRecord tenant = TenantRecord.of(view, name);
-          return tenant == null
-              ? Result.failure(
-                  Problem.refused(
-                      Problem.Code.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(name)))
-              : Result.of(tenant);
+          if (tenant == null) {
+            throw ProblemException.refused(
+                Problem.Code.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(name));
+          }
+          return tenant;
         });
   }
 
-  @Override
-  public Result<List<TenantRecord>> tenants(RequestContext context) {
-    return readLinearizable(
+  /** Returns all tenants, ordered by name. */
+  public List<TenantRecord> tenants() {
+    return state.read(
         view -> {
           List<TenantRecord> tenants = new ArrayList<>();
           view.table(TenantRecord.TABLE).scanAll((name, tenant) -> tenants.add(tenant));
@@ -287,7 +254,7 @@ public final class AccessControlService implements AccessControl {
             tenants.add(TenantRecord.BEGINNING);
           }
           tenants.sort((a, b) -> a.name().compareTo(b.name()));
-          return Result.of(tenants);
+          return tenants;
         });
   }
 
@@ -303,13 +270,13 @@ public final class AccessControlService implements AccessControl {
         : new Verdict(true, grant, "by its role " + grant);
   }
 
-  private static Result<KeyRecord> key(View view, TenantId tenant, KeyId id) {
+  private static KeyRecord key(View view, TenantId tenant, KeyId id) {
     KeyRecord key = view.table(KeyRecord.TABLE).get(id);
-    return key == null || !key.tenant().equals(tenant)
-        ? Result.failure(
-            Problem.refused(
-                Problem.Code.KEY_NOT_FOUND, "key %s does not exist, or was revoked".formatted(id)))
-        : Result.of(key);
+    if (key == null || !key.tenant().equals(tenant)) {
+      throw ProblemException.refused(
+          Problem.Code.KEY_NOT_FOUND, "key %s does not exist, or was revoked".formatted(id));
+    }
+    return key;
   }
 
   /**
@@ -317,51 +284,36 @@ public final class AccessControlService implements AccessControl {
    * that was revoked meanwhile, or a secret that was rotated away. If the result is lost, the
    * stored key shows whether the command took effect.
    */
-  private Result<Issued> storeKey(RequestContext context, KeyText key, AccessCommand command) {
-    Result<Issued> result =
-        commands.untilProposed(
-            context,
-            command,
-            (outcome, position) ->
-                outcome instanceof AccessOutcome.KeyStored(KeyRecord stored)
-                    ? new Issued(key, stored, inForce(position))
-                    : null);
-    boolean lost =
-        result instanceof Result.Failure<Issued>(Problem problem)
-            && problem.effect() == Problem.Effect.UNKNOWN;
-    if (!lost || read.get() != null) {
-      return result;
+  private Issued storeKey(RequestContext context, KeyText key, AccessCommand command) {
+    try {
+      var committed = commands.untilProposed(context, command, AccessOutcome.KeyStored.class);
+      return new Issued(key, committed.outcome().key(), inForce(committed.position()));
+    } catch (ProblemException e) {
+      if (!e.mayHaveTakenEffect() || !state.tryCatchUp()) {
+        throw e;
+      }
+      KeyRecord stored =
+          state
+              .findLocal(KeyRecord.TABLE, key.id())
+              .filter(found -> found.secret().isSame(key.hash()))
+              .orElseThrow(() -> e);
+      return new Issued(key, stored, inForce(state.readLocal(view -> view.cluster().applied())));
     }
-    KeyRecord stored =
-        state
-            .read(view -> Optional.ofNullable(view.table(KeyRecord.TABLE).get(key.id())))
-            .filter(found -> found.secret().isSame(key.hash()))
-            .orElse(null);
-    return stored == null
-        ? result
-        : Result.of(new Issued(key, stored, inForce(state.read(view -> view.cluster().applied()))));
   }
 
-  private int featureLevel() {
-    return state.read(view -> view.cluster().featureLevel());
-  }
-
-  private @Nullable ApiKeyGenerator keyGenerator() {
+  private ApiKeyGenerator keyGenerator() {
     ClusterSecret secret =
-        state.read(view -> Optional.ofNullable(view.cluster().secret())).orElse(null);
-    return secret == null ? null : new ApiKeyGenerator(secret, random);
+        state
+            .readLocal(view -> Optional.ofNullable(view.cluster().secret()))
+            .orElseThrow(AccessControlService::secretless);
+    return new ApiKeyGenerator(secret, random);
   }
 
-  static Problem secretless() {
-    return Problem.refused(
+  static ProblemException secretless() {
+    return ProblemException.refused(
         Problem.Code.UNKNOWN_FEATURE,
         "keys need the cluster's secret, which is generated when a node starts after every member"
             + " was upgraded; restart a node");
-  }
-
-  private <T> Result<T> readLinearizable(Function<View, Result<T>> query) {
-    Problem readFailure = read.get();
-    return readFailure == null ? state.read(query) : Result.failure(readFailure);
   }
 
   Propagation inForce(LogPosition position) {
@@ -372,4 +324,56 @@ public final class AccessControlService implements AccessControl {
         others,
         others.isEmpty() ? null : wall.instant().plusMillis(holdMillisMax));
   }
+
+  /**
+   * The status of access control.
+   *
+   * @param rootKeys the number of root keys
+   * @param denials recent unauthorized requests on this node, newest first
+   */
+  public record AccessStatus(AccessMode mode, int rootKeys, List<Denial> denials) {}
+
+  /**
+   * A group of identical unauthorized requests.
+   *
+   * @param from the client address
+   * @param fault why the credential was invalid; empty if it was valid or absent
+   */
+  public record Denial(
+      Principal principal,
+      String from,
+      Permission permission,
+      @Nullable NamespaceName namespace,
+      String fault,
+      long times,
+      Instant last) {}
+
+  /**
+   * A key that was created or rotated.
+   *
+   * @param key the secret, which is returned only this once
+   */
+  public record Issued(KeyText key, KeyRecord record, Propagation inForce) {}
+
+  /** A committed change. */
+  public record Changed<T>(T value, Propagation inForce) {}
+
+  /** A tenant that was created or changed. */
+  public record TenantChange(TenantRecord tenant, boolean created, Propagation inForce) {}
+
+  /**
+   * The result of a permission check.
+   *
+   * @param grant the grant that allows the operation; null if none does
+   */
+  public record Verdict(boolean allowed, @Nullable Grant grant, String detail) {}
+
+  /**
+   * How far a change has propagated.
+   *
+   * @param on the members that have applied it
+   * @param others the members that may still use the previous state
+   * @param until when those members stop using it at the latest; null if there are none
+   */
+  public record Propagation(List<NodeName> on, List<NodeName> others, @Nullable Instant until) {}
 }

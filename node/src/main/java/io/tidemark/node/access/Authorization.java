@@ -110,14 +110,15 @@ public final class Authorization {
   }
 
   private static DailyQuota.Shares shares(ClientCommands commands, TenantId tenant) {
-    return (min, wanted) ->
-        commands.proposeWithoutRetry(
-            RequestContext.ofNode(tenant),
-            new AccessCommand.TakeQuota(min, wanted),
-            (outcome, _) ->
-                outcome instanceof AccessOutcome.QuotaTaken(long day, long count)
-                    ? new DailyQuota.Share(day, count)
-                    : null);
+    return (min, wanted) -> {
+      var take = new AccessCommand.TakeQuota(min, wanted);
+      var taken =
+          commands
+              .proposeWithoutRetry(
+                  RequestContext.ofNode(tenant), take, AccessOutcome.QuotaTaken.class)
+              .outcome();
+      return new DailyQuota.Share(taken.day(), taken.count());
+    };
   }
 
   private void recordRefusals(Proposer proposer) {

@@ -3,7 +3,7 @@ package io.tidemark.node.access;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.AccessControl.Denial;
+import io.tidemark.node.access.AccessControlService.Denial;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;

@@ -6,14 +6,14 @@ import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.jwt.SigningKey;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.service.Tokens;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,10 +23,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates tokens. The first request generates this process's signing key, and waits until the
- * cluster has stored its public key. The signing key is replaced after about a day.
+ * Exchanges API keys for short-lived JWTs. The first request generates this process's signing key,
+ * and waits until the cluster has stored its public key. The signing key is replaced after about a
+ * day.
  */
-final class TokenService implements Tokens {
+public final class TokenService {
+
+  /** The maximum lifetime of a token. */
+  public static final Duration LIFE_MAX = Duration.ofHours(24);
 
   /** By how much this node's clock may be ahead of replicated time. */
   private static final long AHEAD_MILLIS_MAX = 60_000;
@@ -58,93 +62,91 @@ final class TokenService implements Tokens {
     this.wall = wall;
   }
 
-  @Override
-  public Result<Token> create(Credential credential, Duration life) {
+  /**
+   * Creates a token with the permissions of the presented key.
+   *
+   * @param life the requested lifetime, at most {@link #LIFE_MAX}; the token never outlives the key
+   */
+  public Token create(Credential credential, Duration life) {
     KeyText key = KeyText.parse(credential.text() == null ? "" : credential.text()).orElse(null);
-    return switch (authorizer.authenticate(credential)) {
-      case Result.Failure<Caller>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Caller>(Caller caller) when !caller.fault().isEmpty() ->
-          Result.failure(Problem.refused(Problem.Code.CREDENTIALS_INVALID, caller.fault()));
-      case Result.Success<Caller>(_) when key == null ->
-          Result.failure(
-              Problem.refused(
-                  Problem.Code.CREDENTIALS_REQUIRED,
-                  "creating a token requires an API key: Authorization: Bearer tmk_..."));
-      case Result.Success<Caller>(_) -> create(key, life);
-    };
+    Caller caller = authorizer.authenticate(credential).orThrow();
+    if (!caller.fault().isEmpty()) {
+      throw ProblemException.refused(Problem.Code.CREDENTIALS_INVALID, caller.fault());
+    }
+    if (key == null) {
+      throw ProblemException.refused(
+          Problem.Code.CREDENTIALS_REQUIRED,
+          "creating a token requires an API key: Authorization: Bearer tmk_...");
+    }
+    return create(key, life);
   }
 
   /** Signs an event checkpoint as a JWS. It has no subject, so it can't be used as a token. */
-  Result<String> signCheckpoint(String event, String hash, Instant time) {
-    return switch (signer(access.replicatedMillis())) {
-      case Result.Failure<Signer>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Signer>(Signer known) ->
-          Result.of(known.key().signCheckpoint(tokens.clusterId(), event, hash, time));
-    };
+  public String signCheckpoint(String event, String hash, Instant time) {
+    return signingKey(access.replicatedMillis())
+        .signCheckpoint(tokens.clusterId(), event, hash, time);
   }
 
-  @Override
+  /** Returns the public signing keys as JWKs, from this node's local state. */
   public List<String> publicKeys() {
     return tokens.signingKeys().stream().map(SigningKeyRecord::publicKey).toList();
   }
 
-  private Result<Token> create(KeyText key, Duration life) {
+  private Token create(KeyText key, Duration life) {
     long replicated = access.replicatedMillis();
     long now = Math.clamp(wall.millis(), replicated, replicated + AHEAD_MILLIS_MAX);
     KeyRecord holder = access.key(key.id());
     if (holder == null || !holder.accepts(key.hash(), now)) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.CREDENTIALS_INVALID,
-              "key %s has just expired or been revoked".formatted(key.id())));
+      throw ProblemException.refused(
+          Problem.Code.CREDENTIALS_INVALID,
+          "key %s has just expired or been revoked".formatted(key.id()));
     }
     long wanted = now + Math.min(life.toMillis(), LIFE_MAX.toMillis());
     // Token times are in seconds. Round down, so that the token can't outlive the key.
     long end = Math.min(wanted, holder.endOf(key.hash())) / 1_000 * 1_000;
-    return switch (signer(end)) {
-      case Result.Failure<Signer>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Signer>(Signer known) ->
-          Result.of(
-              new Token(
-                  known
-                      .key()
-                      .sign(tokens.clusterId(), holder, TokenVerifier.nameOf(key.hash()), now, end),
-                  Instant.ofEpochMilli(end),
-                  holder.tenant()));
-    };
+    String text =
+        signingKey(end)
+            .sign(tokens.clusterId(), holder, TokenVerifier.nameOf(key.hash()), now, end);
+    return new Token(text, Instant.ofEpochMilli(end), holder.tenant());
   }
 
   /** Returns a signing key that stays registered until the given time. */
-  private Result<Signer> signer(long endMillis) {
+  private SigningKey signingKey(long endMillis) {
     signerLock.lock();
     try {
       Signer present = signer;
       if (present != null && endMillis <= present.endMillis()) {
-        return Result.of(present);
+        return present.key();
       }
       ClusterSecret secret = access.secret();
       if (secret == null) {
-        return Result.failure(AccessControlService.secretless());
+        throw AccessControlService.secretless();
       }
       SigningKey generated =
           SigningKey.generate(ApiKeyGenerator.signingKeyId(secret, random), random);
-      Result<Signer> registered = register(generated);
-      if (registered instanceof Result.Success<Signer>(Signer known)) {
-        signer = known;
-      }
-      return registered;
+      var registered =
+          commands.untilDecided(
+              RequestContext.ofNode(),
+              new TokenCommand.RegisterSigningKey(generated.id(), generated.publicKey()),
+              TokenOutcome.SigningKeyRegistered.class);
+      signer = new Signer(generated, registered.outcome().key().endMillis());
+      return generated;
     } finally {
       signerLock.unlock();
     }
   }
 
-  private Result<Signer> register(SigningKey generated) {
-    return commands.untilDecided(
-        RequestContext.ofNode(),
-        new TokenCommand.RegisterSigningKey(generated.id(), generated.publicKey()),
-        (outcome, position) ->
-            outcome instanceof TokenOutcome.SigningKeyRegistered(SigningKeyRecord key)
-                ? new Signer(generated, key.endMillis())
-                : null);
+  /**
+   * A token.
+   *
+   * @param text a JWT
+   */
+  public record Token(String text, Instant end, TenantId tenant) {
+
+    /** Omits the token. */
+    @Override
+    public String toString() {
+      return "Token[until %s]".formatted(end);
+    }
   }
 }

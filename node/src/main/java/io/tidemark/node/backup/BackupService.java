@@ -3,13 +3,10 @@ package io.tidemark.node.backup;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.files.PrivateFiles;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Backups;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.Sealing;
 import io.tidemark.snapshot.SnapshotFile;
@@ -19,6 +16,7 @@ import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -38,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * so they need no transaction on the live store. Backups of an encrypted cluster need disk space
  * for a sort, and are encrypted with its master key, unless the caller asks for something else.
  */
-public final class BackupService implements Backups {
+public final class BackupService {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupService.class);
 
@@ -48,10 +46,8 @@ public final class BackupService implements Backups {
   /** How long a client may read nothing before its download is aborted. */
   private static final Duration STALL_MAX = Duration.ofMinutes(2);
 
-  private final StateReader state;
+  private final ClusterState state;
   private final BackupSource source;
-  private final QuorumRead read;
-  private final LeaderTracker leaderTracker;
   private final Path work;
   private final LongUnaryOperator reserveBytes;
   private final Listener onDownload;
@@ -77,52 +73,48 @@ public final class BackupService implements Backups {
    * @param reserveBytes returns the disk reserve for the size of a disk
    */
   public BackupService(
-      StateReader state,
+      ClusterState state,
       BackupSource source,
-      QuorumRead read,
-      LeaderTracker leaderTracker,
       Path work,
       LongUnaryOperator reserveBytes,
       Listener onDownload) {
     this.state = state;
     this.source = source;
-    this.read = read;
-    this.leaderTracker = leaderTracker;
     this.work = work;
     this.reserveBytes = reserveBytes;
     this.onDownload = onDownload;
   }
 
-  @Override
-  public Result<Backup> backup(RequestContext context, boolean plaintext) {
+  /**
+   * Creates a backup that contains everything acknowledged before the call. Blocks while a snapshot
+   * is taken, so call it from a virtual thread.
+   *
+   * @param plaintext whether an encrypted cluster omits the encryption under its master key
+   */
+  public Backup backup(RequestContext context, boolean plaintext) {
     return backup(context, plaintext, STALL_MAX);
   }
 
-  Result<Backup> backup(RequestContext context, boolean plaintext, Duration stallMax) {
+  Backup backup(RequestContext context, boolean plaintext, Duration stallMax) {
     if (!permits.tryAcquire()) {
-      return Result.failure(
-          Problem.unavailable(
-              Problem.Code.OVERLOADED,
-              "%d backups are already being downloaded from this node".formatted(DOWNLOADS_MAX)));
+      throw ProblemException.unavailable(
+          Problem.Code.OVERLOADED,
+          "%d backups are already being downloaded from this node".formatted(DOWNLOADS_MAX));
     }
     LogicalBackup backup = null;
     boolean handedOver = false;
     try {
-      Problem problem = checkReady();
-      if (problem != null) {
-        return Result.failure(problem);
-      }
+      requireReady();
       backup = open();
       onDownload.downloading(context, plaintext && backup.masterKey() != null);
       BackupKey key = plaintext ? null : masterKeyOf(backup);
       Backup download = startSending(backup, key, new BackupPipe(stallMax));
       handedOver = true;
-      return Result.of(download);
+      return download;
     } catch (IOException | UncheckedIOException e) {
-      return Result.failure(
-          Problem.unavailable(
-              Problem.Code.BACKUP_FAILED,
-              "the backup could not be created: %s; try another node".formatted(e.getMessage())));
+      throw ProblemException.unavailable(
+          Problem.Code.BACKUP_FAILED,
+          "the backup could not be created: %s; try another node".formatted(e.getMessage()));
     } finally {
       if (!handedOver) {
         release(backup);
@@ -189,17 +181,14 @@ public final class BackupService implements Backups {
    * @return a source that reads the file back
    * @throws UncheckedIOException if writing fails
    */
-  Result<SnapshotSource> write(Path file, @Nullable BackupKey configured) throws IOException {
-    Problem problem = checkReady();
-    if (problem != null) {
-      return Result.failure(problem);
-    }
+  SnapshotSource write(Path file, @Nullable BackupKey configured) throws IOException {
+    requireReady();
     LogicalBackup backup = open();
     try (Closeable _ = () -> close(backup)) {
       BackupKey key = configured == null ? masterKeyOf(backup) : configured;
       SnapshotFile.write(
           backup, file, (path, out) -> sealing(backup, key).over(path, interruptible(out)));
-      return Result.of(key == null ? SnapshotSource.of(file) : new EncryptedBackup(file, key));
+      return key == null ? SnapshotSource.of(file) : new EncryptedBackup(file, key);
     }
   }
 
@@ -225,16 +214,12 @@ public final class BackupService implements Backups {
     }
   }
 
-  /** Returns why this node can't create a backup now, or null if it can. */
-  private @Nullable Problem checkReady() {
-    Problem unconfirmed = read.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      return unconfirmed;
+  /** Catches up, and refuses a backup that could not be restored. */
+  private void requireReady() {
+    if (!state.read(view -> Restoration.canBeRestored(view.cluster()))) {
+      throw ProblemException.unavailable(
+          Problem.Code.NOT_READY, "the cluster has served nothing yet, so there is no backup");
     }
-    return state.read(view -> Restoration.canBeRestored(view.cluster()))
-        ? null
-        : Problem.unavailable(
-            Problem.Code.NOT_READY, "the cluster has served nothing yet, so there is no backup");
   }
 
   private LogicalBackup open() throws IOException {
@@ -287,5 +272,21 @@ public final class BackupService implements Backups {
       }
     }
     cleared = true;
+  }
+
+  /**
+   * A backup in the logical snapshot format, possibly encrypted, which is produced while it is
+   * read.
+   *
+   * @param index the last log index that it includes
+   * @param content the whole file. Reading fails if the backup is aborted. Closing the stream
+   *     releases the snapshot, does not block, and is idempotent
+   */
+  public record Backup(String clusterId, long index, long sizeBytes, InputStream content) {
+
+    /** Returns a file name made of the cluster id and the log index. */
+    public String name() {
+      return "tidemark-%s-%d.snapshot".formatted(clusterId, index);
+    }
   }
 }

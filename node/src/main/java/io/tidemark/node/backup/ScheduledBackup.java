@@ -7,8 +7,7 @@ import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
@@ -140,37 +139,27 @@ public final class ScheduledBackup {
 
   /** Attempts one backup and returns whether it succeeded. A failure does not stop the schedule. */
   boolean attempt() {
-    String trouble;
     try {
-      trouble = save();
-    } catch (IOException | RuntimeException e) {
-      trouble = e.toString();
-    }
-    if (trouble.isEmpty()) {
+      save();
       newestMillis = wall.millis();
       saved.increment();
       return true;
+    } catch (IOException | RuntimeException e) {
+      failed.increment();
+      String why = e instanceof ProblemException ? e.getMessage() : e.toString();
+      LOG.warn("no backup was saved in {}: {}", schedule.directory(), why);
+      return false;
     }
-    failed.increment();
-    LOG.warn("no backup was saved in {}: {}", schedule.directory(), trouble);
-    return false;
   }
 
-  /** Saves a backup. Returns the reason for a failure, or an empty string. */
-  private String save() throws IOException {
+  private void save() throws IOException {
     // Read every time, so that a replaced key applies to the next backup.
     Path keyFile = schedule.encryptTo();
     BackupKey key = keyFile == null ? null : BackupKey.read(keyFile);
     PrivateFiles.createDirectory(schedule.directory());
     Path unfinished = files.unfinished();
     try {
-      return switch (backups.write(unfinished, key)) {
-        case Result.Failure<SnapshotSource>(Problem problem) -> problem.detail();
-        case Result.Success<SnapshotSource> written -> {
-          publish(written.value());
-          yield "";
-        }
-      };
+      publish(backups.write(unfinished, key));
     } finally {
       Files.deleteIfExists(unfinished);
       Files.deleteIfExists(unfinished.resolveSibling(unfinished.getFileName() + ".tmp"));

@@ -3,7 +3,7 @@ package io.tidemark.node.compensation;
 import io.tidemark.core.compensation.CallAddress;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
-import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.compensation.CompensationOutcome.CompensationStored;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.CompensationTurn;
@@ -15,8 +15,8 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -122,10 +122,7 @@ public final class CompensationCalls {
 
   /** Starts the calls that are due. Call it periodically; it never blocks. */
   public synchronized void poll() {
-    if (closed
-        || !leads.getAsBoolean()
-        || commands.unready() != null
-        || underway.size() >= CALLS_MAX) {
+    if (closed || !leads.getAsBoolean() || !commands.isReady() || underway.size() >= CALLS_MAX) {
       return;
     }
     state
@@ -225,16 +222,18 @@ public final class CompensationCalls {
 
   private void call(CompensationKey key, int attempt) {
     long begun = nanos.getAsLong();
-    Result<CompensationOutcome.CompensationStored> result =
-        commands.proposeWithoutRetry(
-            RequestContext.ofNode(key.tenant()),
-            new CompensationCommand.BeginCall(key.saga(), key.step(), attempt),
-            (outcome, position) ->
-                outcome instanceof CompensationOutcome.CompensationStored updated ? updated : null);
-    if (!(result instanceof Result.Success<CompensationOutcome.CompensationStored>(var updated))) {
+    var begin = new CompensationCommand.BeginCall(key.saga(), key.step(), attempt);
+    CompensationRecord known;
+    try {
+      known =
+          commands
+              .proposeWithoutRetry(
+                  RequestContext.ofNode(key.tenant()), begin, CompensationStored.class)
+              .outcome()
+              .compensation();
+    } catch (ProblemException e) {
       return; // Another node is calling, or the outcome is unknown and it becomes due again later.
     }
-    CompensationRecord known = updated.compensation();
     if (known.state() == CompensationState.DEAD) {
       warnOfDead(key, known);
     } else if (nanos.getAsLong() - begun < LATE_NANOS) {
@@ -260,21 +259,18 @@ public final class CompensationCalls {
         new CompensationCommand.EndCall(
             key.saga(), key.step(), attempt, status, detail, retryAfterMillis);
     for (int reports = 0; reports < REPORTS_MAX; reports++) {
-      Result<CompensationOutcome.CompensationStored> result =
-          commands.untilDecided(
-              RequestContext.ofNode(key.tenant()),
-              end,
-              (outcome, position) ->
-                  outcome instanceof CompensationOutcome.CompensationStored updated
-                      ? updated
-                      : null);
-      if (result instanceof Result.Success<CompensationOutcome.CompensationStored>(var updated)) {
-        if (updated.compensation().state() == CompensationState.DEAD) {
-          warnOfDead(key, updated.compensation());
+      try {
+        var ended =
+            commands.untilDecided(
+                RequestContext.ofNode(key.tenant()), end, CompensationStored.class);
+        CompensationRecord updated = ended.outcome().compensation();
+        if (updated.state() == CompensationState.DEAD) {
+          warnOfDead(key, updated);
         }
         return;
+      } catch (ProblemException e) {
+        LockSupport.parkNanos(REPORT_PAUSE_NANOS);
       }
-      LockSupport.parkNanos(REPORT_PAUSE_NANOS);
     }
   }
 

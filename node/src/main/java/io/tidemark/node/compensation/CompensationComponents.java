@@ -6,27 +6,20 @@ import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.schedule.Recurring;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Destinations;
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
-/** Wires together the compensation components of a serving node. */
+/** Wires together the parts of a serving node that call compensations. */
 public final class CompensationComponents {
 
   private static final long POLL_MILLIS = 200;
 
-  private final Compensations compensations;
-  private final Destinations destinations;
   private final StateReader state;
   private final CompensationCalls calls;
 
@@ -40,17 +33,12 @@ public final class CompensationComponents {
       ReplicatedLog log,
       ClientCommands commands,
       StateReader state,
-      LeaderTracker leaderTracker,
       ScheduledExecutorService scheduler,
       OutboundTrust trust,
-      SecureRandom random,
       InstantSource wall,
       LongSupplier clusterMillis,
       LongSupplier nanos) {
-    QuorumRead quorumRead = new QuorumRead(log, leaderTracker);
     this.state = state;
-    this.compensations = new CompensationService(commands, state, quorumRead, leaderTracker);
-    this.destinations = new DestinationService(commands, state, quorumRead, leaderTracker, random);
     HttpPost post =
         new HttpPost(
             new AddressGuard(InetAddress::getAllByName),
@@ -68,14 +56,6 @@ public final class CompensationComponents {
             wall,
             clusterMillis,
             nanos);
-  }
-
-  public Compensations compensations() {
-    return compensations;
-  }
-
-  public Destinations destinations() {
-    return destinations;
   }
 
   /** Starts making calls whenever this node is the leader. */

@@ -4,25 +4,23 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
-import io.tidemark.core.compensation.CompensationOutcome;
+import io.tidemark.core.compensation.CompensationOutcome.CompensationStored;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Compensations;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.ScopeCheck;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,48 +30,47 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reads compensations, and changes them through the replicated log. */
-public final class CompensationService implements Compensations {
+/**
+ * Manages compensations: HTTP calls that undo a transaction's effects in other systems. Every
+ * method is idempotent and can be retried on any node.
+ */
+public final class CompensationService {
+
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 1_000;
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final ScopeCheck scopes;
 
-  public CompensationService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker) {
+  public CompensationService(ClientCommands commands, ClusterState state) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
-    this.scopes = new ScopeCheck(state, quorumRead, leaderTracker);
+    this.scopes = new ScopeCheck(state);
   }
 
-  @Override
-  public Result<CompensationStatus> register(
+  /**
+   * Adds a compensation to an open transaction, unless it already has the same one.
+   *
+   * @param attempt the attempt that the transaction must be in, or {@link TransactionAttempts#NONE}
+   */
+  public CompensationStatus register(
       RequestContext context, String transaction, Compensation call, long attempt) {
-    return scopes.guard(
+    ScopeCheck.Checked checked =
+        scopes.check(context, transaction, attempt, ScopeCheck.Action.ADD_COMPENSATION);
+    return decided(
         context,
-        transaction,
-        attempt,
-        ScopeCheck.Action.ADD_COMPENSATION,
-        (checked, scope) ->
-            decided(
-                context,
-                new CompensationCommand.Register(transaction, call, checked, scope.patterns())));
+        new CompensationCommand.Register(
+            transaction, call, checked.attempt(), checked.scope().patterns()));
   }
 
-  @Override
-  public Result<CompensationStatus> retry(RequestContext context, String id) {
+  /** Schedules an immediate call of a compensation that is dead or backing off after a failure. */
+  public CompensationStatus retry(RequestContext context, String id) {
     return manage(context, id, key -> new CompensationCommand.Retry(key.saga(), key.step()));
   }
 
-  @Override
-  public Result<CompensationStatus> dismiss(RequestContext context, String id, String reason) {
+  /** Marks a compensation as unnecessary or as performed manually. */
+  public CompensationStatus dismiss(RequestContext context, String id, String reason) {
     return manage(
         context, id, key -> new CompensationCommand.Dismiss(key.saga(), key.step(), reason));
   }
@@ -82,16 +79,15 @@ public final class CompensationService implements Compensations {
    * Proposes a command only for a compensation that exists. Its id names one attempt of one
    * transaction, so its namespaces can't change before the command is applied.
    */
-  private Result<CompensationStatus> manage(
+  private CompensationStatus manage(
       RequestContext context, String id, Function<CompensationKey, CompensationCommand> command) {
-    Result<CompensationStatus> found = find(context, id, List.of(Permission.MANAGE));
-    return found instanceof Result.Success<CompensationStatus>
-        ? decided(context, command.apply(CompensationKey.parse(context.tenant(), id).orElseThrow()))
-        : found;
+    var _ = find(context, id, List.of(Permission.MANAGE));
+    return decided(
+        context, command.apply(CompensationKey.parse(context.tenant(), id).orElseThrow()));
   }
 
-  @Override
-  public Result<CompensationStatus> get(RequestContext context, String id) {
+  /** Returns the status of a compensation. */
+  public CompensationStatus get(RequestContext context, String id) {
     return find(context, id, List.of(Permission.READ, Permission.ISSUE));
   }
 
@@ -99,54 +95,44 @@ public final class CompensationService implements Compensations {
    * Reads a compensation, if the caller has one of the permissions in each of its namespaces. It
    * may have been added after the request was authorized.
    */
-  private Result<CompensationStatus> find(
-      RequestContext context, String id, List<Permission> permissions) {
-    CompensationKey key = CompensationKey.parse(context.tenant(), id).orElse(null);
-    if (key == null) {
-      return unknown(id);
-    }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
-    }
+  private CompensationStatus find(RequestContext context, String id, List<Permission> permissions) {
+    CompensationKey key =
+        CompensationKey.parse(context.tenant(), id).orElseThrow(() -> unknown(id));
     return state.read(
         view -> {
           CompensationRecord known = view.table(CompensationRecord.TABLE).get(key);
           if (known == null) {
-            return unknown(id);
+            throw unknown(id);
           }
           for (NamespaceName name : namespaces(view, context, known)) {
             if (permissions.stream().noneMatch(each -> context.caller().may(each, name))) {
-              return Result.failure(
-                  Problem.refused(
-                      Problem.Code.NOT_ALLOWED,
-                      "%s has no permission %s for namespace %s"
-                          .formatted(
-                              context.caller().principal(), permissions.getFirst().word(), name)));
+              throw ProblemException.refused(
+                  Problem.Code.NOT_ALLOWED,
+                  "%s has no permission %s for namespace %s"
+                      .formatted(
+                          context.caller().principal(), permissions.getFirst().word(), name));
             }
           }
-          return Result.of(status(view, key, known, true));
+          return status(view, key, known, true);
         });
   }
 
-  private static Result<CompensationStatus> unknown(String id) {
-    return Result.failure(
-        Problem.refused(
-            Problem.Code.COMPENSATION_NOT_FOUND, "compensation %s does not exist".formatted(id)));
+  private static ProblemException unknown(String id) {
+    return ProblemException.refused(
+        Problem.Code.COMPENSATION_NOT_FOUND, "compensation %s does not exist".formatted(id));
   }
 
-  @Override
-  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return readFailure == null
-        ? Result.of(
-            state.read(
-                view ->
-                    CompensationKey.parse(context.tenant(), id)
-                        .map(key -> view.table(CompensationRecord.TABLE).get(key))
-                        .map(known -> namespaces(view, context, known))
-                        .orElse(List.of())))
-        : Result.failure(readFailure);
+  /**
+   * Returns the namespaces of the compensation's transaction, or none if the compensation doesn't
+   * exist. They are used for authorization, and never change.
+   */
+  public List<NamespaceName> namespaces(RequestContext context, String id) {
+    return state.read(
+        view ->
+            CompensationKey.parse(context.tenant(), id)
+                .map(key -> view.table(CompensationRecord.TABLE).get(key))
+                .map(known -> namespaces(view, context, known))
+                .orElse(List.of()));
   }
 
   private static List<NamespaceName> namespaces(
@@ -159,8 +145,15 @@ public final class CompensationService implements Compensations {
         : transaction.items().stream().map(TransactionItem::namespace).distinct().toList();
   }
 
-  @Override
-  public Result<Page> list(
+  /**
+   * Lists the compensations that the caller may read, grouped by transaction.
+   *
+   * @param phase a filter; null for all
+   * @param transaction a filter; null for all
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
+   */
+  public Page list(
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,
@@ -169,17 +162,9 @@ public final class CompensationService implements Compensations {
     Optional<CompensationKey> after =
         pageToken.flatMap(text -> CompensationKey.parse(context.tenant(), text));
     if (pageToken.isPresent() && after.isEmpty()) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "'%s' is not a page token of this API; take next_page_token of the page before"
-                  .formatted(pageToken.get())));
+      throw ProblemException.invalidPageToken(pageToken.get());
     }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return readFailure == null
-        ? state.read(
-            view -> Result.of(page(view, context.caller(), phase, transaction, limit, after)))
-        : Result.failure(readFailure);
+    return state.read(view -> page(view, context.caller(), phase, transaction, limit, after));
   }
 
   private static Page page(
@@ -234,19 +219,10 @@ public final class CompensationService implements Compensations {
         .allMatch(namespace -> caller.may(Permission.READ, namespace));
   }
 
-  private Result<CompensationStatus> decided(RequestContext context, CompensationCommand command) {
-    return commands.untilDecided(
-        context,
-        command,
-        (outcome, position) ->
-            outcome
-                    instanceof
-                    CompensationOutcome.CompensationStored(
-                        CompensationKey key,
-                        CompensationRecord known,
-                        boolean replayed)
-                ? state.read(view -> status(view, key, known, replayed))
-                : null);
+  private CompensationStatus decided(RequestContext context, CompensationCommand command) {
+    var stored = commands.untilDecided(context, command, CompensationStored.class).outcome();
+    return state.readLocal(
+        view -> status(view, stored.key(), stored.compensation(), stored.replayed()));
   }
 
   private static CompensationStatus status(
@@ -288,4 +264,48 @@ public final class CompensationService implements Compensations {
       case DISMISSED -> Phase.DISMISSED;
     };
   }
+
+  /** The progress of a compensation. */
+  public enum Phase {
+    /** Its transaction is undecided. */
+    REGISTERED,
+    /** The call is scheduled or in progress. */
+    PENDING,
+    DONE,
+    /** It failed too often and needs an operator. */
+    DEAD,
+    DISMISSED
+  }
+
+  /**
+   * The status of a compensation.
+   *
+   * @param step 1 for the first one registered, which is called last
+   * @param attempts the number of calls started
+   * @param next the time of the next call; empty if unknown or if a call is in progress
+   * @param status the HTTP status of the last response; 0 if there was none
+   * @param detail why the last call failed or the compensation was dismissed; may be empty
+   * @param by the principal that retried or dismissed it; may be empty
+   * @param replayed whether the request was a replay and changed nothing
+   */
+  public record CompensationStatus(
+      String id,
+      String transaction,
+      int step,
+      Phase phase,
+      Compensation call,
+      int attempts,
+      Optional<Instant> next,
+      int status,
+      String detail,
+      Instant changed,
+      String by,
+      boolean replayed) {}
+
+  /**
+   * A page of compensations.
+   *
+   * @param nextPageToken empty on the last page
+   */
+  public record Page(List<CompensationStatus> compensations, Optional<String> nextPageToken) {}
 }

@@ -8,21 +8,18 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Destinations;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and changes the list of allowed destinations, through the replicated log. */
-public final class DestinationService implements Destinations {
+/** Manages the URLs that the cluster may call on behalf of a tenant. */
+public final class DestinationService {
 
   private static final int SECRET_BYTES = 32;
 
@@ -30,70 +27,50 @@ public final class DestinationService implements Destinations {
   private static final NamespaceName LOWEST = new NamespaceName("0");
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final SecureRandom random;
 
-  public DestinationService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      SecureRandom random) {
+  public DestinationService(ClientCommands commands, ClusterState state, SecureRandom random) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.random = random;
   }
 
-  @Override
-  public Result<Put> put(
+  /**
+   * Allows calls to a URL and all paths below it, replacing any destination with the same name.
+   *
+   * @param secret the new signing secret; empty to keep the current one or to generate the first
+   */
+  public Put put(
       RequestContext context, NamespaceName name, String url, Optional<WebhookSecret> secret) {
     return put(context, name, url, secret.orElseGet(this::generateSecret), secret.isPresent());
   }
 
-  @Override
-  public Result<Put> rotate(RequestContext context, NamespaceName name) {
-    return switch (all(context)) {
-      case Result.Failure<List<Destination>>(Problem problem) -> Result.failure(problem);
-      case Result.Success<List<Destination>>(List<Destination> all) ->
-          all.stream()
-              .filter(destination -> destination.name().equals(name))
-              .findFirst()
-              .map(known -> put(context, name, known.url(), generateSecret(), true))
-              .orElseGet(
-                  () ->
-                      Result.failure(
-                          Problem.refused(
-                              Problem.Code.DESTINATION_NOT_FOUND,
-                              "destination %s does not exist".formatted(name))));
-    };
+  /** Generates a new secret. For a day, calls are also signed with the previous one. */
+  public Put rotate(RequestContext context, NamespaceName name) {
+    for (Destination known : all(context)) {
+      if (known.name().equals(name)) {
+        return put(context, name, known.url(), generateSecret(), true);
+      }
+    }
+    throw ProblemException.refused(
+        Problem.Code.DESTINATION_NOT_FOUND, "destination %s does not exist".formatted(name));
   }
 
-  private Result<Put> put(
+  private Put put(
       RequestContext context,
       NamespaceName name,
       String url,
       WebhookSecret secret,
       boolean renews) {
-    return commands.untilDecided(
-        context,
-        new CompensationCommand.PutDestination(name, url, secret, renews),
-        (outcome, position) ->
-            outcome
-                    instanceof
-                    CompensationOutcome.DestinationPut(
-                        NamespaceName _,
-                        DestinationRecord stored,
-                        boolean created)
-                ? new Put(
-                    state.read(view -> destination(view, name, stored)),
-                    // An earlier attempt of this same request may have stored it.
-                    Optional.of(secret).filter(stored.secret()::equals),
-                    created)
-                : null);
+    var command = new CompensationCommand.PutDestination(name, url, secret, renews);
+    var put =
+        commands.untilDecided(context, command, CompensationOutcome.DestinationPut.class).outcome();
+    return new Put(
+        state.readLocal(view -> destination(view, name, put.destination())),
+        // An earlier attempt of this same request may have stored it.
+        Optional.of(secret).filter(put.destination().secret()::equals),
+        put.created());
   }
 
   private WebhookSecret generateSecret() {
@@ -102,21 +79,15 @@ public final class DestinationService implements Destinations {
     return WebhookSecret.of(bytes);
   }
 
-  @Override
-  public Result<NamespaceName> delete(RequestContext context, NamespaceName name) {
-    return commands.untilDecided(
-        context,
-        new CompensationCommand.DeleteDestination(name),
-        (outcome, position) ->
-            outcome instanceof CompensationOutcome.DestinationDeleted ? name : null);
+  /** Deletes a destination, so that it no longer allows calls. */
+  public void delete(RequestContext context, NamespaceName name) {
+    var command = new CompensationCommand.DeleteDestination(name);
+    commands.untilDecided(context, command, CompensationOutcome.DestinationDeleted.class);
   }
 
-  @Override
-  public Result<List<Destination>> all(RequestContext context) {
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return readFailure == null
-        ? Result.of(state.read(view -> all(view, context)))
-        : Result.failure(readFailure);
+  /** Returns all destinations, ordered by name. */
+  public List<Destination> all(RequestContext context) {
+    return state.read(view -> all(view, context));
   }
 
   private static List<Destination> all(View view, RequestContext context) {
@@ -137,4 +108,20 @@ public final class DestinationService implements Destinations {
         Instant.ofEpochMilli(stored.changedMillis()),
         two ? Optional.of(Instant.ofEpochMilli(stored.formerEndMillis())) : Optional.empty());
   }
+
+  /**
+   * An allowed URL prefix.
+   *
+   * @param formerSignsUntil when the previous secret stops signing; empty if there is only one
+   */
+  public record Destination(
+      NamespaceName name, String url, Instant changed, Optional<Instant> formerSignsUntil) {}
+
+  /**
+   * The result of a change.
+   *
+   * @param secret the secret if it is new; it is returned only this once
+   * @param created whether the destination did not exist before
+   */
+  public record Put(Destination destination, Optional<WebhookSecret> secret, boolean created) {}
 }

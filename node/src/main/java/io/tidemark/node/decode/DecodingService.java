@@ -16,16 +16,11 @@ import io.tidemark.layout.InstanceField;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.support.ClusterKey;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.ReplicatedLog;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Decoding;
-import io.tidemark.node.service.Decoding.Reading;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the result, such as a new namespace, the range of a fresh ID or the state of a document, it
  * performs one linearizable read and tries again.
  */
-public final class DecodingService implements Decoding {
+public final class DecodingService {
 
   private static final long MILLIS_PER_SECOND = 1_000;
 
@@ -56,95 +51,82 @@ public final class DecodingService implements Decoding {
           Kind.SNOWFLAKE53,
           Kind.SEQUENCE);
 
-  private final StateReader state;
-  private final LeaderTracker leaderTracker;
-  private final QuorumRead quorumRead;
+  private final ClusterState state;
   private final TemplateDecoding templates;
 
-  public DecodingService(
-      StateReader state,
-      LeaderTracker leaderTracker,
-      ReplicatedLog log,
-      SequencePrinting printing) {
+  public DecodingService(ClusterState state, SequencePrinting printing) {
     this.state = state;
-    this.leaderTracker = leaderTracker;
-    this.quorumRead = new QuorumRead(log, leaderTracker);
     this.templates = new TemplateDecoding(printing);
   }
 
   /**
    * The result of decoding against the applied state.
    *
-   * @param isUnknown whether the applied state has no such namespace
+   * @param mismatch why there are no readings; empty if there are some
    * @param mayBeBehind whether fresher state could give a better result
    */
-  private record Lookup(Result<List<Reading>> result, boolean isUnknown, boolean mayBeBehind) {}
+  private record Lookup(List<Reading> readings, String mismatch, boolean mayBeBehind) {}
 
-  @Override
-  public Result<List<Reading>> decode(
+  /**
+   * Decodes an ID with a namespace's rule or, without a namespace, by recognizing its format.
+   * Typing and copying variants of an ID are accepted; see {@link Reading.Respelled}.
+   *
+   * @return all possible interpretations: at least one, and exactly one with a namespace
+   */
+  public List<Reading> decode(
       RequestContext context, String id, Optional<NamespaceName> namespace) {
-    Lookup lookup = lookup(context.caller(), id, namespace, false);
-    if (!lookup.mayBeBehind()) {
-      return lookup.result();
+    Caller caller = context.caller();
+    Optional<Lookup> lookup = lookup(caller, id, namespace, false);
+    if (lookup.isEmpty()) {
+      state.catchUp();
+      lookup = lookup(caller, id, namespace, false);
+    } else if (lookup.get().mayBeBehind()) {
+      boolean stale = !state.tryCatchUp();
+      lookup = lookup(caller, id, namespace, stale);
     }
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return unconfirmed != null && lookup.isUnknown()
-        ? Result.failure(unconfirmed)
-        : lookup(context.caller(), id, namespace, unconfirmed != null).result();
+    if (lookup.isEmpty()) {
+      throw new ProblemException(IssuingService.unknown(caller.tenant(), namespace.orElseThrow()));
+    }
+    if (lookup.get().readings().isEmpty()) {
+      throw ProblemException.refused(Problem.Code.ID_INVALID, lookup.get().mismatch());
+    }
+    return lookup.get().readings();
   }
 
-  private Lookup lookup(
+  /** Returns empty if the applied state has no such namespace. */
+  private Optional<Lookup> lookup(
       Caller caller, String id, Optional<NamespaceName> namespace, boolean stale) {
-    return state.read(
+    return state.readLocal(
         view -> {
           Provenance provenance = new Provenance(new Ownership(view, caller, stale));
           if (namespace.isEmpty()) {
-            Result<List<Reading>> result =
-                anywhere(provenance, TemplateDecoding.sequences(provenance, caller), id);
-            return new Lookup(result, false, provenance.mayBeBehind() || isDenied(result));
+            return Optional.of(
+                anywhere(provenance, TemplateDecoding.sequences(provenance, caller), id));
           }
-          NamespaceRecord stored =
-              view.table(NamespaceRecord.TABLE)
-                  .get(new NamespaceKey(caller.tenant(), namespace.get()));
-          if (stored == null) {
-            return new Lookup(
-                Result.failure(IssuingService.unknown(caller.tenant(), namespace.get())),
-                true,
-                true);
-          }
-          Result<List<Reading>> result = within(provenance, stored, id);
-          // The template may just have been changed.
-          boolean mayBeNewer = isDenied(result) && TemplateDecoding.isTemplated(stored);
-          return new Lookup(result, false, provenance.mayBeBehind() || mayBeNewer);
+          NamespaceKey key = new NamespaceKey(caller.tenant(), namespace.get());
+          return Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key))
+              .map(stored -> within(provenance, stored, id));
         });
   }
 
   /** Decodes by format only, in state that the caller has confirmed. */
   public List<Reading> byFormat(View view, Caller caller, String text) {
-    return orNone(anywhere(new Provenance(new Ownership(view, caller, false)), List.of(), text));
+    return anywhere(new Provenance(new Ownership(view, caller, false)), List.of(), text).readings();
   }
 
   /** Decodes with a namespace's rule, in state that the caller has confirmed. */
   public Optional<Reading> byRule(
       View view, Caller caller, NamespaceRecord namespace, String text) {
-    return orNone(within(new Provenance(new Ownership(view, caller, false)), namespace, text))
+    return within(new Provenance(new Ownership(view, caller, false)), namespace, text)
+        .readings()
         .stream()
         .findFirst();
   }
 
-  private static List<Reading> orNone(Result<List<Reading>> result) {
-    return result instanceof Result.Success<List<Reading>>(List<Reading> readings)
-        ? readings
-        : List.of();
-  }
-
-  private static boolean isDenied(Result<?> result) {
-    return result instanceof Result.Failure<?>;
-  }
-
-  /** Decodes with a namespace's rule. Fails if the text could be more than one of its IDs. */
-  private Result<List<Reading>> within(
-      Provenance provenance, NamespaceRecord namespace, String text) {
+  /**
+   * Decodes with a namespace's rule. Finds nothing if the text could be more than one of its IDs.
+   */
+  private Lookup within(Provenance provenance, NamespaceRecord namespace, String text) {
     NamespaceRule rule = namespace.rule();
     boolean templated = TemplateDecoding.isTemplated(namespace);
     Set<String> ids =
@@ -163,10 +145,10 @@ public final class DecodingService implements Decoding {
       reading.map(read -> read.of(text, id)).ifPresent(readings::add);
     }
     if (readings.size() == 1) {
-      return Result.of(readings);
+      return new Lookup(readings, "", provenance.mayBeBehind());
     }
     long now = provenance.view().cluster().replicatedTimeMillis();
-    return invalid(
+    String mismatch =
         "'%s' %s namespace %s, which issues %s"
             .formatted(
                 text,
@@ -174,12 +156,13 @@ public final class DecodingService implements Decoding {
                     ? "is not an ID of"
                     : "could be %s of".formatted(String.join(" or ", ids)),
                 namespace.name(),
-                ExpectedForm.of(rule, now)));
+                ExpectedForm.of(rule, now));
+    // The template may just have been changed.
+    return new Lookup(List.of(), mismatch, provenance.mayBeBehind() || templated);
   }
 
   /** Decodes by format, and with the rules of the given sequences. */
-  private Result<List<Reading>> anywhere(
-      Provenance provenance, List<NamespaceRecord> sequences, String text) {
+  private Lookup anywhere(Provenance provenance, List<NamespaceRecord> sequences, String text) {
     List<Reading> readings = new ArrayList<>();
     for (Reading reading : recognized(provenance, null, text)) {
       String id = KindSpelling.of(reading.kind(), null, text).stream().findFirst().orElse(text);
@@ -201,10 +184,12 @@ public final class DecodingService implements Decoding {
         .filter(reading -> isNumber || !isId || !isRespelled(reading))
         .forEach(readings::add);
     return readings.isEmpty()
-        ? invalid(
+        ? new Lookup(
+            List.of(),
             "'%s' does not have the form of any kind of ID; name the namespace that issued it to learn which form is expected"
-                .formatted(text))
-        : Result.of(readings);
+                .formatted(text),
+            true)
+        : new Lookup(readings, "", provenance.mayBeBehind());
   }
 
   /** Adds the owner that an ID has in a namespace. Values of sequences have theirs already. */
@@ -278,10 +263,6 @@ public final class DecodingService implements Decoding {
                     .filter(reading -> reading.kind() == kind)
                     .map(reading -> reading.of(text, id)))
         .toList();
-  }
-
-  private static Result<List<Reading>> invalid(String detail) {
-    return Result.failure(Problem.refused(Problem.Code.ID_INVALID, detail));
   }
 
   /** Returns the interpretations of the exact text, by its format. */

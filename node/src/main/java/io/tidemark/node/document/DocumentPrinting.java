@@ -8,10 +8,9 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.Document;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
+import io.tidemark.node.document.DocumentService.State;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.Documents.State;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import java.time.Instant;
@@ -28,7 +27,7 @@ import java.util.OptionalLong;
 public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePrinting printing) {
 
   /** Returns the document of one of an entry's IDs. */
-  public Documents.Document at(Document entry, int index) {
+  public DocumentService.Document at(Document entry, int index) {
     return documents(entry, index, index + 1).getFirst();
   }
 
@@ -37,21 +36,21 @@ public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePri
   }
 
   /** Returns the document of a ref's record. */
-  Documents.Document ofRef(String ref, RefRecord record) {
+  DocumentService.Document ofRef(String ref, RefRecord record) {
     return ofRef(ref, Document.of(namespace, RefKey.of(namespace, ref), record));
   }
 
   /** Returns the document with the caller's ref, because the stored one may have been erased. */
-  Documents.Document ofRef(String ref, Document entry) {
+  DocumentService.Document ofRef(String ref, Document entry) {
     return documents(entry, ref, 0, 1).getFirst();
   }
 
   /** Returns the documents of an entry from one offset up to, but not including, another. */
-  List<Documents.Document> documents(Document entry, int from, int to) {
+  List<DocumentService.Document> documents(Document entry, int from, int to) {
     return documents(entry, entry.ref(), from, to);
   }
 
-  private List<Documents.Document> documents(Document entry, String ref, int from, int to) {
+  private List<DocumentService.Document> documents(Document entry, String ref, int from, int to) {
     boolean sequence = entry.ids().isEmpty();
     IdRange range = entry.range();
     List<String> ids =
@@ -65,10 +64,10 @@ public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePri
             : entry.ids().subList(from, to);
     DocumentDate date = date(entry);
     String by = PersonRecord.resolve(view, entry.by());
-    List<Documents.Document> documents = new ArrayList<>(ids.size());
+    List<DocumentService.Document> documents = new ArrayList<>(ids.size());
     for (int i = 0; i < ids.size(); i++) {
       documents.add(
-          new Documents.Document(
+          new DocumentService.Document(
               ids.get(i),
               sequence ? OptionalLong.of(range.valueAt(from + (long) i)) : OptionalLong.empty(),
               ref,

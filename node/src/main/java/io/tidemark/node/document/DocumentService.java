@@ -12,51 +12,53 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Documents;
+import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Finds, lists and cancels documents in the replicated state. */
-public final class DocumentService implements Documents {
+public final class DocumentService {
+
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 1_000;
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final SequencePrinting printing;
 
   /** Creates the service. Its reads are linearizable. */
-  public DocumentService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      SequencePrinting printing) {
+  public DocumentService(ClientCommands commands, ClusterState state, SequencePrinting printing) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.printing = printing;
   }
 
-  @Override
-  public Result<Document> find(RequestContext context, NamespaceName name, String ref) {
+  /** Returns the document of a ref. */
+  public Document find(RequestContext context, NamespaceName name, String ref) {
     return read(context, name, (view, namespace) -> find(view, namespace, ref));
   }
 
-  @Override
-  public Result<Page> list(
+  /**
+   * Returns one page of documents, in the order of issue. The work for a page is bounded, so a page
+   * can be short, or empty, and still have a successor.
+   *
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
+   */
+  public Page list(
       RequestContext context,
       NamespaceName name,
       Filter filter,
@@ -65,42 +67,39 @@ public final class DocumentService implements Documents {
     Optional<PageToken> start =
         pageToken.isEmpty() ? Optional.of(PageToken.START) : PageToken.parse(pageToken.get());
     if (start.isEmpty()) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "that is not a page token of this list; use next_page_token of the previous page"));
+      throw ProblemException.refused(
+          Problem.Code.PAGE_TOKEN_INVALID,
+          "that is not a page token of this list; use next_page_token of the previous page");
     }
     return read(
         context, name, (view, namespace) -> list(view, namespace, filter, limit, start.get()));
   }
 
-  @Override
-  public Result<Document> cancel(
-      RequestContext context, NamespaceName name, String ref, String reason) {
-    return switch (read(context, name, (view, namespace) -> cancellable(view, namespace, ref))) {
-      case Result.Failure<NamespaceRecord>(Problem problem) -> Result.failure(problem);
-      case Result.Success<NamespaceRecord>(NamespaceRecord namespace) ->
-          commands.untilDecided(
-              context,
-              new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason),
-              (outcome, _) ->
-                  outcome instanceof IdempotentOutcome.RefBound(_, RefRecord record, _)
-                      ? state.read(
-                          view ->
-                              new DocumentPrinting(view, namespace, printing).ofRef(ref, record))
-                      : null);
-    };
+  /** Cancels the document of a ref. Repeating the request changes nothing. */
+  public Document cancel(RequestContext context, NamespaceName name, String ref, String reason) {
+    NamespaceRecord namespace =
+        read(context, name, (view, stored) -> cancellable(view, stored, ref));
+    var command = new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason);
+    RefRecord cancelled =
+        commands.untilDecided(context, command, IdempotentOutcome.RefBound.class).outcome().ref();
+    return state.readLocal(
+        view -> new DocumentPrinting(view, namespace, printing).ofRef(ref, cancelled));
   }
 
-  @Override
-  public Result<Boolean> erase(RequestContext context, NamespaceName name, String ref) {
-    return find(context, name, ref) instanceof Result.Failure<Document>(Problem problem)
-            && !state.read(view -> isKnown(view, new NamespaceKey(context.tenant(), name), ref))
-        ? Result.failure(problem)
-        : commands.untilDecided(
-            context,
-            new IdempotentCommand.EraseRef(name, RefKey.hashOf(ref)),
-            (outcome, position) -> outcome instanceof IdempotentOutcome.RefBound ? true : null);
+  /**
+   * Permanently erases the text of a document's ref. The document keeps its number, and a caller
+   * that knows the ref can still look it up.
+   */
+  public void erase(RequestContext context, NamespaceName name, String ref) {
+    try {
+      var _ = find(context, name, ref);
+    } catch (ProblemException e) {
+      if (!state.readLocal(view -> isKnown(view, new NamespaceKey(context.tenant(), name), ref))) {
+        throw e;
+      }
+    }
+    var command = new IdempotentCommand.EraseRef(name, RefKey.hashOf(ref));
+    commands.untilDecided(context, command, IdempotentOutcome.RefBound.class);
   }
 
   /** Returns whether the document has a number, even in a deleted namespace. */
@@ -110,76 +109,115 @@ public final class DocumentService implements Documents {
   }
 
   /** Runs a linearizable query on a namespace. */
-  private <T> Result<T> read(
-      RequestContext context,
-      NamespaceName name,
-      BiFunction<View, NamespaceRecord, Result<T>> query) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      return Result.failure(unconfirmed);
-    }
+  private <T> T read(
+      RequestContext context, NamespaceName name, BiFunction<View, NamespaceRecord, T> query) {
     return state.read(
         view -> {
-          NamespaceRecord namespace =
-              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
-          if (namespace == null || namespace.deleted()) {
-            return Result.failure(IssuingService.unknown(context.tenant(), name));
-          }
+          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
           SequenceRule rule = namespace.rule().sequence();
-          return rule != null && PeriodCalendar.of(rule).isEmpty()
-              ? Result.failure(PeriodCalendar.unknownZone(name, rule))
-              : query.apply(view, namespace);
+          if (rule != null && PeriodCalendar.of(rule).isEmpty()) {
+            throw new ProblemException(PeriodCalendar.unknownZone(name, rule));
+          }
+          return query.apply(view, namespace);
         });
   }
 
-  private Result<Document> find(View view, NamespaceRecord namespace, String ref) {
+  private Document find(View view, NamespaceRecord namespace, String ref) {
     var entry = Register.byRef(view, namespace, ref);
-    return entry == null
-        ? Result.failure(notFound(namespace, ref))
-        : Result.of(new DocumentPrinting(view, namespace, printing).ofRef(ref, entry));
+    if (entry == null) {
+      throw notFound(namespace, ref);
+    }
+    return new DocumentPrinting(view, namespace, printing).ofRef(ref, entry);
   }
 
-  private Result<Page> list(
+  private Page list(
       View view, NamespaceRecord namespace, Filter filter, int limit, PageToken start) {
-    Problem problem = unsupported(view, "listing");
-    if (problem == null && filter.series() != null) {
-      problem = Selections.seriesProblem(namespace, filter.series());
+    requireRegistry(view, "listing");
+    if (filter.series() != null) {
+      Selections.requireSeries(namespace, filter.series());
     }
-    if (problem == null && filter.period() != null) {
-      problem = Selections.periodProblem(view, namespace, filter.period());
-    }
-    if (problem != null) {
-      return Result.failure(problem);
+    if (filter.period() != null) {
+      Selections.requirePeriod(view, namespace, filter.period());
     }
     PageCollector collector =
         new PageCollector(new DocumentPrinting(view, namespace, printing), filter, limit, start);
     PeriodLabel label = filter.period() == null ? null : new PeriodLabel(filter.period());
     Register.scan(view, namespace, filter.series(), label, start.position(), collector);
-    return Result.of(collector.page());
+    return collector.page();
   }
 
-  private static Result<NamespaceRecord> cancellable(
-      View view, NamespaceRecord namespace, String ref) {
-    Problem problem = unsupported(view, "cancelling");
-    if (problem == null && Register.byRef(view, namespace, ref) == null) {
-      problem = notFound(namespace, ref);
+  private static NamespaceRecord cancellable(View view, NamespaceRecord namespace, String ref) {
+    requireRegistry(view, "cancelling");
+    if (Register.byRef(view, namespace, ref) == null) {
+      throw notFound(namespace, ref);
     }
-    return problem == null ? Result.of(namespace) : Result.failure(problem);
+    return namespace;
   }
 
-  private static @Nullable Problem unsupported(View view, String action) {
-    return view.cluster().featureLevel() >= FeatureLevel.REGISTRY
-        ? null
-        : Problem.refused(
-            Problem.Code.UNKNOWN_FEATURE,
-            "%s documents needs feature level %d; upgrade every member and finish the upgrade first"
-                .formatted(action, FeatureLevel.REGISTRY));
+  private static void requireRegistry(View view, String action) {
+    if (view.cluster().featureLevel() < FeatureLevel.REGISTRY) {
+      throw ProblemException.refused(
+          Problem.Code.UNKNOWN_FEATURE,
+          "%s documents needs feature level %d; upgrade every member and finish the upgrade first"
+              .formatted(action, FeatureLevel.REGISTRY));
+    }
   }
 
-  private static Problem notFound(NamespaceRecord namespace, String ref) {
-    return Problem.refused(
+  private static ProblemException notFound(NamespaceRecord namespace, String ref) {
+    return ProblemException.refused(
         Problem.Code.REF_NOT_FOUND,
         "namespace %s has no document with the ref '%s'; give the ref that the ID was requested with, not the ID; the documents of a transaction are read and cancelled through that transaction"
             .formatted(namespace.name(), ref));
   }
+
+  /** The state of a document. */
+  public enum State {
+    ISSUED,
+    CANCELLED
+  }
+
+  /**
+   * Selects documents. A null field selects all.
+   *
+   * @param from the first document date, inclusive
+   * @param to the last document date, inclusive
+   */
+  public record Filter(
+      @Nullable String period,
+      @Nullable String series,
+      @Nullable State state,
+      @Nullable LocalDate from,
+      @Nullable LocalDate to) {
+
+    /** Selects every document. */
+    public static final Filter ALL = new Filter(null, null, null, null, null);
+  }
+
+  /**
+   * An ID with its owner and state. Text that doesn't apply is empty.
+   *
+   * @param value the sequence value; empty for other kinds of ID
+   * @param ref the caller's name for the document
+   * @param transaction the transaction that numbered the document
+   * @param issued when the ID was assigned, in replicated time
+   * @param by the principal that requested the ID
+   */
+  public record Document(
+      String id,
+      OptionalLong value,
+      String ref,
+      String transaction,
+      String series,
+      String period,
+      DocumentDate date,
+      State state,
+      Instant issued,
+      String by) {}
+
+  /**
+   * One page of documents.
+   *
+   * @param nextPageToken empty on the last page
+   */
+  public record Page(List<Document> documents, Optional<String> nextPageToken) {}
 }

@@ -3,8 +3,7 @@ package io.tidemark.node.document;
 import io.tidemark.core.registry.Document;
 import io.tidemark.core.registry.Position;
 import io.tidemark.core.registry.Register;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.Documents.Filter;
+import io.tidemark.node.document.DocumentService.Filter;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +20,7 @@ final class PageCollector implements Register.Visitor {
   private final Filter filter;
   private final int limit;
   private final PageToken start;
-  private final List<Documents.Document> found = new ArrayList<>();
+  private final List<DocumentService.Document> found = new ArrayList<>();
   private int scanned;
   private Optional<PageToken> next = Optional.empty();
 
@@ -62,7 +61,7 @@ final class PageCollector implements Register.Visitor {
         && (filter.to() == null || !day.isAfter(filter.to()));
   }
 
-  Documents.Page page() {
-    return new Documents.Page(List.copyOf(found), next.map(PageToken::text));
+  DocumentService.Page page() {
+    return new DocumentService.Page(List.copyOf(found), next.map(PageToken::text));
   }
 }

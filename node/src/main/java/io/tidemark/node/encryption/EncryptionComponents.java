@@ -4,14 +4,11 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.Proposer;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.KeyReporter;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
-import io.tidemark.node.service.Encryption;
 import io.tidemark.replica.KeyStatus;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -67,15 +64,9 @@ public final class EncryptionComponents {
    *
    * @param reserveBytes returns the disk reserve for the size of a disk
    */
-  public Encryption service(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      Peers peers,
-      LongUnaryOperator reserveBytes) {
-    return new EncryptionService(
-        commands, state, quorumRead, leaderTracker, peers, keys, reserveBytes);
+  public EncryptionService service(
+      ClientCommands commands, ClusterState state, Peers peers, LongUnaryOperator reserveBytes) {
+    return new EncryptionService(commands, state, peers, keys, reserveBytes);
   }
 
   /** Starts following key changes. Call it once the node has caught up. */

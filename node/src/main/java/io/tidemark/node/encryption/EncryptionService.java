@@ -5,28 +5,32 @@ import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.peer.Peers;
-import io.tidemark.node.service.Encryption;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Collects the members' encryption states, and changes a key once all of them can follow. */
-final class EncryptionService implements Encryption {
+/**
+ * Collects the members' encryption states, and changes a key once all of them can follow. A change
+ * returns once it is committed; the members then replace their files.
+ */
+public final class EncryptionService {
 
   private static final Logger LOG = LoggerFactory.getLogger(EncryptionService.class);
 
@@ -36,9 +40,7 @@ final class EncryptionService implements Encryption {
   private static final long RELOAD_MILLIS_MAX = 15_000;
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final Peers peers;
   private final MasterKeys keys;
   private final LongUnaryOperator reserveBytes;
@@ -49,86 +51,79 @@ final class EncryptionService implements Encryption {
    */
   EncryptionService(
       ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
+      ClusterState state,
       Peers peers,
       MasterKeys keys,
       LongUnaryOperator reserveBytes) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.peers = peers;
     this.keys = keys;
     this.reserveBytes = reserveBytes;
   }
 
-  @Override
-  public Result<Status> status(RequestContext context) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return unconfirmed == null ? Result.of(survey(false)) : Result.failure(unconfirmed);
+  /** Returns the cluster's key, and how far each member's files use it. */
+  public Status status() {
+    state.catchUp();
+    return survey(false);
   }
 
-  @Override
-  public Result<Status> enable(RequestContext context) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      return Result.failure(unconfirmed);
+  /** Encrypts the cluster under this node's primary master key, unless it is encrypted already. */
+  public Status enable(RequestContext context) {
+    state.requireFeatureLevel(
+        FeatureLevel.REGISTRY,
+        level ->
+            "encryption needs feature level %d, but the cluster is at %d; see: tidemark upgrade status"
+                .formatted(FeatureLevel.REGISTRY, level));
+    if (state.read(view -> EncryptionRecord.of(view) != null)) {
+      return survey(false);
     }
-    if (record() != null) {
-      return Result.of(survey(false));
+    try {
+      return change(context, null, KeyKind.DATA);
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.PRECONDITION_FAILED)) {
+        throw e;
+      }
+      return status(); // A concurrent request had the same effect.
     }
-    Result<Status> result = change(context, null, KeyKind.DATA);
-    // A concurrent request has the same effect.
-    return result instanceof Result.Failure<Status>(Problem problem)
-            && problem.code() == Problem.Code.PRECONDITION_FAILED
-        ? status(context)
-        : result;
   }
 
-  @Override
-  public Result<Status> rotate(RequestContext context, KeyKind kind, @Nullable String replaces) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      return Result.failure(unconfirmed);
-    }
+  /**
+   * Replaces the master key with the members' primary one, or the data key with a random one.
+   *
+   * @param replaces if given, the request fails unless this is the id of the current key of that
+   *     kind, so that a retry can't rotate twice
+   */
+  public Status rotate(RequestContext context, KeyKind kind, @Nullable String replaces) {
+    state.catchUp();
     EncryptionRecord before = record();
     if (before == null) {
-      return refused(
+      throw ProblemException.refused(
           Problem.Code.ENCRYPTION_CONFLICT,
           "the cluster is not encrypted; run: tidemark encryption enable");
     }
     String currentId = kind.idIn(before.key());
     if (replaces != null && !replaces.equals(currentId)) {
-      return refused(
+      throw ProblemException.refused(
           Problem.Code.PRECONDITION_FAILED,
           "the %s key is %s, not %s; if this is a retry, the rotation has happened"
               .formatted(kind.name().toLowerCase(Locale.ROOT), currentId, replaces));
     }
-    Result<Status> result = change(context, before, kind);
-    if (replaces == null
-        && result instanceof Result.Failure<Status>(Problem problem)
-        && problem.effect() == Problem.Effect.UNKNOWN) {
-      return Result.failure(
-          Problem.unknown(
-              problem.code(),
-              problem.detail() + "; the key may have been rotated, so check the status first",
-              false));
+    try {
+      return change(context, before, kind);
+    } catch (ProblemException e) {
+      if (replaces != null || !e.mayHaveTakenEffect()) {
+        throw e;
+      }
+      throw ProblemException.unknown(
+          e.problem().code(),
+          e.problem().detail() + "; the key may have been rotated, so check the status first",
+          false);
     }
-    return result;
   }
 
   /** Proposes a new key, if every member can follow. */
-  private Result<Status> change(
-      RequestContext context, @Nullable EncryptionRecord before, KeyKind kind) {
-    int level = state.read(view -> view.cluster().featureLevel());
-    if (level < FeatureLevel.REGISTRY) {
-      return refused(
-          Problem.Code.UNKNOWN_FEATURE,
-          "encryption needs feature level %d, but the cluster is at %d; see: tidemark upgrade status"
-              .formatted(FeatureLevel.REGISTRY, level));
-    }
+  private Status change(RequestContext context, @Nullable EncryptionRecord before, KeyKind kind) {
     KeyChangeCheck check = new KeyChangeCheck(survey(true));
     MasterKey master = masterFor(before, kind);
     if (master != null) {
@@ -138,12 +133,9 @@ final class EncryptionService implements Encryption {
         case DATA -> check.requireRoom(reserveBytes);
       }
     }
-    Problem refusal = check.refusal();
-    if (refusal != null) {
-      return Result.failure(refusal);
-    }
+    check.requireNoObstacles();
     if (master == null) {
-      return refused(
+      throw ProblemException.refused(
           Problem.Code.MEMBER_UNFIT, "this node lacks the master key, so add it to its keys");
     }
     if (before == null) {
@@ -153,7 +145,7 @@ final class EncryptionService implements Encryption {
       return propose(context, before.generation(), DataKey.generate(master));
     }
     if (master.id().equals(before.key().masterKeyId())) {
-      return refused(
+      throw ProblemException.refused(
           Problem.Code.ENCRYPTION_CONFLICT,
           ("master key %s is current already; to replace it, put a new key first in every node's"
                   + " key file or command output, keep this one below it, and rotate again")
@@ -169,19 +161,15 @@ final class EncryptionService implements Encryption {
         : keys.all().stream().findFirst().orElse(null);
   }
 
-  private Result<Status> propose(RequestContext context, long replacedGeneration, DataKey key) {
+  private Status propose(RequestContext context, long replacedGeneration, DataKey key) {
     WrappedKey wrapped = key.wrapped();
     LOG.info(
         "changing to data key {} under master key {}, as requested",
         wrapped.dataKeyId(),
         wrapped.masterKeyId());
-    return commands.untilDecided(
-        context,
-        new EncryptionCommand.ChangeKey(replacedGeneration, wrapped),
-        (outcome, _) ->
-            outcome instanceof EncryptionOutcome.KeyChanged
-                ? new Status(wrapped, members(false))
-                : null);
+    var command = new EncryptionCommand.ChangeKey(replacedGeneration, wrapped);
+    commands.untilDecided(context, command, EncryptionOutcome.KeyChanged.class);
+    return new Status(wrapped, members(false));
   }
 
   /** Reads the key last, so that a change in the meantime can't make a former state look done. */
@@ -203,10 +191,89 @@ final class EncryptionService implements Encryption {
   }
 
   private @Nullable EncryptionRecord record() {
-    return state.read(view -> Optional.ofNullable(EncryptionRecord.of(view))).orElse(null);
+    return state.readLocal(view -> Optional.ofNullable(EncryptionRecord.of(view))).orElse(null);
   }
 
-  private static Result<Status> refused(Problem.Code code, String detail) {
-    return Result.failure(Problem.refused(code, detail));
+  /** The two keys of a cluster. */
+  public enum KeyKind {
+    MASTER,
+    DATA;
+
+    /** Returns the id of the key of this kind. */
+    public String idIn(WrappedKey key) {
+      return this == MASTER ? key.masterKeyId() : key.dataKeyId();
+    }
+  }
+
+  /**
+   * One member's state.
+   *
+   * @param report null if it did not respond
+   */
+  public record MemberKeys(NodeName name, @Nullable KeyReport report) {}
+
+  /**
+   * The state of the cluster.
+   *
+   * @param key the committed key; null if the cluster is not encrypted
+   * @param members voters, listeners, and a node that is being added
+   */
+  public record Status(@Nullable WrappedKey key, List<MemberKeys> members) {
+
+    public Status {
+      members = List.copyOf(members);
+    }
+
+    /** Returns what a member has yet to do for the committed key; empty if nothing. */
+    public String pending(KeyReport report) {
+      return Objects.equals(key, report.current()) ? report.pending() : "applying the key change";
+    }
+
+    /** Returns whether every member is known to have all its files under the committed key. */
+    public boolean isComplete() {
+      return key != null
+          && members.stream()
+              .allMatch(member -> member.report() != null && pending(member.report()).isEmpty());
+    }
+
+    /** Returns whether the cluster is not encrypted, or a member reports unencrypted files. */
+    public boolean hasClearData() {
+      return key == null || reports().anyMatch(KeyReport::clearData);
+    }
+
+    /** Returns the ids of the committed master key and of those that reachable members need. */
+    public List<String> masterKeysInUse() {
+      return Stream.concat(
+              Stream.ofNullable(key), reports().flatMap(report -> report.inUse().stream()))
+          .map(WrappedKey::masterKeyId)
+          .distinct()
+          .sorted()
+          .toList();
+    }
+
+    /**
+     * Returns the ids of the master keys that members have but no member's files need. A primary
+     * key is never among them, because it is the target of the next rotation.
+     */
+    public List<String> destroyableMasterKeys() {
+      if (!isComplete()) {
+        return List.of();
+      }
+      List<String> kept =
+          Stream.concat(
+                  masterKeysInUse().stream(),
+                  reports().flatMap(report -> report.masterKeys().stream().limit(1)))
+              .toList();
+      return reports()
+          .flatMap(report -> report.masterKeys().stream())
+          .filter(id -> !kept.contains(id))
+          .distinct()
+          .sorted()
+          .toList();
+    }
+
+    private Stream<KeyReport> reports() {
+      return members.stream().flatMap(member -> Stream.ofNullable(member.report()));
+    }
   }
 }

@@ -1,16 +1,16 @@
 package io.tidemark.node.encryption;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.encryption.EncryptionService.MemberKeys;
+import io.tidemark.node.encryption.EncryptionService.Status;
 import io.tidemark.node.peer.KeyReport;
-import io.tidemark.node.service.Encryption.MemberKeys;
-import io.tidemark.node.service.Encryption.Status;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.LongUnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the members that could not follow a key change. One that lacks a master key would halt, and
@@ -89,15 +89,15 @@ final class KeyChangeCheck {
         });
   }
 
-  /** Returns a problem that names every obstacle, or null if there is none. */
-  @Nullable Problem refusal() {
+  /** Refuses the change if there are obstacles, and names them all. */
+  void requireNoObstacles() {
     if (obstacles.isEmpty()) {
-      return null;
+      return;
     }
     String detail = "nothing was changed: " + String.join("; ", obstacles);
-    return unreachable
-        ? Problem.unavailable(Problem.Code.MEMBER_NOT_READY, detail)
-        : Problem.refused(Problem.Code.MEMBER_UNFIT, detail);
+    throw unreachable
+        ? ProblemException.unavailable(Problem.Code.MEMBER_NOT_READY, detail)
+        : ProblemException.refused(Problem.Code.MEMBER_UNFIT, detail);
   }
 
   private void forEachWithKeys(BiConsumer<NodeName, KeyReport> check) {

@@ -4,9 +4,8 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -47,10 +46,10 @@ public final class BackupRecorder implements BackupService.Listener {
     }
     EventCommand command =
         decrypted ? new EventCommand.RecordPlaintextBackup() : new EventCommand.RecordBackup();
-    Result<Outcome> result =
-        commands.proposeWithoutRetry(context, command, (outcome, position) -> outcome);
-    if (result instanceof Result.Failure<Outcome>(Problem problem)) {
-      LOG.warn("could not record the backup in the event log: {}", problem.detail());
+    try {
+      commands.proposeWithoutRetry(context, command, Outcome.class);
+    } catch (ProblemException e) {
+      LOG.warn("could not record the backup in the event log: {}", e.problem().detail());
     }
   }
 

@@ -4,7 +4,6 @@ import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.EventText;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
-import io.tidemark.node.service.Events;
 import java.util.Objects;
 
 /**
@@ -30,8 +29,8 @@ public final class EventLines {
   }
 
   /** Converts a stored event. */
-  public static Events.Event event(EventRecord event) {
-    return new Events.Event(value(event, "id"), event.line());
+  public static EventService.Event event(EventRecord event) {
+    return new EventService.Event(value(event, "id"), event.line());
   }
 
   /** Returns the number of the first event at or after a time, or else that of the next event. */

@@ -5,9 +5,6 @@ import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.EventScope;
-import io.tidemark.node.service.Events;
 import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +33,7 @@ public final class EventSelection {
    * @param scanned how many events were examined
    * @param more whether the time span has events beyond {@code last}
    */
-  public record Scan(List<Events.Event> events, long last, long scanned, boolean more) {}
+  public record Scan(List<EventService.Event> events, long last, long scanned, boolean more) {}
 
   public EventSelection(View view, Caller caller, EventFilter filter) {
     this.view = view;
@@ -97,7 +94,7 @@ public final class EventSelection {
   /** Reads the events from a number on, oldest first. */
   Scan forwards(long from, int limit, long scannedMax) {
     long start = Math.max(from, first);
-    List<Events.Event> events = new ArrayList<>();
+    List<EventService.Event> events = new ArrayList<>();
     long[] next = {start};
     if (start < end) {
       view.table(EventRecord.TABLE)
@@ -118,7 +115,7 @@ public final class EventSelection {
   public Scan backwards(long before, int limit, long scannedMax) {
     long start = Math.min(before, end);
     long lowest = Math.max(first, start - scannedMax);
-    List<Events.Event> events = new ArrayList<>();
+    List<EventService.Event> events = new ArrayList<>();
     long last = start;
     while (last > lowest && events.size() < limit) {
       for (EventRecord event : between(Math.max(lowest, last - CHUNK), last).reversed()) {

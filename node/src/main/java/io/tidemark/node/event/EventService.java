@@ -8,33 +8,41 @@ import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Events.Checkpoint;
-import io.tidemark.node.service.Events.Missing;
-import io.tidemark.node.service.Transactions.Page;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.TransactionService.Page;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/** Serves the events that this node has applied. */
-public final class EventService implements Events {
+/**
+ * Serves the audit log as this node has applied it. {@link EventScope} decides which tenants'
+ * events a caller reads.
+ */
+public final class EventService {
+
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 5_000;
+
+  /** The most events that one request examines, if it has a filter or reads the newest first. */
+  public static final int SCANNED_MAX = 20_000;
+
+  /** The longest wait for an event. */
+  public static final Duration WAIT_MAX = Duration.ofSeconds(60);
+
+  /** A value for {@code after} that skips all existing events. */
+  public static final String LATEST = "latest";
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final CheckpointSigning signing;
   private final LongSupplier nanos;
 
@@ -44,16 +52,9 @@ public final class EventService implements Events {
    * @param nanos monotonic clock
    */
   public EventService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      CheckpointSigning signing,
-      LongSupplier nanos) {
+      ClientCommands commands, ClusterState state, CheckpointSigning signing, LongSupplier nanos) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.signing = signing;
     this.nanos = nanos;
   }
@@ -63,29 +64,31 @@ public final class EventService implements Events {
   public interface CheckpointSigning {
 
     /** Returns a JWS of the checkpoint's fields. */
-    Result<String> sign(String event, String hash, Instant time);
+    String sign(String event, String hash, Instant time);
   }
 
   /** The position to read from and, if it is not the requested one, why. */
   private record Position(long next, Optional<Missing> missing) {}
 
-  @Override
-  public Result<Page> after(
+  /**
+   * Returns the events after a given one, oldest first.
+   *
+   * @param after the id of the last event that the caller has; empty to start at the oldest
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param wait how long to wait if there is no event yet, at most {@link #WAIT_MAX}
+   */
+  public Page after(
       RequestContext context,
       Optional<String> after,
       EventFilter filter,
       int limit,
       Duration wait) {
     if (isMalformed(after)) {
-      return notAnId(after.get());
+      throw notAnId(after.get());
     }
-    Position position = state.read(view -> position(view, after));
+    Position position = state.readLocal(view -> position(view, after));
     if (position.missing().isPresent()) {
       // This node may just be behind the one that served the event.
-      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-      if (readFailure != null) {
-        return Result.failure(readFailure);
-      }
       position = state.read(view -> position(view, after));
     }
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
@@ -96,7 +99,7 @@ public final class EventService implements Events {
       long from = next;
       long scannedMax = budget;
       EventSelection.Scan scan =
-          state.read(
+          state.readLocal(
               view ->
                   new EventSelection(view, context.caller(), filter)
                       .forwards(from, limit, scannedMax));
@@ -107,46 +110,47 @@ public final class EventService implements Events {
           || position.missing().isPresent()
           || nanos.getAsLong() - end >= 0
           || Thread.currentThread().isInterrupted()) {
-        return Result.of(page(position.missing(), scan));
+        return page(position.missing(), scan);
       }
       LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
-  @Override
-  public Result<Page> before(
+  /**
+   * Returns the events before a given one, newest first.
+   *
+   * @param before the previous page's {@link Page#last}; empty to start at the newest
+   * @param limit 1 to {@link #PAGE_MAX}
+   */
+  public Page before(
       RequestContext context, Optional<String> before, EventFilter filter, int limit) {
     if (isMalformed(before)) {
-      return notAnId(before.get());
+      throw notAnId(before.get());
     }
     Optional<String> id = before.filter(text -> !text.equals(LATEST));
     if (id.isPresent() && !isInHistory(id.get())) {
       // This node may just be behind the one that served the event.
-      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-      if (readFailure != null) {
-        return Result.failure(readFailure);
-      }
+      state.catchUp();
       if (!isInHistory(id.get())) {
-        return Result.failure(
-            Problem.refused(
-                Problem.Code.EVENT_NOT_FOUND,
-                "this cluster has no event '%s'; list the events again from the newest"
-                    .formatted(id.get())));
+        throw ProblemException.refused(
+            Problem.Code.EVENT_NOT_FOUND,
+            "this cluster has no event '%s'; list the events again from the newest"
+                .formatted(id.get()));
       }
     }
     long number = id.map(EventService::numberOf).orElse(Long.MAX_VALUE);
     EventSelection.Scan scan =
-        state.read(
+        state.readLocal(
             view ->
                 new EventSelection(view, context.caller(), filter)
                     .backwards(number, limit, SCANNED_MAX));
-    return Result.of(page(Optional.empty(), scan));
+    return page(Optional.empty(), scan);
   }
 
   /** Returns whether an event is stored, or older than all that are. */
   private boolean isInHistory(String id) {
     long number = numberOf(id);
-    return state.read(
+    return state.readLocal(
         view -> {
           EventHead head = EventHead.of(view);
           return number < head.first() || (number < head.next() && idOf(view, number).equals(id));
@@ -155,83 +159,74 @@ public final class EventService implements Events {
 
   private Page page(Optional<Missing> missing, EventSelection.Scan scan) {
     return new Page(
-        missing, scan.events(), state.read(view -> idOf(view, scan.last())), scan.more());
+        missing, scan.events(), state.readLocal(view -> idOf(view, scan.last())), scan.more());
   }
 
   private static boolean isMalformed(Optional<String> position) {
     return position.filter(id -> !id.equals(LATEST) && numberOf(id) < 0).isPresent();
   }
 
-  private static Result<Page> notAnId(String text) {
-    return Result.failure(
-        Problem.refused(
-            Problem.Code.PAGE_TOKEN_INVALID,
-            "'%s' is not an event id; use the id of the last event that you received"
-                .formatted(text)));
+  private static ProblemException notAnId(String text) {
+    return ProblemException.refused(
+        Problem.Code.PAGE_TOKEN_INVALID,
+        "'%s' is not an event id; use the id of the last event that you received".formatted(text));
   }
 
-  @Override
-  public Result<Checkpoint> checkpoint(RequestContext context, Optional<String> event) {
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
-    }
+  /**
+   * Signs a checkpoint that covers all events up to the given one.
+   *
+   * @param event the event's id; empty for the newest
+   */
+  public Checkpoint checkpoint(Optional<String> event) {
+    state.catchUp();
     long number =
         event.isPresent()
             ? Math.max(0, numberOf(event.get()))
-            : state.read(EventHead::of).next() - 1;
+            : state.readLocal(EventHead::of).next() - 1;
     Optional<EventRecord> found =
         state
-            .read(view -> Optional.ofNullable(view.table(EventRecord.TABLE).get(number)))
+            .findLocal(EventRecord.TABLE, number)
             .filter(row -> event.isEmpty() || idOf(row).equals(event.get()));
-    return found.isEmpty()
-        ? Result.failure(
-            Problem.refused(
-                Problem.Code.EVENT_NOT_FOUND,
-                event.isEmpty()
-                    ? "nothing was changed in this cluster yet"
-                    : "event '%s' does not exist, or is no longer retained".formatted(event.get())))
-        : signed(found.get());
+    if (found.isEmpty()) {
+      throw ProblemException.refused(
+          Problem.Code.EVENT_NOT_FOUND,
+          event.isEmpty()
+              ? "nothing was changed in this cluster yet"
+              : "event '%s' does not exist, or is no longer retained".formatted(event.get()));
+    }
+    return signed(found.get());
   }
 
-  private Result<Checkpoint> signed(EventRecord event) {
+  private Checkpoint signed(EventRecord event) {
     String id = idOf(event);
     String hash = EventChain.hash(event.line());
     Instant time = Instant.ofEpochMilli(event.timeMillis());
-    return switch (signing.sign(id, hash, time)) {
-      case Result.Failure<String>(Problem problem) -> Result.failure(problem);
-      case Result.Success<String>(String signature) ->
-          Result.of(new Checkpoint(id, hash, time, signature));
-    };
+    return new Checkpoint(id, hash, time, signing.sign(id, hash, time));
   }
 
-  @Override
-  public Result<String> person(RequestContext context, String name) {
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
-    }
+  /**
+   * Resolves a {@code person:...} pseudonym used in events.
+   *
+   * @return the principal, as it appears in a node's log
+   */
+  public String person(String name) {
     return state
         .read(
             view ->
                 PersonRecord.isName(name)
                     ? Optional.ofNullable(view.table(PersonRecord.TABLE).get(name))
                     : Optional.<PersonRecord>empty())
-        .map(person -> Result.of(person.principal()))
-        .orElseGet(
+        .map(PersonRecord::principal)
+        .orElseThrow(
             () ->
-                Result.failure(
-                    Problem.refused(
-                        Problem.Code.PERSON_NOT_FOUND,
-                        "no principal is known as '%s'".formatted(name))));
+                ProblemException.refused(
+                    Problem.Code.PERSON_NOT_FOUND,
+                    "no principal is known as '%s'".formatted(name)));
   }
 
-  @Override
-  public Result<Boolean> erase(RequestContext context, String name) {
-    return commands.untilDecided(
-        context,
-        new EventCommand.ErasePerson(name),
-        (outcome, position) -> outcome instanceof EventOutcome.Recorded ? true : null);
+  /** Permanently erases the principal behind a pseudonym. */
+  public void erase(RequestContext context, String name) {
+    commands.untilDecided(context, new EventCommand.ErasePerson(name), EventOutcome.Recorded.class);
   }
 
   private static Position position(View view, Optional<String> after) {
@@ -289,4 +284,38 @@ public final class EventService implements Events {
     String number = id.substring(id.lastIndexOf('-') + 1);
     return id.matches("[0-9a-f-]{36}-[0-9]{1,18}") ? Long.parseLong(number) : -1;
   }
+
+  /**
+   * A page of events.
+   *
+   * @param missing why they don't directly follow the requested event; empty if they do
+   * @param last the position to continue from, even if the caller could read none of the events
+   * @param more whether events beyond {@code last} remain to be examined
+   */
+  public record Page(Optional<Missing> missing, List<Event> events, String last, boolean more) {}
+
+  /**
+   * An event.
+   *
+   * @param line ASCII JSON, identical on every read
+   */
+  public record Event(String id, String line) {}
+
+  /**
+   * Why the events after the requested one are unavailable.
+   *
+   * @param sort {@code lost} if the events in between are no longer retained; {@code forked} if
+   *     this cluster never had the event, because it was restored from a backup
+   * @param common for a fork, the last event that both histories share; empty if unknown
+   */
+  public record Missing(String sort, String after, Optional<String> common) {}
+
+  /**
+   * A node's signed statement about the event hash chain.
+   *
+   * @param event the id of the last event covered
+   * @param hash the SHA-256 of that event's line
+   * @param signature a JWS that contains the other fields
+   */
+  public record Checkpoint(String event, String hash, Instant time, String signature) {}
 }

@@ -15,91 +15,72 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.DiskGuard;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
-import io.tidemark.node.service.Imports;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Reads imported IDs with a namespace's templates, and proposes or checks the import. */
-public final class ImportService implements Imports {
+public final class ImportService {
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final TenantShares shares;
   private final DiskGuard disk;
   private final SequencePrinting printing;
 
   public ImportService(
       ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
+      ClusterState state,
       TenantShares shares,
       DiskGuard disk,
       SequencePrinting printing) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.shares = shares;
     this.disk = disk;
     this.printing = printing;
   }
 
-  @Override
-  public Result<Imported> importDocuments(
+  /**
+   * Imports all rows or none. A refusal names faulty rows with fields such as {@code
+   * documents[3].id}.
+   *
+   * @param dryRun whether to only check the rows
+   */
+  public Imported importDocuments(
       RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      return Result.failure(unconfirmed);
-    }
-    if (state.read(view -> view.cluster().featureLevel() < FeatureLevel.REGISTRY)) {
-      return refused(
-          Problem.Code.UNKNOWN_FEATURE,
-          "importing needs feature level %d; upgrade every member and finish the upgrade first"
-              .formatted(FeatureLevel.REGISTRY));
-    }
-    NamespaceKey key = new NamespaceKey(context.tenant(), name);
+    state.requireFeatureLevel(
+        FeatureLevel.REGISTRY,
+        _ ->
+            "importing needs feature level %d; upgrade every member and finish the upgrade first"
+                .formatted(FeatureLevel.REGISTRY));
     NamespaceRecord namespace =
-        state
-            .read(view -> Optional.ofNullable(view.table(NamespaceRecord.TABLE).get(key)))
-            .orElse(null);
-    if (namespace == null || namespace.deleted()) {
-      return Result.failure(IssuingService.unknown(context.tenant(), name));
-    }
+        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
     Outcome.Rejected refusal = ImportCheck.refusal(namespace);
     if (refusal != null) {
-      return Result.failure(Problem.of(refusal));
+      throw ProblemException.of(refusal);
     }
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    PeriodCalendar calendar = PeriodCalendar.of(rule).orElse(null);
-    return calendar == null
-        ? Result.failure(PeriodCalendar.unknownZone(name, rule))
-        : importRows(
-            context, namespace, new RowReader(namespace, calendar, printing), rows, dryRun);
+    PeriodCalendar calendar = PeriodCalendar.require(name, rule);
+    return importRows(
+        context, namespace, new RowReader(namespace, calendar, printing), rows, dryRun);
   }
 
-  private Result<Imported> importRows(
+  private Imported importRows(
       RequestContext context,
       NamespaceRecord namespace,
       RowReader reader,
@@ -121,33 +102,32 @@ public final class ImportService implements Imports {
       }
     }
     if (!faults.isEmpty()) {
-      return refused(Problem.Code.ID_INVALID, faults);
+      throw refused(Problem.Code.ID_INVALID, faults);
     }
     Optional<String> foreign =
-        state.read(view -> foreignTransaction(view, context, namespace, rows));
+        state.readLocal(view -> foreignTransaction(view, context, namespace, rows));
     if (foreign.isPresent()) {
-      return refused(
+      throw ProblemException.refused(
           Problem.Code.NOT_ALLOWED,
           "importing would end transaction %s, which was open in the backup; use a key that may issue in all of its namespaces"
               .formatted(foreign.get()));
     }
-    Problem noRoom = lackOfRoom(namespace, rows);
-    if (dryRun || noRoom != null) {
-      Result<Imported> checked = check(namespace, parsed, places);
+    try {
+      requireRoom(namespace, rows);
+    } catch (ProblemException noRoom) {
       // Without room, documents that are already recorded can still be confirmed.
-      return noRoom != null
-              && checked instanceof Result.Success<Imported>(Imported result)
-              && result.imported() > 0
-          ? Result.failure(noRoom)
-          : checked;
+      Imported checked = check(namespace, parsed, places);
+      if (checked.imported() > 0) {
+        throw noRoom;
+      }
+      return checked;
     }
-    return commands.untilDecided(
-        context,
-        new RegistryCommand.Import(namespace.name(), namespace.generation(), parsed),
-        (outcome, _) ->
-            outcome instanceof RegistryOutcome.Imported(int imported, _)
-                ? new Imported(imported, places)
-                : null);
+    if (dryRun) {
+      return check(namespace, parsed, places);
+    }
+    var command = new RegistryCommand.Import(namespace.name(), namespace.generation(), parsed);
+    var committed = commands.untilDecided(context, command, RegistryOutcome.Imported.class);
+    return new Imported(committed.outcome().imported(), places);
   }
 
   /**
@@ -174,20 +154,20 @@ public final class ImportService implements Imports {
         .findFirst();
   }
 
-  private Result<Imported> check(
-      NamespaceRecord namespace, List<ImportRow> rows, List<Place> places) {
-    ImportCheck.Findings findings = state.read(view -> ImportCheck.faults(view, namespace, rows));
+  private Imported check(NamespaceRecord namespace, List<ImportRow> rows, List<Place> places) {
+    ImportCheck.Findings findings =
+        state.readLocal(view -> ImportCheck.faults(view, namespace, rows));
     List<FieldFault> faults =
         findings.faults().isEmpty() ? contradictions(rows, places) : findings.faults();
     if (!faults.isEmpty()) {
-      return refused(Problem.Code.IMPORT_CONFLICT, faults);
+      throw refused(Problem.Code.IMPORT_CONFLICT, faults);
     }
     List<ImportRow> distinct = rows.stream().distinct().toList();
     int unchanged =
         distinct.size() == rows.size()
             ? findings.unchanged()
-            : state.read(view -> ImportCheck.faults(view, namespace, distinct)).unchanged();
-    return Result.of(new Imported(distinct.size() - unchanged, places));
+            : state.readLocal(view -> ImportCheck.faults(view, namespace, distinct)).unchanged();
+    return new Imported(distinct.size() - unchanged, places);
   }
 
   /** Finds the rows that differ from an earlier one with the same number or ref. */
@@ -213,32 +193,43 @@ public final class ImportService implements Imports {
     return faults;
   }
 
-  /** Returns why the tenant can't add documents, or null if it can. */
-  private @Nullable Problem lackOfRoom(NamespaceRecord namespace, List<Row> rows) {
-    Problem diskFull = disk.refusal();
-    if (diskFull != null) {
-      return diskFull;
-    }
+  private void requireRoom(NamespaceRecord namespace, List<Row> rows) {
+    disk.requireRoom();
     boolean usedUp =
         shares.isUsedUp(TenantShares.REFS, namespace.tenant())
             || (rows.stream().anyMatch(row -> !row.transaction().isEmpty())
                 && shares.isUsedUp(TenantShares.TRANSACTIONS, namespace.tenant()));
-    return usedUp
-        ? Problem.refused(
-            Problem.Code.LIMIT_REACHED,
-            "tenant %s has used up its share of the cluster's capacity for documents; %s"
-                .formatted(namespace.tenant(), shares.advice()))
-        : null;
+    if (usedUp) {
+      throw ProblemException.refused(
+          Problem.Code.LIMIT_REACHED,
+          "tenant %s has used up its share of the cluster's capacity for documents; %s"
+              .formatted(namespace.tenant(), shares.advice()));
+    }
   }
 
-  private static Result<Imported> refused(Problem.Code code, String detail) {
-    return Result.failure(Problem.refused(code, detail));
-  }
-
-  private static Result<Imported> refused(Problem.Code code, List<FieldFault> faults) {
+  private static ProblemException refused(Problem.Code code, List<FieldFault> faults) {
     FieldFault first = faults.getFirst();
-    return Result.failure(
-        Problem.refused(
-            code, "nothing was imported: %s %s".formatted(first.field(), first.detail()), faults));
+    return ProblemException.refused(
+        code, "nothing was imported: %s %s".formatted(first.field(), first.detail()), faults);
   }
+
+  /** A document. A text that is not given is empty. */
+  public record Row(
+      String id, String ref, String date, ImportRow.State state, String transaction) {}
+
+  /**
+   * The number that a row's ID stands for.
+   *
+   * @param id as the template prints it
+   * @param line distinguishes the counters of a namespace
+   */
+  public record Place(String id, String line, long value) {}
+
+  /**
+   * The result of an import.
+   *
+   * @param imported the number of rows that were not recorded before
+   * @param places one for each row, in the same order
+   */
+  public record Imported(int imported, List<Place> places) {}
 }

@@ -10,7 +10,6 @@ import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.Imports;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import io.tidemark.template.PrintedId;
@@ -52,7 +51,7 @@ final class RowReader {
    *
    * @param epoch the epoch that the ID prints, or else the cluster's
    */
-  record Reading(Imports.Place place, ForeignValue value, long epoch) {}
+  record Reading(ImportService.Place place, ForeignValue value, long epoch) {}
 
   RowReader(NamespaceRecord namespace, PeriodCalendar calendar, SequencePrinting printing) {
     this.rule = namespace.sequenceAt(namespace.templateVersion());
@@ -69,11 +68,11 @@ final class RowReader {
     }
   }
 
-  Reading read(Imports.Row row) throws InvalidRowException {
+  Reading read(ImportService.Row row) throws InvalidRowException {
     return versions.isEmpty() ? readNumber(row) : read(match(row.id()), row.date());
   }
 
-  private Reading readNumber(Imports.Row row) throws InvalidRowException {
+  private Reading readNumber(ImportService.Row row) throws InvalidRowException {
     Set<String> numbers = spellings(row.id(), RowReader::decimal);
     if (numbers.size() != 1) {
       throw unmatched(numbers, "is not a whole number, which the namespace's IDs are");
@@ -83,7 +82,7 @@ final class RowReader {
     String date = row.date().isEmpty() ? "" : parseDate(row.date(), false).toString();
     PeriodSpan span = PeriodSpan.ENDLESS;
     return new Reading(
-        new Imports.Place(id, "", value),
+        new ImportService.Place(id, "", value),
         new ForeignValue(span.label(), span.proposed(), value, new DocumentDetails("", date)),
         epoch);
   }
@@ -104,7 +103,8 @@ final class RowReader {
     DocumentDetails details =
         new DocumentDetails(series, dateOf(match, date), match.version().number());
     return new Reading(
-        new Imports.Place(match.id(), rule.hasSeriesLines() ? series + "/" + label : label, value),
+        new ImportService.Place(
+            match.id(), rule.hasSeriesLines() ? series + "/" + label : label, value),
         new ForeignValue(span.label(), span.proposed(), value, details),
         printed.epoch().orElse(epoch));
   }

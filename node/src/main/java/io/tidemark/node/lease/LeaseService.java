@@ -1,5 +1,6 @@
 package io.tidemark.node.lease;
 
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
@@ -13,18 +14,14 @@ import io.tidemark.core.value.ClockReadings;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.process.VoterClocks;
-import io.tidemark.node.service.Leases;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LongSummaryStatistics;
@@ -38,7 +35,10 @@ import org.jspecify.annotations.Nullable;
  * Manages leases through the replicated log. A lease is shown as free only once replicated time has
  * passed its expiry, so a request to acquire it then succeeds on any node.
  */
-public final class LeaseService implements Leases {
+public final class LeaseService {
+
+  /** The longest that a call waits for a lease to change. */
+  public static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -49,9 +49,7 @@ public final class LeaseService implements Leases {
   private static final int RETRY_AFTER_SECONDS = 30;
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final VoterClocks clocks;
   private final LongSupplier nanos;
   private final TenantShares shares;
@@ -63,80 +61,73 @@ public final class LeaseService implements Leases {
    */
   public LeaseService(
       ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
+      ClusterState state,
       TenantShares shares,
       VoterClocks clocks,
       LongSupplier nanos) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.clocks = clocks;
     this.nanos = nanos;
     this.shares = shares;
   }
 
-  @Override
-  public Result<Held> acquire(
-      RequestContext context, NamespaceName lease, String holder, Duration life) {
+  /** Acquires a free lease, or renews it for its current holder. */
+  public Held acquire(RequestContext context, NamespaceName lease, String holder, Duration life) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
     if (!shares.hasRoom(TenantShares.LEASES, key)) {
-      return Result.failure(
+      throw new ProblemException(
           Problem.limited(
               "tenant %s has used up its share of the cluster's capacity for leases; release some, or let them expire"
                   .formatted(context.tenant()),
               RETRY_AFTER_SECONDS));
     }
-    if (state.read(view -> isAboutToExpire(view, key, holder))) {
+    if (state.readLocal(view -> isAboutToExpire(view, key, holder))) {
       clocks.refresh().join();
     }
-    return commands.untilDecided(
-        context,
-        new LeaseCommand.Acquire(lease, holder, life.toMillis()),
-        (outcome, position) ->
-            outcome instanceof LeaseOutcome.Leased(LeaseRecord held, boolean renewed, long left)
-                ? new Held(held.holder(), held.token(), Duration.ofMillis(left), renewed)
-                : null);
+    var command = new LeaseCommand.Acquire(lease, holder, life.toMillis());
+    var leased = commands.untilDecided(context, command, LeaseOutcome.Leased.class).outcome();
+    LeaseRecord held = leased.lease();
+    return new Held(
+        held.holder(), held.token(), Duration.ofMillis(leased.leftMillis()), leased.renewed());
   }
 
-  @Override
-  public Result<Boolean> release(RequestContext context, NamespaceName lease, long token) {
-    return commands.untilDecided(
-        context,
-        new LeaseCommand.Release(lease, token),
-        (outcome, position) ->
-            outcome instanceof LeaseOutcome.Released(boolean wasHeld) ? wasHeld : null);
+  /** Releases a lease if the token still holds it. */
+  public boolean release(RequestContext context, NamespaceName lease, long token) {
+    var command = new LeaseCommand.Release(lease, token);
+    return commands.untilDecided(context, command, LeaseOutcome.Released.class).outcome().wasHeld();
   }
 
-  @Override
-  public Result<Optional<Held>> holder(RequestContext context, NamespaceName lease) {
+  /** Returns the holder of a lease, or empty if it is free. */
+  public Optional<Held> holder(RequestContext context, NamespaceName lease) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
-    Problem failure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (failure == null && state.read(view -> held(view, key) != null)) {
+    if (state.read(view -> held(view, key) != null)) {
       clocks.refresh().join();
-      failure = state.read(view -> isOverdue(view, key)) ? advanceTime() : null;
+      if (state.readLocal(view -> isOverdue(view, key))) {
+        advanceTime();
+      }
     }
-    return failure == null
-        ? Result.of(state.read(view -> shown(view, key)))
-        : Result.failure(failure);
+    return state.readLocal(view -> shown(view, key));
   }
 
-  @Override
-  public Result<Optional<Held>> watch(
+  /**
+   * Waits until a lease is free or has another holder, and returns the holder.
+   *
+   * @param token the token of the holder that the caller knows
+   * @param wait the maximum wait, capped at {@link #WAIT_MAX}
+   */
+  public Optional<Held> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     while (true) {
-      Result<Optional<Held>> result = holder(context, lease);
+      Optional<Held> held = holder(context, lease);
       long now = nanos.getAsLong();
-      if (!(result instanceof Result.Success<Optional<Held>>(Optional<Held> held))
-          || held.isEmpty()
+      if (held.isEmpty()
           || held.get().token() != token
           || now - end >= 0
           || Thread.currentThread().isInterrupted()) {
-        return result;
+        return held;
       }
       parkWhileHeld(key, token, now + Math.min(end - now, held.get().left().toNanos()));
     }
@@ -147,17 +138,19 @@ public final class LeaseService implements Leases {
       LockSupport.parkNanos(Math.min(POLL_NANOS, untilNanos - nanos.getAsLong()));
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
-        && state.read(view -> shown(view, key)).filter(h -> h.token() == token).isPresent());
+        && state.readLocal(view -> shown(view, key)).filter(h -> h.token() == token).isPresent());
   }
 
-  /** Puts the clocks into the log and waits until this node has applied them; null on success. */
-  private @Nullable Problem advanceTime() {
-    Result<Boolean> reported =
-        commands.untilDecided(
-            RequestContext.ofNode(), new IncarnationCommand.ReportClock(), (_, _) -> true);
-    return reported instanceof Result.Failure<Boolean>(Problem problem)
-        ? Problem.unavailable(problem.code(), problem.detail())
-        : quorumRead.confirm(leaderTracker.deadlineNanos());
+  /** Puts the clocks into the log and waits until this node has applied them. */
+  private void advanceTime() {
+    try {
+      commands.untilDecided(
+          RequestContext.ofNode(), new IncarnationCommand.ReportClock(), Outcome.class);
+    } catch (ProblemException e) {
+      // The request is a read, so it has had no effect even if the report has.
+      throw ProblemException.unavailable(e.problem().code(), e.problem().detail());
+    }
+    state.catchUp();
   }
 
   /** Returns the lease, or null if it is absent or has expired in replicated time. */
@@ -205,56 +198,56 @@ public final class LeaseService implements Leases {
     return Optional.of(new Held(lease.holder(), lease.token(), Duration.ofMillis(remaining), true));
   }
 
-  @Override
-  public Result<WorkerNumber> claimNumber(
+  /**
+   * Acquires a worker number for a generator outside the cluster, or renews it for the same holder.
+   *
+   * @param holder identifies one run of a generator
+   * @param bits the width of a worker number
+   * @param workers the numbers that the generator accepts; null for all
+   */
+  public WorkerNumber claimNumber(
       RequestContext context,
       NamespaceName pool,
       String holder,
       int bits,
       Duration life,
       @Nullable WorkerRange workers) {
-    if (workers != null
-        && state.read(view -> view.cluster().featureLevel()) < FeatureLevel.REGISTRY) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.UNKNOWN_FEATURE,
-              "workers needs feature level %d; upgrade every member and finish the upgrade first"
-                  .formatted(FeatureLevel.REGISTRY)));
+    if (workers != null && state.featureLevel() < FeatureLevel.REGISTRY) {
+      throw ProblemException.refused(
+          Problem.Code.UNKNOWN_FEATURE,
+          "workers needs feature level %d; upgrade every member and finish the upgrade first"
+              .formatted(FeatureLevel.REGISTRY));
     }
     WorkerRange range = WorkerRange.orAll(workers, bits);
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);
     if (exceedsShare(key, holder, range)) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.LIMIT_REACHED,
-              "tenant %s has used up its share of the cluster's capacity for worker pools or their numbers; share a pool among more generators"
-                  .formatted(context.tenant())));
+      throw ProblemException.refused(
+          Problem.Code.LIMIT_REACHED,
+          "tenant %s has used up its share of the cluster's capacity for worker pools or their numbers; share a pool among more generators"
+              .formatted(context.tenant()));
     }
-    if (state.read(view -> needsEndedWindow(view, key, holder, bits, range))) {
+    if (state.readLocal(view -> needsEndedWindow(view, key, holder, bits, range))) {
       clocks.refresh().join();
     }
-    Result<WorkerNumber> result =
-        commands.untilDecided(
-            context,
-            new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis(), workers),
-            (outcome, position) ->
-                outcome
-                        instanceof
-                        LeaseOutcome.NumberClaimed(int number, TimeWindow window, long token)
-                    ? new WorkerNumber(
-                        number,
-                        Instant.ofEpochMilli(window.startMillis()),
-                        Instant.ofEpochMilli(window.endMillis()),
-                        token)
-                    : null);
-    if (result instanceof Result.Failure<WorkerNumber>(Problem problem)
-        && problem.code() == Problem.Code.WORKERS_EXHAUSTED) {
-      int seconds = state.read(view -> secondsUntilFree(view, key, range));
-      return Result.failure(
+    var command = new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis(), workers);
+    try {
+      var claimed =
+          commands.untilDecided(context, command, LeaseOutcome.NumberClaimed.class).outcome();
+      return new WorkerNumber(
+          claimed.number(),
+          Instant.ofEpochMilli(claimed.window().startMillis()),
+          Instant.ofEpochMilli(claimed.window().endMillis()),
+          claimed.token());
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.WORKERS_EXHAUSTED)) {
+        throw e;
+      }
+      Problem problem = e.problem();
+      int seconds = state.readLocal(view -> secondsUntilFree(view, key, range));
+      throw new ProblemException(
           new Problem(
               problem.code(), problem.detail(), problem.effect(), true, seconds, problem.faults()));
     }
-    return result;
   }
 
   /** Returns the time until the first window of a full pool ends, unless its holder renews it. */
@@ -292,7 +285,8 @@ public final class LeaseService implements Leases {
   private boolean exceedsShare(NamespaceKey pool, String holder, WorkerRange range) {
     return !shares.hasRoom(TenantShares.POOLS, pool)
         || (shares.isUsedUp(TenantShares.POOL_NUMBERS, pool.tenant())
-            && state.read(view -> !isFull(view, pool, range) && !hasNumber(view, pool, holder)));
+            && state.readLocal(
+                view -> !isFull(view, pool, range) && !hasNumber(view, pool, holder)));
   }
 
   /**
@@ -317,4 +311,21 @@ public final class LeaseService implements Leases {
             });
     return found[0];
   }
+
+  /**
+   * A lease that is held.
+   *
+   * @param token the fencing token, larger than those of all previous holders
+   * @param left the remaining time, as estimated by this node
+   * @param renewed whether the holder already had the lease before the call
+   */
+  public record Held(String holder, long token, Duration left, boolean renewed) {}
+
+  /**
+   * A worker number that is valid only for timestamps in the given interval.
+   *
+   * @param notBefore the start, inclusive
+   * @param notAfter the end, exclusive
+   */
+  public record WorkerNumber(int worker, Instant notBefore, Instant notAfter, long token) {}
 }

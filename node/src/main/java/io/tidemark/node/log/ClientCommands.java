@@ -13,16 +13,16 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes commands on behalf of clients and converts the outcomes to results. Blocks; thread-safe.
+ * Proposes commands on behalf of clients and returns their outcomes. A command that is rejected or
+ * stays undecided throws a {@link ProblemException}. Blocks; thread-safe.
  *
  * <p>An entry that throws when it is applied halts every node. So all but the frequent commands are
  * first tried on this node's state, and a bug fails only its own request.
@@ -65,62 +65,48 @@ public final class ClientCommands {
     this.trial = trial;
   }
 
-  /**
-   * Extracts a result from the outcome of a successful command.
-   *
-   * @param <T> the result type
-   */
-  @FunctionalInterface
-  public interface OutcomeMapper<T> {
-    /**
-     * Converts the outcome.
-     *
-     * @param position the command's position in the log
-     * @return null if the outcome does not belong to this kind of command
-     */
-    @Nullable T of(Outcome outcome, LogPosition position);
+  /** The outcome of a successful command, and its position in the log. */
+  public record Committed<O extends Outcome>(O outcome, LogPosition position) {}
+
+  /** Returns whether this process is registered, so that it can propose. */
+  public boolean isReady() {
+    return !proposer.incarnation().equals(IncarnationNumber.NONE);
   }
 
-  /** Returns why this process can't propose yet, or null if it can. */
-  public @Nullable Problem unready() {
-    return proposer.incarnation().equals(IncarnationNumber.NONE)
-        ? Problem.unavailable(Problem.Code.NOT_READY, "the node is starting")
-        : null;
+  /** Refuses the request unless this process can propose. */
+  public void requireReady() {
+    if (!isReady()) {
+      throw ProblemException.unavailable(Problem.Code.NOT_READY, "the node is starting");
+    }
   }
 
   /** Proposes a command without retrying. */
-  public <T> Result<T> proposeWithoutRetry(
-      RequestContext context, Command command, OutcomeMapper<T> mapper) {
-    return execute(context, command, mapper, () -> proposer.propose(command, context).join());
+  public <O extends Outcome> Committed<O> proposeWithoutRetry(
+      RequestContext context, Command command, Class<O> expected) {
+    return execute(context, command, expected, () -> proposer.propose(command, context).join());
   }
 
   /**
    * Retries a command until it is decided or the change timeout expires. Every attempt has the same
    * nonce, so the state machine recognizes a change that it has already made.
    */
-  public <T> Result<T> untilDecided(
-      RequestContext context, Command command, OutcomeMapper<T> mapper) {
-    return execute(context, command, mapper, () -> decided(context, command, true));
+  public <O extends Outcome> Committed<O> untilDecided(
+      RequestContext context, Command command, Class<O> expected) {
+    return execute(context, command, expected, () -> decided(context, command, true));
   }
 
   /**
    * Retries a command only until it may have taken effect, or the change timeout expires. For a
    * command that must not be applied twice, because the repeat would undo intervening changes.
    */
-  public <T> Result<T> untilProposed(
-      RequestContext context, Command command, OutcomeMapper<T> mapper) {
-    return execute(context, command, mapper, () -> decided(context, command, false));
+  public <O extends Outcome> Committed<O> untilProposed(
+      RequestContext context, Command command, Class<O> expected) {
+    return execute(context, command, expected, () -> decided(context, command, false));
   }
 
-  private <T> Result<T> execute(
-      RequestContext context,
-      Command command,
-      OutcomeMapper<T> mapper,
-      Supplier<Proposal> proposing) {
-    Problem unready = unready();
-    if (unready != null) {
-      return Result.failure(unready);
-    }
+  private <O extends Outcome> Committed<O> execute(
+      RequestContext context, Command command, Class<O> expected, Supplier<Proposal> proposing) {
+    requireReady();
     if (!isFrequent(command)) {
       tryLocally(context, command);
     }
@@ -130,20 +116,18 @@ public final class ClientCommands {
                 "no leader is known; a majority of the members must be reachable")
             : proposing.get();
     return switch (proposal) {
-      case Proposal.Decided(_, Outcome.Rejected rejected, _) ->
-          Result.failure(Problem.of(rejected));
+      case Proposal.Decided(_, Outcome.Rejected rejected, _) -> throw ProblemException.of(rejected);
       case Proposal.Decided(LogPosition position, Outcome outcome, _) -> {
-        T value = mapper.of(outcome, position);
-        if (value == null) {
+        if (!expected.isInstance(outcome)) {
           throw new IllegalStateException(
               "%s had the unexpected outcome %s".formatted(command, outcome));
         }
-        yield Result.of(value);
+        yield new Committed<>(expected.cast(outcome), position);
       }
       case Proposal.Refused(String detail) ->
-          Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, detail));
+          throw ProblemException.unavailable(Problem.Code.NO_QUORUM, detail);
       case Proposal.Unknown(String detail) ->
-          Result.failure(Problem.unknown(Problem.Code.NO_QUORUM, detail, true));
+          throw ProblemException.unknown(Problem.Code.NO_QUORUM, detail, true);
     };
   }
 

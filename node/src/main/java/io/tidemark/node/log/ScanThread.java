@@ -2,7 +2,7 @@ package io.tidemark.node.log;
 
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a node's long, CPU-bound reads one at a time, on a platform thread. Virtual threads aren't
@@ -59,11 +58,8 @@ public final class ScanThread implements AutoCloseable {
    * Runs a request's scan and waits for its result. Fails if too many are waiting, or if the scan
    * can't begin in time. A scan that has begun runs to its end, so it must limit its own work.
    */
-  public <T> Result<T> run(Caller caller, Supplier<T> scan) {
-    Problem full = admit(caller);
-    if (full != null) {
-      return Result.failure(full);
-    }
+  public <T> T run(Caller caller, Supplier<T> scan) {
+    admit(caller);
     try {
       return runInTurn(scan, waitMax);
     } finally {
@@ -72,22 +68,21 @@ public final class ScanThread implements AutoCloseable {
   }
 
   /** Like {@link #run}, for the node's own scans, which requests can't crowd out. */
-  public <T> Result<T> runOwn(Supplier<T> scan) {
+  public <T> T runOwn(Supplier<T> scan) {
     return runInTurn(scan, OWN_WAIT_MAX);
   }
 
-  private synchronized @Nullable Problem admit(Caller caller) {
+  private synchronized void admit(Caller caller) {
     if (count(other -> other.principal().equals(caller.principal())) >= PER_PRINCIPAL_MAX) {
-      return overloaded("this caller already has %d searches".formatted(PER_PRINCIPAL_MAX));
+      throw overloaded("this caller already has %d searches".formatted(PER_PRINCIPAL_MAX));
     }
     if (count(other -> other.tenant().equals(caller.tenant())) >= PER_TENANT_MAX) {
-      return overloaded("this tenant already has %d searches".formatted(PER_TENANT_MAX));
+      throw overloaded("this tenant already has %d searches".formatted(PER_TENANT_MAX));
     }
     if (admitted.size() >= SCANS_MAX) {
-      return overloaded("there are already %d searches".formatted(SCANS_MAX));
+      throw overloaded("there are already %d searches".formatted(SCANS_MAX));
     }
     admitted.add(caller);
-    return null;
   }
 
   private long count(Predicate<Caller> which) {
@@ -98,20 +93,19 @@ public final class ScanThread implements AutoCloseable {
     admitted.remove(caller);
   }
 
-  private <T> Result<T> runInTurn(Supplier<T> scan, Duration wait) {
+  private <T> T runInTurn(Supplier<T> scan, Duration wait) {
     try {
       if (!turn.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS)) {
-        return Result.failure(
-            overloaded("the search waited %d ms for others".formatted(wait.toMillis())));
+        throw overloaded("the search waited %d ms for others".formatted(wait.toMillis()));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Result.failure(STOPPING);
+      throw new ProblemException(STOPPING);
     }
     try {
-      return Result.of(CompletableFuture.supplyAsync(scan, thread).join());
+      return CompletableFuture.supplyAsync(scan, thread).join();
     } catch (RejectedExecutionException e) {
-      return Result.failure(STOPPING);
+      throw new ProblemException(STOPPING);
     } catch (CompletionException e) {
       throw e.getCause() instanceof RuntimeException cause ? cause : e;
     } finally {
@@ -119,8 +113,8 @@ public final class ScanThread implements AutoCloseable {
     }
   }
 
-  private static Problem overloaded(String cause) {
-    return Problem.unavailable(
+  private static ProblemException overloaded(String cause) {
+    return ProblemException.unavailable(
         Problem.Code.OVERLOADED, cause + " on this node; try again later, or on another node");
   }
 

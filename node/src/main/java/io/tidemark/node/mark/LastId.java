@@ -7,8 +7,8 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
 import java.time.format.DateTimeFormatter;
@@ -32,16 +32,14 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
   /**
    * Reads an ID as printed, or as a spreadsheet or a person may have changed it.
    *
-   * @throws RefusedException if the text does not identify exactly one value
+   * @throws ProblemException if the text does not identify exactly one value
    */
   static LastId parse(NamespaceRecord namespace, String text) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
-      throw new RefusedException(
-          Problem.refused(
-              Problem.Code.WRONG_KIND,
-              "%s is not a sequence, so its IDs have no order to continue"
-                  .formatted(namespace.name())));
+      throw ProblemException.refused(
+          Problem.Code.WRONG_KIND,
+          "%s is not a sequence, so its IDs have no order to continue".formatted(namespace.name()));
     }
     Template template = rule.compiled();
     if (template == null) {
@@ -64,10 +62,7 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
     if (printed.check() == PrintedId.Check.INVALID) {
       throw invalid(text, "has a wrong check digit; look for a typing error");
     }
-    PeriodCalendar calendar =
-        PeriodCalendar.of(rule)
-            .orElseThrow(
-                () -> new RefusedException(PeriodCalendar.unknownZone(namespace.name(), rule)));
+    PeriodCalendar calendar = PeriodCalendar.require(namespace.name(), rule);
     DateTimeFormatter format =
         template.printsDocumentHour() ? HOUR : DateTimeFormatter.ISO_LOCAL_DATE;
     DocumentDetails details =
@@ -90,15 +85,14 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
   }
 
   /** Returns the line as it is once the mark is set. */
-  Marks.LineEnd lineEnd() {
+  MarkService.LineEnd lineEnd() {
     return LineEnds.of(series, span.label(), id, mark);
   }
 
-  static RefusedException invalid(String text, String why) {
+  static ProblemException invalid(String text, String why) {
     String detail = "'%s' %s".formatted(text, why);
-    return new RefusedException(
-        Problem.refused(
-            Problem.Code.RULE_INVALID, detail, List.of(new FieldFault("after", detail))));
+    return ProblemException.refused(
+        Problem.Code.RULE_INVALID, detail, List.of(new FieldFault("after", detail)));
   }
 
   private static String spelling(Template template, String text) {

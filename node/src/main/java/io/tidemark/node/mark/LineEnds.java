@@ -14,8 +14,8 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,8 +47,9 @@ final class LineEnds {
     }
   }
 
-  static Marks.LineEnd of(String series, PeriodLabel label, @Nullable String lastId, long mark) {
-    return new Marks.LineEnd(
+  static MarkService.LineEnd of(
+      String series, PeriodLabel label, @Nullable String lastId, long mark) {
+    return new MarkService.LineEnd(
         series.isEmpty() ? null : series,
         label.equals(PeriodLabel.NONE) ? null : label.value(),
         lastId,
@@ -56,24 +57,20 @@ final class LineEnds {
   }
 
   /** Returns one page of the lines of a held namespace. */
-  Marks.Hold page(View view, NamespaceRecord namespace, int limit, Optional<String> pageToken) {
+  MarkService.Hold page(
+      View view, NamespaceRecord namespace, int limit, Optional<String> pageToken) {
     Matcher token = TOKEN.matcher(pageToken.orElse(""));
     boolean continues = token.matches();
     if (pageToken.isPresent() && !continues) {
-      throw new RefusedException(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "'%s' is not a page token of this API; take next_page_token of the page before"
-                  .formatted(pageToken.get())));
+      throw ProblemException.invalidPageToken(pageToken.get());
     }
     String order = orderOf(view, namespace);
     if (continues && !token.group(3).equals(order)) {
       // The same position in another order would skip lines.
-      throw new RefusedException(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "the order of the lines has changed since the previous page, because the data is"
-                  + " being encrypted with a new key; list them again from the first page"));
+      throw ProblemException.refused(
+          Problem.Code.PAGE_TOKEN_INVALID,
+          "the order of the lines has changed since the previous page, because the data is"
+              + " being encrypted with a new key; list them again from the first page");
     }
     RequestHash lastHash = continues ? new RequestHash(token.group(1)) : null;
     PeriodLabel lastLabel = continues ? new PeriodLabel(token.group(2)) : null;
@@ -92,7 +89,7 @@ final class LineEnds {
       }
     }
     List<Line> found = lines.found();
-    return new Marks.Hold(
+    return new MarkService.Hold(
         true,
         found.stream()
             .limit(limit)

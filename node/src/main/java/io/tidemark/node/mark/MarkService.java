@@ -18,24 +18,19 @@ import io.tidemark.core.registry.RegistryOutcome;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.peer.Peers;
-import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import java.time.InstantSource;
@@ -44,58 +39,74 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Moves high-water marks through the replicated log. */
-public final class MarkService implements Marks {
+/** Moves the high-water marks of sequences, and ends the holds of a restore. */
+public final class MarkService {
+
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 1_000;
+
+  /** How many IDs a request to resume may name. */
+  public static final int RESUME_IDS_MAX = RegistryCommand.Resume.MARKS_MAX;
 
   /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
 
   private final ClientCommands commands;
   private final Peers peers;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final InstantSource wall;
   private final LineEnds ends;
 
   public MarkService(
       ClientCommands commands,
       Peers peers,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
+      ClusterState state,
       InstantSource wall,
       SequencePrinting printing) {
     this.commands = commands;
     this.peers = peers;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.wall = wall;
     this.ends = new LineEnds(printing);
   }
 
-  @Override
-  public Result<Raised> raise(
+  /**
+   * Raises a high-water mark.
+   *
+   * @param key the idempotency key; null if there is none
+   */
+  public Raised raise(
       RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
-    return afterRead(
-        () -> {
-          Command command = state.read(view -> raising(view, context.tenant(), name, raise));
-          return move(
-              context, key == null ? command : idempotent(context, key, name, raise, command));
-        });
+    commands.requireReady();
+    if (!isPlain(raise)) {
+      requireRegistry("a raise with a reason or a series");
+    }
+    Command command = state.read(view -> raising(view, context.tenant(), name, raise));
+    if (key == null) {
+      var raised = move(context, command, LineOutcome.HighWaterMarkRaised.class);
+      return new Raised(raised.from(), raised.to(), false);
+    }
+    var executed =
+        move(
+            context,
+            idempotent(context, key, name, raise, command),
+            IdempotentOutcome.Executed.class);
+    var raised = (LineOutcome.HighWaterMarkRaised) executed.stored().outcome();
+    return new Raised(raised.from(), raised.to(), executed.replayed());
+  }
+
+  private static boolean isPlain(Raise raise) {
+    return raise.series().isEmpty() && raise.reason().isEmpty();
   }
 
   private Command raising(View view, TenantId tenant, NamespaceName name, Raise raise) {
-    if (raise.series().isEmpty() && raise.reason().isEmpty()) {
-      PeriodSpan span = spanOf(find(view, tenant, name), name, raise.period());
+    if (isPlain(raise)) {
+      PeriodSpan span = spanOf(StoredNamespaces.find(view, tenant, name), name, raise.period());
       return new LineCommand.RaiseHighWaterMark(name, span.label(), raise.to(), span.proposed());
     }
-    requireRegistry(view, "a raise with a reason or a series");
-    NamespaceRecord namespace = live(view, tenant, name);
+    NamespaceRecord namespace = StoredNamespaces.require(view, tenant, name);
     PeriodSpan span = spanOf(namespace, name, raise.period());
     return new LineCommand.SkipValues(
         name,
@@ -126,11 +137,10 @@ public final class MarkService implements Marks {
                       rule.recurrence()
                           .periodOf(LocalDate.ofEpochDay(wall.millis() / 86_400_000), 0)
                           .label());
-      throw new RefusedException(
-          Problem.refused(
-              Problem.Code.RULE_INVALID,
-              "the mark of %s can't be raised: period %s".formatted(name, detail),
-              List.of(new FieldFault("period", detail))));
+      throw ProblemException.refused(
+          Problem.Code.RULE_INVALID,
+          "the mark of %s can't be raised: period %s".formatted(name, detail),
+          List.of(new FieldFault("period", detail)));
     }
     return calendar.get().spanOf(parsed.get());
   }
@@ -154,59 +164,35 @@ public final class MarkService implements Marks {
         command);
   }
 
-  private Result<Raised> move(RequestContext context, Command command) {
-    return commands.untilDecided(
-        context,
-        command,
-        (outcome, position) -> {
-          boolean replayed =
-              outcome instanceof IdempotentOutcome.Executed executed && executed.replayed();
-          Outcome done =
-              outcome instanceof IdempotentOutcome.Executed executed
-                  ? executed.stored().outcome()
-                  : outcome;
-          return done instanceof LineOutcome.HighWaterMarkRaised(long from, long to)
-              ? inForce(position, new Raised(from, to, replayed))
-              : null;
-        });
-  }
-
-  @Override
-  public Result<Moved> continueAfter(
-      RequestContext context, NamespaceName name, String id, String reason) {
-    return afterRead(
-        () -> {
-          NamespaceRecord namespace =
-              state.read(
-                  view -> {
-                    requireRegistry(view, "continuing after an ID");
-                    return live(view, context.tenant(), name);
-                  });
-          LastId last = LastId.parse(namespace, id);
-          if (state.read(view -> wouldBeForgotten(view, namespace, last))) {
-            throw LastId.invalid(
-                id,
-                "is before the rule's start, which feature level 6 can't record; remove start from"
-                    + " the rule and try again, or finish the upgrade");
-          }
-          Command command =
-              new LineCommand.SkipValues(
-                  name,
-                  namespace.generation(),
-                  last.series(),
-                  last.span().label(),
-                  last.span().proposed(),
-                  last.mark(),
-                  GapRecord.Cause.EXTERNAL,
-                  reason);
-          return commands.untilDecided(
-              context,
-              command,
-              (outcome, position) ->
-                  outcome instanceof LineOutcome.HighWaterMarkRaised raised
-                      ? inForce(position, new Moved(raised.from(), last.lineEnd()))
-                      : null);
-        });
+  /**
+   * Continues one line after the last ID that another system issued. Repeatable.
+   *
+   * @param reason shown in the gap report; may be empty
+   */
+  public Moved continueAfter(RequestContext context, NamespaceName name, String id, String reason) {
+    commands.requireReady();
+    requireRegistry("continuing after an ID");
+    NamespaceRecord namespace =
+        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+    LastId last = LastId.parse(namespace, id);
+    if (state.readLocal(view -> wouldBeForgotten(view, namespace, last))) {
+      throw LastId.invalid(
+          id,
+          "is before the rule's start, which feature level 6 can't record; remove start from"
+              + " the rule and try again, or finish the upgrade");
+    }
+    Command command =
+        new LineCommand.SkipValues(
+            name,
+            namespace.generation(),
+            last.series(),
+            last.span().label(),
+            last.span().proposed(),
+            last.mark(),
+            GapRecord.Cause.EXTERNAL,
+            reason);
+    return new Moved(
+        move(context, command, LineOutcome.HighWaterMarkRaised.class).from(), last.lineEnd());
   }
 
   /** Returns whether the cluster would acknowledge the ID, and leave {@code start} changeable. */
@@ -216,59 +202,53 @@ public final class MarkService implements Marks {
         && last.mark() <= namespace.sequenceAt(namespace.templateVersion()).start();
   }
 
-  @Override
-  public Result<Hold> hold(
+  /**
+   * Returns whether a namespace is held, and where its lines end.
+   *
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Hold#nextPageToken}
+   */
+  public Hold hold(
       RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
-    return afterRead(
-        () ->
-            Result.of(
-                state.read(
-                    view -> {
-                      NamespaceRecord namespace = live(view, context.tenant(), name);
-                      return RestoreHistory.isHeld(view, namespace)
-                          ? ends.page(view, namespace, Math.clamp(limit, 1, PAGE_MAX), pageToken)
-                          : new Hold(false, List.of(), Optional.empty());
-                    })));
+    commands.requireReady();
+    return state.read(
+        view -> {
+          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
+          return RestoreHistory.isHeld(view, namespace)
+              ? ends.page(view, namespace, Math.clamp(limit, 1, PAGE_MAX), pageToken)
+              : new Hold(false, List.of(), Optional.empty());
+        });
   }
 
-  @Override
-  public Result<List<LineEnd>> resume(
+  /**
+   * Ends a hold.
+   *
+   * @param after the last IDs that were handed out, at most one per line. Other lines continue at
+   *     their marks
+   * @param dryRun whether to only check the request
+   * @return the lines of those IDs
+   */
+  public List<LineEnd> resume(
       RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
-    return afterRead(
-        () -> {
-          NamespaceRecord namespace =
-              state.read(
-                  view -> {
-                    requireRegistry(view, "resuming a namespace");
-                    return live(view, context.tenant(), name);
-                  });
-          List<LastId> lasts = after.stream().map(id -> LastId.parse(namespace, id)).toList();
-          List<LineEnd> lines = state.read(view -> checked(view, namespace, lasts));
-          if (dryRun) {
-            return Result.of(lines);
-          }
-          Command command =
-              new RegistryCommand.Resume(
-                  name,
-                  namespace.generation(),
-                  lasts.stream().map(last -> last.value(namespace)).toList());
-          Result<Boolean> wasHeld =
-              commands.untilDecided(
-                  context,
-                  command,
-                  (outcome, position) ->
-                      outcome instanceof RegistryOutcome.Resumed resumed
-                          ? inForce(position, resumed.wasHeld())
-                          : null);
-          return switch (wasHeld) {
-            case Result.Failure<Boolean>(Problem problem) -> Result.failure(problem);
-            case Result.Success<Boolean>(Boolean held) when held -> Result.of(lines);
-            // The command was ignored. If another request resumed it first, the marks may be too
-            // low.
-            case Result.Success<Boolean> _ ->
-                afterRead(() -> Result.of(state.read(view -> checked(view, namespace, lasts))));
-          };
-        });
+    commands.requireReady();
+    requireRegistry("resuming a namespace");
+    NamespaceRecord namespace =
+        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+    List<LastId> lasts = after.stream().map(id -> LastId.parse(namespace, id)).toList();
+    List<LineEnd> lines = state.readLocal(view -> checked(view, namespace, lasts));
+    if (dryRun) {
+      return lines;
+    }
+    Command command =
+        new RegistryCommand.Resume(
+            name,
+            namespace.generation(),
+            lasts.stream().map(last -> last.value(namespace)).toList());
+    if (move(context, command, RegistryOutcome.Resumed.class).wasHeld()) {
+      return lines;
+    }
+    // The command was ignored. If another request resumed it first, the marks may be too low.
+    return state.read(view -> checked(view, namespace, lasts));
   }
 
   /** Returns the lines of the IDs, unless the IDs contradict each other or the register. */
@@ -284,14 +264,13 @@ public final class MarkService implements Marks {
       LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
       long mark = line == null ? 0 : line.highWaterMark();
       if (held ? mark > last.mark() : mark < last.mark()) {
-        throw new RefusedException(
-            Problem.refused(
-                Problem.Code.MARK_NOT_RAISED,
-                held
-                    ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
-                        .formatted(last.id(), mark)
-                    : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
-                        .formatted(namespace.name(), last.id(), namespace.name())));
+        throw ProblemException.refused(
+            Problem.Code.MARK_NOT_RAISED,
+            held
+                ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
+                    .formatted(last.id(), mark)
+                : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
+                    .formatted(namespace.name(), last.id(), namespace.name()));
       }
       String invalid =
           held
@@ -304,44 +283,68 @@ public final class MarkService implements Marks {
     return lasts.stream().map(LastId::lineEnd).toList();
   }
 
-  /** Waits until the members have applied the change and dropped their ranges. */
-  private <T> T inForce(LogPosition position, T result) {
-    peers.applied(position, IN_FORCE_MILLIS_MAX).join();
-    return result;
+  /** Commits a change, and waits until the members have applied it and dropped their ranges. */
+  private <O extends Outcome> O move(RequestContext context, Command command, Class<O> expected) {
+    var committed = commands.untilDecided(context, command, expected);
+    peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
+    return committed.outcome();
   }
 
-  /** Handles a request once this node's state is current. */
-  private <T> Result<T> afterRead(Supplier<Result<T>> request) {
-    Problem unready = commands.unready();
-    Problem failure = unready != null ? unready : quorumRead.confirm(leaderTracker.deadlineNanos());
-    try {
-      return failure == null ? request.get() : Result.failure(failure);
-    } catch (RefusedException e) {
-      return Result.failure(e.problem());
+  private void requireRegistry(String feature) {
+    state.requireFeatureLevel(
+        FeatureLevel.REGISTRY,
+        level ->
+            "%s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
+                .formatted(feature, FeatureLevel.REGISTRY, level));
+  }
+
+  /**
+   * A request to raise a mark.
+   *
+   * @param period the label of the line; empty for a namespace that never resets
+   * @param series empty unless each series has its own counter
+   * @param reason shown in the gap report; may be empty
+   */
+  public record Raise(Optional<String> period, String series, long to, String reason) {}
+
+  /**
+   * A high-water mark that was raised.
+   *
+   * @param replayed whether the request was a replay and changed nothing
+   */
+  public record Raised(long from, long to, boolean replayed) {
+
+    /** Creates the result of a request that is not a replay. */
+    public Raised(long from, long to) {
+      this(from, to, false);
     }
   }
 
-  private static void requireRegistry(View view, String feature) {
-    int level = view.cluster().featureLevel();
-    if (level < FeatureLevel.REGISTRY) {
-      throw new RefusedException(
-          Problem.refused(
-              Problem.Code.UNKNOWN_FEATURE,
-              "%s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                  .formatted(feature, FeatureLevel.REGISTRY, level)));
-    }
-  }
+  /**
+   * Where a line ends.
+   *
+   * @param series null unless each series has its own counter
+   * @param period null for a namespace that never resets
+   * @param lastId the ID of the value before the mark; null if the mark is at the start
+   */
+  public record LineEnd(
+      @Nullable String series,
+      @Nullable String period,
+      @Nullable String lastId,
+      long highWaterMark) {}
 
-  private static NamespaceRecord live(View view, TenantId tenant, NamespaceName name) {
-    NamespaceRecord namespace = find(view, tenant, name);
-    if (namespace == null) {
-      throw new RefusedException(IssuingService.unknown(tenant, name));
-    }
-    return namespace;
-  }
+  /**
+   * A line whose mark was moved.
+   *
+   * @param from the previous mark
+   */
+  public record Moved(long from, LineEnd line) {}
 
-  private static @Nullable NamespaceRecord find(View view, TenantId tenant, NamespaceName name) {
-    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
-    return stored == null || stored.deleted() ? null : stored;
-  }
+  /**
+   * The state of a hold.
+   *
+   * @param lines one page of the lines; empty if the namespace is not held
+   * @param nextPageToken empty on the last page
+   */
+  public record Hold(boolean held, List<LineEnd> lines, Optional<String> nextPageToken) {}
 }

@@ -15,38 +15,38 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.ScanThread;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Namespaces.Change;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Namespaces.Preview;
-import io.tidemark.node.service.Transactions.Page;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.TransactionService.Page;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Changes and reads ID rules through the replicated log. */
-public final class NamespaceService implements Namespaces {
+public final class NamespaceService {
+
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 1_000;
+
+  /** How many IDs a preview shows. */
+  public static final int PREVIEW_IDS = 10;
 
   /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
@@ -56,23 +56,19 @@ public final class NamespaceService implements Namespaces {
 
   private final ClientCommands commands;
   private final Peers peers;
-  private final StateReader state;
+  private final ClusterState state;
   private final ScanThread scans;
   private final NodeLimits limits;
   private final InstantSource wall;
-  private final LeaderTracker leaderTracker;
-  private final QuorumRead quorumRead;
   private final SequenceForecast outlook;
   private final ConditionalChanges changes;
 
   public NamespaceService(
       ClientCommands commands,
-      ReplicatedLog log,
       Peers peers,
-      StateReader state,
+      ClusterState state,
       ScanThread scans,
       NodeLimits limits,
-      LeaderTracker leaderTracker,
       InstantSource wall,
       SequencePrinting printing) {
     this.commands = commands;
@@ -81,48 +77,42 @@ public final class NamespaceService implements Namespaces {
     this.scans = scans;
     this.limits = limits;
     this.wall = wall;
-    this.leaderTracker = leaderTracker;
-    this.quorumRead = new QuorumRead(log, leaderTracker);
     this.outlook = new SequenceForecast(printing, wall);
-    this.changes = new ConditionalChanges(state, this::readBeforeChange);
+    this.changes = new ConditionalChanges(state);
   }
 
-  @Override
-  public Result<Change> put(
+  /**
+   * Creates or changes a namespace.
+   *
+   * @param neverIssued whether the caller asserts that the cluster from which this one was restored
+   *     never issued IDs under this name, so that a sequence can begin at its start value
+   */
+  public Change put(
       RequestContext context,
       NamespaceName name,
       NamespaceRule rule,
       Precondition precondition,
       boolean neverIssued) {
-    Problem unknown = SequenceForecast.refusal(name, rule);
-    if (unknown == null) {
-      unknown = tooNew(name, rule);
-    }
-    EpochFloor floor = state.read(view -> view.cluster().floor());
+    SequenceForecast.requireKnownZone(name, rule);
+    requireSupported(name, rule);
+    EpochFloor floor = state.readLocal(view -> view.cluster().floor());
     // Only a restored cluster needs the flag, and older members would not understand it.
     boolean asserted = neverIssued && floor.values() > 0;
-    if (unknown == null && asserted && !floor.exact()) {
-      unknown = tooOld(name);
+    if (asserted && !floor.exact()) {
+      throw tooOld(name);
     }
-    if (unknown != null) {
-      return Result.failure(unknown);
-    }
+    commands.requireReady();
     return changes.apply(
         context,
         name,
         precondition,
-        guard ->
-            commands.untilDecided(
-                context,
-                new NamespaceCommand.PutNamespace(name, rule, guard, asserted),
-                (outcome, position) ->
-                    outcome instanceof NamespaceOutcome.NamespacePut(var namespace, boolean created)
-                        ? inForce(
-                            namespace,
-                            created,
-                            position,
-                            state.read(view -> warnings(view, context, name, rule)))
-                        : null));
+        guard -> {
+          var command = new NamespaceCommand.PutNamespace(name, rule, guard, asserted);
+          var put = commands.untilDecided(context, command, NamespaceOutcome.NamespacePut.class);
+          List<String> warnings = state.readLocal(view -> warnings(view, context, name, rule));
+          return inForce(
+              put.outcome().namespace(), put.outcome().created(), put.position(), warnings);
+        });
   }
 
   private List<String> warnings(
@@ -131,69 +121,66 @@ public final class NamespaceService implements Namespaces {
   }
 
   /** Rejects a rule above the cluster's feature level. An older member could not even decode it. */
-  private @Nullable Problem tooNew(NamespaceName name, NamespaceRule rule) {
-    int level = state.read(view -> view.cluster().featureLevel());
-    return rule.featureLevel() <= level
-        ? null
-        : Problem.refused(
-            Problem.Code.UNKNOWN_FEATURE,
-            "the rule of namespace %s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                .formatted(name, rule.featureLevel(), level));
+  private void requireSupported(NamespaceName name, NamespaceRule rule) {
+    int level = state.featureLevel();
+    if (rule.featureLevel() > level) {
+      throw ProblemException.refused(
+          Problem.Code.UNKNOWN_FEATURE,
+          "the rule of namespace %s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
+              .formatted(name, rule.featureLevel(), level));
+    }
   }
 
   /**
    * Returns the problem for a cluster restored by an older version, whose rules for starting lines
    * still apply.
    */
-  private static Problem tooOld(NamespaceName name) {
+  private static ProblemException tooOld(NamespaceName name) {
     String detail =
         "can't be honored, because an earlier version of Tidemark restored this cluster; leave it out, and widen the template of %s so that it prints larger numbers"
             .formatted(name);
-    return Problem.refused(
+    return ProblemException.refused(
         Problem.Code.RULE_INVALID,
         "never_issued " + detail,
         List.of(new FieldFault("never_issued", detail)));
   }
 
   /** If a sequence ran out early, adds the reason and a remedy to the problem. */
-  public <T> Result<T> explained(IssueRequest request, Result<T> result) {
-    return result instanceof Result.Failure<T>(Problem problem)
-            && problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
+  public Problem explained(IssueRequest request, Problem problem) {
+    return problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
             && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
-        ? Result.failure(
-            state.read(
-                view -> outlook.explained(view, live(view, request.tenant(), name), problem)))
-        : result;
+        ? state.readLocal(
+            view ->
+                outlook.explained(
+                    view, StoredNamespaces.find(view, request.tenant(), name), problem))
+        : problem;
   }
 
-  @Override
-  public Result<Change> delete(
-      RequestContext context, NamespaceName name, Precondition precondition) {
+  /** Deletes a namespace, leaving a tombstone. */
+  public Change delete(RequestContext context, NamespaceName name, Precondition precondition) {
+    commands.requireReady();
     return changes.apply(
         context,
         name,
         precondition,
-        guard ->
-            commands.untilDecided(
-                context,
-                new NamespaceCommand.DeleteNamespace(name, guard),
-                (outcome, position) ->
-                    outcome instanceof NamespaceOutcome.NamespaceDeleted(var tombstone)
-                        ? inForce(tombstone, false, position, List.of())
-                        : null));
+        guard -> {
+          var command = new NamespaceCommand.DeleteNamespace(name, guard);
+          var deleted =
+              commands.untilDecided(context, command, NamespaceOutcome.NamespaceDeleted.class);
+          return inForce(deleted.outcome().tombstone(), false, deleted.position(), List.of());
+        });
   }
 
-  @Override
-  public Result<Preview> preview(
-      RequestContext context,
-      NamespaceName name,
-      Optional<NamespaceRule> rule,
-      boolean neverIssued) {
-    return preview(context, name, rule, neverIssued, null, null);
-  }
-
-  @Override
-  public Result<Preview> preview(
+  /**
+   * Returns example IDs without reserving any: the next values of a sequence, or samples of other
+   * kinds.
+   *
+   * @param rule the rule to preview; empty for the namespace's own
+   * @param neverIssued as in {@link #put}
+   * @param series null for an example
+   * @param date null for the current date
+   */
+  public Preview preview(
       RequestContext context,
       NamespaceName name,
       Optional<NamespaceRule> rule,
@@ -201,18 +188,11 @@ public final class NamespaceService implements Namespaces {
       @Nullable String series,
       @Nullable DocumentDate date) {
     TenantId tenant = context.tenant();
-    Problem stale = ensureConsistency(Consistency.LINEARIZABLE);
-    if (stale != null) {
-      return Result.failure(stale);
-    }
     return state.read(
         view -> {
-          NamespaceRecord stored = live(view, tenant, name);
-          if (rule.isEmpty() && stored == null) {
-            return Result.failure(IssuingService.unknown(tenant, name));
-          }
+          NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
           NamespaceRule by =
-              rule.isPresent() || stored == null ? rule.orElseThrow() : stored.rule();
+              rule.orElseGet(() -> StoredNamespaces.require(view, tenant, name).rule());
           return outlook.preview(
               view,
               new SequenceForecast.PreviewRequest(
@@ -222,57 +202,37 @@ public final class NamespaceService implements Namespaces {
         });
   }
 
-  private static @Nullable NamespaceRecord live(View view, TenantId tenant, NamespaceName name) {
-    NamespaceRecord stored = view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
-    return stored == null || stored.deleted() ? null : stored;
+  /** Returns a namespace that is not deleted. */
+  public Listed get(RequestContext context, NamespaceName name, Consistency consistency) {
+    ensureConsistency(consistency);
+    return state.readLocal(
+        view -> outlook.listed(view, StoredNamespaces.require(view, context.tenant(), name)));
   }
 
-  @Override
-  public Result<Listed> get(RequestContext context, NamespaceName name, Consistency consistency) {
-    TenantId tenant = context.tenant();
-    Problem stale = ensureConsistency(consistency);
-    if (stale != null) {
-      return Result.failure(stale);
-    }
-    return state.read(
-        view -> {
-          NamespaceRecord stored =
-              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, name));
-          return stored == null || stored.deleted()
-              ? Result.failure(IssuingService.unknown(tenant, name))
-              : Result.of(outlook.listed(view, stored));
-        });
-  }
-
-  @Override
-  public Result<Page> list(
+  /**
+   * Lists the namespaces that are not deleted, ordered by name.
+   *
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
+   * @param search text that the names must contain, ignoring case; empty for all
+   */
+  public Page list(
       RequestContext context,
       int limit,
       Optional<String> pageToken,
       Consistency consistency,
       String search) {
-    Optional<NamespaceName> after = Optional.empty();
-    if (pageToken.isPresent()) {
-      if (!NamespaceName.isValid(pageToken.get())) {
-        return Result.failure(
-            Problem.refused(
-                Problem.Code.PAGE_TOKEN_INVALID,
-                "'%s' is not a page token of this API; take next_page_token of the page before"
-                    .formatted(pageToken.get())));
-      }
-      after = Optional.of(new NamespaceName(pageToken.get()));
+    if (pageToken.isPresent() && !NamespaceName.isValid(pageToken.get())) {
+      throw ProblemException.invalidPageToken(pageToken.get());
     }
-    Problem stale = ensureConsistency(consistency);
-    if (stale != null) {
-      return Result.failure(stale);
-    }
-    NamespaceName last = after.orElse(null);
+    ensureConsistency(consistency);
+    NamespaceName last = pageToken.map(NamespaceName::new).orElse(null);
     String part = search.toLowerCase(Locale.ROOT); // Names are in lower case.
     int size = Math.clamp(limit, 1, PAGE_MAX);
     LongFunction<Optional<Page>> read =
-        namesMax -> state.read(view -> page(view, context.caller(), size, last, part, namesMax));
+        namesMax ->
+            state.readLocal(view -> page(view, context.caller(), size, last, part, namesMax));
     return read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
-        .map(Result::of)
         .orElseGet(
             () -> scans.run(context.caller(), () -> read.apply(Long.MAX_VALUE).orElseThrow()));
   }
@@ -300,7 +260,8 @@ public final class NamespaceService implements Namespaces {
               if (name.value().contains(part)
                   && !name.equals(after)
                   && caller.may(Permission.READ, name)) {
-                Optional.ofNullable(live(view, tenant, name)).ifPresent(found::add);
+                Optional.ofNullable(StoredNamespaces.find(view, tenant, name))
+                    .ifPresent(found::add);
               }
               return found.size() <= limit;
             });
@@ -314,17 +275,10 @@ public final class NamespaceService implements Namespaces {
             listed, more ? Optional.of(found.get(limit - 1).name().value()) : Optional.empty()));
   }
 
-  private @Nullable Problem ensureConsistency(Consistency consistency) {
-    return switch (consistency) {
-      case LOCAL -> null;
-      case LINEARIZABLE -> quorumRead.confirm(leaderTracker.deadlineNanos());
-    };
-  }
-
-  /** Performs a linearizable read before a change; returns null, or why that failed. */
-  private @Nullable Problem readBeforeChange() {
-    Problem unready = commands.unready();
-    return unready != null ? unready : ensureConsistency(Consistency.LINEARIZABLE);
+  private void ensureConsistency(Consistency consistency) {
+    if (consistency == Consistency.LINEARIZABLE) {
+      state.catchUp();
+    }
   }
 
   private Change inForce(
@@ -339,5 +293,103 @@ public final class NamespaceService implements Namespaces {
         holding,
         wall.millis() + (holding.isEmpty() ? 0 : limits.holdMillisMax()),
         warnings);
+  }
+
+  /** How fresh a read must be. */
+  public enum Consistency {
+    /** Reflects everything committed before the read; needs a quorum. */
+    LINEARIZABLE,
+    /** Reflects what this node has applied. */
+    LOCAL
+  }
+
+  /**
+   * A namespace and the status of its line.
+   *
+   * @param highWaterMark the first value never reserved; empty for kinds without a line
+   * @param line the remaining capacity; empty for kinds without a line
+   * @param held whether a restore has put the namespace on hold
+   */
+  public record Listed(
+      NamespaceRecord namespace,
+      OptionalLong highWaterMark,
+      Optional<LineStatus> line,
+      boolean held) {
+
+    /** Creates the entry of a namespace that is not held. */
+    public Listed(
+        NamespaceRecord namespace, OptionalLong highWaterMark, Optional<LineStatus> line) {
+      this(namespace, highWaterMark, line, false);
+    }
+
+    /** Creates an entry without capacity information. */
+    public Listed(NamespaceRecord namespace, OptionalLong highWaterMark) {
+      this(namespace, highWaterMark, Optional.empty());
+    }
+  }
+
+  /**
+   * The remaining capacity of a line.
+   *
+   * @param period the label of the current period; empty if the line never resets
+   * @param left how many values can still be reserved
+   * @param all the total number of values in the line
+   * @param exhausted when the line runs out at the recent rate; empty if unknown, or if the period
+   *     ends first
+   * @param perSecond how many values were taken per second in the last minutes
+   */
+  public record LineStatus(
+      Optional<String> period, long left, long all, Optional<Instant> exhausted, double perSecond) {
+
+    /** Returns the remaining fraction of the line, from 1 to 0. */
+    public double leftShare() {
+      return (double) left / all;
+    }
+  }
+
+  /**
+   * Example IDs.
+   *
+   * @param period the period of the examples
+   * @param examples up to {@link #PREVIEW_IDS}, fewer if the line runs out
+   * @param warnings pitfalls in using or storing these IDs, each with a remedy
+   */
+  public record Preview(Optional<String> period, List<String> examples, List<String> warnings) {}
+
+  /**
+   * A page of namespaces, ordered by name.
+   *
+   * @param nextPageToken empty on the last page
+   */
+  public record Page(List<Listed> namespaces, Optional<String> nextPageToken) {}
+
+  /**
+   * A committed change, and how far it has propagated.
+   *
+   * @param created whether the namespace did not exist before
+   * @param inForceOn nodes that have applied the change and dropped older holdings
+   * @param stillHolding nodes that did not respond; their holdings expire by {@code
+   *     heldUntilMillis}
+   * @param heldUntilMillis the Unix time by which the change is in effect everywhere, even if those
+   *     nodes never respond
+   * @param warnings risks of the stored rule, each with a remedy
+   */
+  public record Change(
+      NamespaceRecord namespace,
+      boolean created,
+      List<NodeName> inForceOn,
+      List<NodeName> stillHolding,
+      long heldUntilMillis,
+      List<String> warnings) {
+
+    /** Creates a change without warnings. */
+    public Change(
+        NamespaceRecord namespace,
+        boolean created,
+        List<NodeName> inForceOn,
+        List<NodeName> stillHolding,
+        long heldUntilMillis) {
+      this(namespace, created, inForceOn, stillHolding, heldUntilMillis, List.of());
+    }
   }
 }

@@ -22,13 +22,12 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.namespace.NamespaceService.LineStatus;
+import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.NamespaceService.Preview;
 import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Namespaces.LineStatus;
-import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Namespaces.Preview;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import io.tidemark.template.Template;
@@ -60,18 +59,18 @@ public final class SequenceForecast {
     this.wall = wall;
   }
 
-  /** Returns why this node can't use the rule, or null if it can. */
-  static @Nullable Problem refusal(NamespaceName name, NamespaceRule rule) {
+  /** Refuses a rule whose time zone this node doesn't know. */
+  static void requireKnownZone(NamespaceName name, NamespaceRule rule) {
     SequenceRule sequence = rule.sequence();
     if (sequence == null || PeriodCalendar.of(sequence).isPresent()) {
-      return null;
+      return;
     }
     FieldFault fault =
         new FieldFault(
             "zone",
             "'%s' is unknown to this node's time zone tables; write an IANA name, such as Europe/Berlin"
                 .formatted(sequence.zone()));
-    return Problem.refused(
+    throw ProblemException.refused(
         Problem.Code.RULE_INVALID,
         "the rule of namespace %s is not valid: zone %s".formatted(name, fault.detail()),
         List.of(fault));
@@ -171,23 +170,23 @@ public final class SequenceForecast {
           List.of());
     }
 
-    /** Returns why the series or the date doesn't suit the rule, or null. */
-    @Nullable Problem refusal() {
+    /** Refuses a series or a date that doesn't suit the rule. */
+    void validate() {
       SequenceRule sequence = rule.sequence();
       if (series != null && (sequence == null || !sequence.hasSeries())) {
-        return Problem.refused(
+        throw ProblemException.refused(
             Problem.Code.SERIES_INVALID,
             "%s has no {series} in its template; leave series out".formatted(key.name()));
       }
       if (series != null && !Template.isSeries(series)) {
-        return Problem.refused(
+        throw ProblemException.refused(
             Problem.Code.SERIES_INVALID,
             "series must have 1 to 64 characters of A-Z, a-z, 0-9, '_', '.' and '-'");
       }
-      return date != null && sequence == null
-          ? Problem.refused(
-              Problem.Code.WRONG_KIND, "%s is not a sequence; leave date out".formatted(key.name()))
-          : null;
+      if (date != null && sequence == null) {
+        throw ProblemException.refused(
+            Problem.Code.WRONG_KIND, "%s is not a sequence; leave date out".formatted(key.name()));
+      }
     }
   }
 
@@ -197,29 +196,26 @@ public final class SequenceForecast {
    * @param stored the namespace, if it exists
    * @param ruleWarnings appended to the warnings about the IDs
    */
-  Result<Preview> preview(
+  Preview preview(
       View view,
       PreviewRequest request,
       @Nullable NamespaceRecord stored,
       List<String> ruleWarnings) {
-    Problem refused = request.refusal();
-    if (refused != null) {
-      return Result.failure(refused);
-    }
+    request.validate();
     NamespaceName name = request.key().name();
     NamespaceRule rule = request.rule();
     SequenceRule sequence = rule.sequence();
     if (sequence == null) {
       List<String> examples =
-          ExampleIds.of(rule, wall.millis(), Namespaces.PREVIEW_IDS, ThreadLocalRandom.current());
-      return Result.of(
-          new Preview(Optional.empty(), examples, StorageAdvice.of(rule, examples.getFirst())));
+          ExampleIds.of(
+              rule, wall.millis(), NamespaceService.PREVIEW_IDS, ThreadLocalRandom.current());
+      return new Preview(Optional.empty(), examples, StorageAdvice.of(rule, examples.getFirst()));
     }
-    Optional<PeriodCalendar> calendar = PeriodCalendar.of(sequence);
-    if (calendar.isEmpty() || !printing.knowsKeyOf(sequence)) {
-      Problem unknown = refusal(name, rule);
-      return Result.failure(unknown != null ? unknown : withoutSecret(name));
+    requireKnownZone(name, rule);
+    if (!printing.knowsKeyOf(sequence)) {
+      throw withoutSecret(name);
     }
+    PeriodCalendar calendar = PeriodCalendar.require(name, sequence);
     DocumentDate date = request.date();
     long now = nowMillis(view);
     LocalDateTime local =
@@ -228,10 +224,8 @@ public final class SequenceForecast {
             : date.day().atTime(date.hour().orElse(0), 0);
     PeriodSpan span =
         date == null || sequence.reset() == Reset.NONE
-            ? calendar.get().at(now)
-            : calendar
-                .get()
-                .spanOf(sequence.recurrence().periodOf(local.toLocalDate(), local.getHour()));
+            ? calendar.at(now)
+            : calendar.spanOf(sequence.recurrence().periodOf(local.toLocalDate(), local.getHour()));
     DocumentDetails details =
         new DocumentDetails(
             sequence.hasSeries() ? requireNonNullElse(request.series(), EXAMPLE_SERIES) : "",
@@ -243,7 +237,7 @@ public final class SequenceForecast {
         line != null
             ? line.highWaterMark()
             : Lines.firstValue(view, namespace, span.label(), span.proposed());
-    long count = Math.min(Namespaces.PREVIEW_IDS, sequence.bounded().remainingFrom(value));
+    long count = Math.min(NamespaceService.PREVIEW_IDS, sequence.bounded().remainingFrom(value));
     LongFunction<String> print =
         each ->
             printing
@@ -261,17 +255,14 @@ public final class SequenceForecast {
     try {
       warnings.addAll(StorageAdvice.of(rule, print.apply(sequence.start())));
     } catch (IllegalArgumentException e) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.RULE_INVALID,
-              "the template of %s can't print this series or date: %s"
-                  .formatted(name, e.getMessage())));
+      throw ProblemException.refused(
+          Problem.Code.RULE_INVALID,
+          "the template of %s can't print this series or date: %s".formatted(name, e.getMessage()));
     }
     warnings.addAll(ruleWarnings);
     List<String> examples =
         LongStream.range(0, count).mapToObj(i -> print.apply(value + i * sequence.step())).toList();
-    return Result.of(
-        new Preview(Optional.ofNullable(span.period()).map(Period::label), examples, warnings));
+    return new Preview(Optional.ofNullable(span.period()).map(Period::label), examples, warnings);
   }
 
   /** Adds the reason to an exhaustion problem if the sequence ran out early. */
@@ -349,8 +340,8 @@ public final class SequenceForecast {
     return replicated == 0 ? wall.millis() : Math.clamp(wall.millis(), replicated, latest);
   }
 
-  private static Problem withoutSecret(NamespaceName name) {
-    return Problem.refused(
+  private static ProblemException withoutSecret(NamespaceName name) {
+    return ProblemException.refused(
         Problem.Code.RULE_INVALID,
         "the IDs of %s can't be shown: this cluster has no secret yet".formatted(name),
         List.of(new FieldFault("template", "{opaque} needs the cluster's secret")));

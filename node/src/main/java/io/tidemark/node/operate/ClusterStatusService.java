@@ -8,14 +8,14 @@ import io.tidemark.node.access.StoredAccess;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.member.RaftMember;
+import io.tidemark.node.operate.ClusterObservation.Check;
+import io.tidemark.node.operate.ClusterObservation.Health;
+import io.tidemark.node.operate.ClusterObservation.IssuerStatus;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.process.Build;
-import io.tidemark.node.service.ClusterObservation.Check;
-import io.tidemark.node.service.ClusterObservation.Health;
-import io.tidemark.node.service.ClusterObservation.IssuerStatus;
-import io.tidemark.node.service.ClusterObservation.Overview;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +81,7 @@ public final class ClusterStatusService {
         pending.join(),
         cluster.rows(),
         cluster.rowsMax(),
-        Optional.of(new StoredAccess(member::read, member.rootKey() != null).access().mode()),
+        Optional.of(new StoredAccess(member, member.rootKey() != null).access().mode()),
         member.read(ClusterStatusService::issuers));
   }
 

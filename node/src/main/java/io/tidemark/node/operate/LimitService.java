@@ -9,71 +9,35 @@ import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.ClusterLimits;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 
 /** Reads and changes the limits of the history, through the replicated log. */
-public final class LimitService implements ClusterLimits {
+public final class LimitService {
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
 
-  public LimitService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker) {
+  public LimitService(ClientCommands commands, ClusterState state) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
   }
 
-  @Override
-  public Result<Status> get(RequestContext context) {
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return readFailure == null
-        ? Result.of(state.read(view -> status(view, HistoryLimits.of(view))))
-        : Result.failure(readFailure);
+  /** Returns the limits and their use. */
+  public Status get() {
+    return state.read(view -> status(view, HistoryLimits.of(view)));
   }
 
-  @Override
-  public Result<Status> set(RequestContext context, LimitCommand.SetLimits change) {
-    // The log must contain only what older members know.
-    if (!isSupported()) {
-      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-      if (readFailure != null) {
-        return Result.failure(readFailure);
-      }
-      if (!isSupported()) {
-        return Result.failure(
-            Problem.refused(
-                Problem.Code.UNKNOWN_FEATURE,
-                "the limits are fixed below feature level %d; upgrade every member and finish the upgrade first"
-                    .formatted(HistoryLimits.TABLE.featureLevel())));
-      }
-    }
-    Result<HistoryLimits> result =
-        commands.untilProposed(
-            context,
-            change,
-            (outcome, _) -> outcome instanceof LimitOutcome.LimitsSet set ? set.limits() : null);
-    return switch (result) {
-      case Result.Failure<HistoryLimits>(Problem problem) -> Result.failure(problem);
-      case Result.Success<HistoryLimits>(HistoryLimits limits) ->
-          Result.of(state.read(view -> status(view, limits)));
-    };
-  }
-
-  private boolean isSupported() {
-    return state.read(view -> view.cluster().featureLevel() >= HistoryLimits.TABLE.featureLevel());
+  /** Changes limits for the whole cluster. */
+  public Status set(RequestContext context, LimitCommand.SetLimits change) {
+    int needed = HistoryLimits.TABLE.featureLevel();
+    state.requireFeatureLevel(
+        needed,
+        _ ->
+            "the limits are fixed below feature level %d; upgrade every member and finish the upgrade first"
+                .formatted(needed));
+    var set = commands.untilProposed(context, change, LimitOutcome.LimitsSet.class).outcome();
+    return state.readLocal(view -> status(view, set.limits()));
   }
 
   static Status status(View view, HistoryLimits limits) {
@@ -83,4 +47,8 @@ public final class LimitService implements ClusterLimits {
         TableLimits.used(view, TransactionRecord.TABLE),
         TableLimits.used(view, IdempotencyBatch.TABLE));
   }
+
+  /** The limits in effect, and how many records of each kind are stored. */
+  public record Status(
+      HistoryLimits limits, long documents, long transactions, long idempotencyRecords) {}
 }

@@ -4,18 +4,15 @@ import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MembershipChanger;
-import io.tidemark.node.service.ClusterMembership;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles operators' requests for membership changes. */
-public final class MembershipService implements ClusterMembership {
+public final class MembershipService {
 
   private static final Logger LOG = LoggerFactory.getLogger(MembershipService.class);
 
@@ -42,8 +39,12 @@ public final class MembershipService implements ClusterMembership {
     this.nanos = nanos;
   }
 
-  @Override
-  public Result<Changed> change(RequestContext context, MemberChange change) {
+  /**
+   * Starts or continues a membership change. The call is idempotent.
+   *
+   * @return a success even while the change is still in progress
+   */
+  public Changed change(MemberChange change) {
     long deadline = nanos.getAsLong() + TimeUnit.MILLISECONDS.toNanos(CHANGE_MILLIS_MAX);
     MemberChange.Result result = roster.change(change, millisUntil(deadline)).join();
     // A leader that is being removed transfers leadership first, so retry with the new one.
@@ -58,25 +59,25 @@ public final class MembershipService implements ClusterMembership {
     if (result.verdict() == MemberChange.Verdict.DONE) {
       LOG.info("{} is complete, as requested", change.text());
     }
-    return toResult(result);
+    return changed(result);
   }
 
-  private Result<Changed> toResult(MemberChange.Result result) {
+  private Changed changed(MemberChange.Result result) {
     String detail = result.detail();
     return switch (result.verdict()) {
       case DONE -> {
         // Makes the change visible to the next read on this node.
         var _ = log.readPoint(READ_MILLIS_MAX).join();
-        yield Result.of(new Changed(true, result.membersIndex()));
+        yield new Changed(true, result.membersIndex());
       }
-      case RUNNING -> Result.of(new Changed(false, -1));
-      case NO_LEADER -> Result.failure(Problem.unavailable(Code.NO_QUORUM, detail));
-      case CONFLICT -> Result.failure(Problem.refused(Code.MEMBERSHIP_CONFLICT, detail));
-      case UNKNOWN_MEMBER -> Result.failure(Problem.refused(Code.MEMBER_NOT_FOUND, detail));
-      case NOT_YET -> Result.failure(Problem.unavailable(Code.MEMBER_NOT_READY, detail));
-      case UNFIT -> Result.failure(Problem.refused(Code.MEMBER_UNFIT, detail));
-      case QUORUM_AT_RISK -> Result.failure(Problem.refused(Code.QUORUM_AT_RISK, detail));
-      case UNKNOWN -> Result.failure(Problem.unknown(Code.NO_QUORUM, detail, true));
+      case RUNNING -> new Changed(false, -1);
+      case NO_LEADER -> throw ProblemException.unavailable(Code.NO_QUORUM, detail);
+      case CONFLICT -> throw ProblemException.refused(Code.MEMBERSHIP_CONFLICT, detail);
+      case UNKNOWN_MEMBER -> throw ProblemException.refused(Code.MEMBER_NOT_FOUND, detail);
+      case NOT_YET -> throw ProblemException.unavailable(Code.MEMBER_NOT_READY, detail);
+      case UNFIT -> throw ProblemException.refused(Code.MEMBER_UNFIT, detail);
+      case QUORUM_AT_RISK -> throw ProblemException.refused(Code.QUORUM_AT_RISK, detail);
+      case UNKNOWN -> throw ProblemException.unknown(Code.NO_QUORUM, detail, true);
     };
   }
 
@@ -93,4 +94,12 @@ public final class MembershipService implements ClusterMembership {
   private long millisUntil(long deadlineNanos) {
     return Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong()));
   }
+
+  /**
+   * An accepted membership change.
+   *
+   * @param done false while it is in progress
+   * @param membersIndex the log index of the configuration in effect; -1 while it is in progress
+   */
+  public record Changed(boolean done, long membersIndex) {}
 }

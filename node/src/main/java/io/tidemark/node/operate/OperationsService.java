@@ -1,8 +1,10 @@
 package io.tidemark.node.operate;
 
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.ReplicatedLog;
@@ -11,21 +13,20 @@ import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.SnapshotResult;
-import io.tidemark.node.service.ClusterOperations;
-import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles operators' requests to test a commit, transfer leadership, drain and take snapshots. */
-public final class OperationsService implements ClusterOperations {
+public final class OperationsService {
 
   private static final Logger LOG = LoggerFactory.getLogger(OperationsService.class);
 
@@ -40,7 +41,6 @@ public final class OperationsService implements ClusterOperations {
   private final LeaderTracker leaderTracker;
   private final LongSupplier nanos;
   private final long drainMillisMax;
-  private final Upgrades upgrades;
 
   /**
    * @param drainMillisMax how long a member may take to drain
@@ -51,95 +51,89 @@ public final class OperationsService implements ClusterOperations {
       Peers peers,
       LeaderTracker leaderTracker,
       LongSupplier nanos,
-      long drainMillisMax,
-      Upgrades upgrades) {
+      long drainMillisMax) {
     this.commands = commands;
     this.log = log;
     this.peers = peers;
     this.leaderTracker = leaderTracker;
     this.nanos = nanos;
     this.drainMillisMax = drainMillisMax;
-    this.upgrades = upgrades;
   }
 
-  @Override
-  public Upgrades upgrades() {
-    return upgrades;
-  }
-
-  @Override
-  public Result<Commit> commit(RequestContext context) {
+  /** Commits a no-op entry to verify that a quorum is available. */
+  public Commit commit(RequestContext context) {
     long begun = nanos.getAsLong();
-    return commands.proposeWithoutRetry(
-        context,
-        new IncarnationCommand.ReportClock(),
-        (_, position) -> new Commit(position, log.leader(), nanos.getAsLong() - begun));
+    var committed =
+        commands.proposeWithoutRetry(context, new IncarnationCommand.ReportClock(), Outcome.class);
+    return new Commit(committed.position(), log.leader(), nanos.getAsLong() - begun);
   }
 
-  @Override
-  public Result<Transfer> transferLeadership(RequestContext context, Optional<NodeName> to) {
+  /**
+   * Transfers leadership to another voter.
+   *
+   * @param to empty for the voter with the most complete log
+   */
+  public Transfer transferLeadership(Optional<NodeName> to) {
     if (leaderTracker.isLost()) {
-      return Result.failure(lost());
+      throw ProblemException.unavailable(
+          Problem.Code.NO_QUORUM,
+          "no leader is known; a majority of the members must be reachable");
     }
-    Optional<Problem> problem =
-        to.flatMap(name -> checkMember(name, OperationsService::whyNotLeader));
-    if (problem.isPresent()) {
-      return Result.failure(problem.get());
-    }
+    to.ifPresent(name -> requireMember(name, OperationsService::whyNotLeader));
     NodeName from = log.leader();
     long left = leaderTracker.millisUntil(leaderTracker.deadlineNanos());
     return switch (peers.handOver(to, left).join()) {
       case LeadershipTransfer.Done(NodeName leader) -> {
         LOG.info("leadership was transferred from {} to {}, as requested", from, leader);
-        yield Result.of(new Transfer(from, leader));
+        yield new Transfer(from, leader);
       }
       case LeadershipTransfer.Failed(String detail) ->
-          Result.failure(
-              Problem.unknown(
-                  Problem.Code.NO_QUORUM, "leadership was not handed over: " + detail, true));
+          throw ProblemException.unknown(
+              Problem.Code.NO_QUORUM, "leadership was not handed over: " + detail, true);
     };
   }
 
-  @Override
-  public Result<DrainChange> drain(
-      RequestContext context, NodeName member, boolean drained, boolean force) {
-    Optional<Problem> problem = checkMember(member, OperationsService::whyUnreachable);
-    if (problem.isPresent()) {
-      return Result.failure(problem.get());
-    }
+  /**
+   * Drains or undrains a member. A drained member issues no IDs and does not lead, but it still
+   * votes. A restart clears the drain state. The call is idempotent.
+   *
+   * @param drained true to drain, false to undrain
+   * @param force whether to drain even if no other member is serving
+   */
+  public DrainChange drain(NodeName member, boolean drained, boolean force) {
+    requireMember(member, OperationsService::whyUnreachable);
     DrainControl.DrainResult change;
     try {
       change = peers.drain(member, drained, force, drainMillisMax).join();
     } catch (CompletionException e) {
-      return Result.failure(
-          Problem.unknown(
-              Problem.Code.MEMBER_UNFIT,
-              "%s did not report the outcome: %s".formatted(member, e.getCause()),
-              true));
+      throw ProblemException.unknown(
+          Problem.Code.MEMBER_UNFIT,
+          "%s did not report the outcome: %s".formatted(member, e.getCause()),
+          true);
     }
     return switch (change.verdict()) {
       case DONE -> {
         LOG.info("node {} was {}, as requested", member, drained ? "drained" : "resumed");
-        yield Result.of(new DrainChange(member, drained, log.leader(), change.detail()));
+        yield new DrainChange(member, drained, log.leader(), change.detail());
       }
       case LAST_SERVING ->
-          Result.failure(Problem.refused(Problem.Code.LAST_SERVING_MEMBER, change.detail()));
+          throw ProblemException.refused(Problem.Code.LAST_SERVING_MEMBER, change.detail());
       case NOT_SERVING ->
-          Result.failure(Problem.refused(Problem.Code.MEMBER_UNFIT, change.detail()));
+          throw ProblemException.refused(Problem.Code.MEMBER_UNFIT, change.detail());
     };
   }
 
-  @Override
-  public Result<Snapshot> takeSnapshot(RequestContext context, NodeName member) {
-    Optional<Problem> problem = checkMember(member, OperationsService::whyUnreachable);
-    if (problem.isPresent()) {
-      return Result.failure(problem.get());
-    }
+  /**
+   * Makes a member write a snapshot now, as it also does periodically, so that its log can be
+   * truncated. For backups, see {@link BackupService}. Can block for up to a minute.
+   */
+  public Snapshot takeSnapshot(NodeName member) {
+    requireMember(member, OperationsService::whyUnreachable);
     SnapshotResult take;
     try {
       take = peers.takeSnapshot(member, SNAPSHOT_MILLIS_MAX).join();
     } catch (CompletionException e) {
-      return Result.failure(
+      throw new ProblemException(
           e.getCause() instanceof TimeoutException
               ? Problem.unknown(
                   Problem.Code.SNAPSHOT_RUNNING,
@@ -153,22 +147,19 @@ public final class OperationsService implements ClusterOperations {
     }
     return switch (take.verdict()) {
       case TAKEN, UNCHANGED ->
-          Result.of(
-              new Snapshot(
-                  member,
-                  take.verdict() == SnapshotResult.Verdict.TAKEN,
-                  new LogPosition(take.term(), take.index()),
-                  take.sizeBytes(),
-                  take.tookMillis()));
+          new Snapshot(
+              member,
+              take.verdict() == SnapshotResult.Verdict.TAKEN,
+              new LogPosition(take.term(), take.index()),
+              take.sizeBytes(),
+              take.tookMillis());
       case BUSY ->
-          Result.failure(
-              Problem.refused(
-                  Problem.Code.SNAPSHOT_RUNNING, "%s: %s".formatted(member, take.detail())));
+          throw ProblemException.refused(
+              Problem.Code.SNAPSHOT_RUNNING, "%s: %s".formatted(member, take.detail()));
       case FAILED ->
-          Result.failure(
-              Problem.unavailable(
-                  Problem.Code.SNAPSHOT_FAILED, "%s: %s".formatted(member, take.detail())));
-      case NOT_SERVING -> Result.failure(Problem.refused(Problem.Code.MEMBER_UNFIT, take.detail()));
+          throw ProblemException.unavailable(
+              Problem.Code.SNAPSHOT_FAILED, "%s: %s".formatted(member, take.detail()));
+      case NOT_SERVING -> throw ProblemException.refused(Problem.Code.MEMBER_UNFIT, take.detail());
     };
   }
 
@@ -187,30 +178,58 @@ public final class OperationsService implements ClusterOperations {
   }
 
   /**
-   * Checks that a member exists and is eligible for an operation; empty if it is.
+   * Requires that a member exists and is eligible for an operation.
    *
    * @param why returns why a member is not eligible, or an empty string
    */
-  private Optional<Problem> checkMember(NodeName candidate, Function<MemberStatus, String> why) {
+  private void requireMember(NodeName candidate, Function<MemberStatus, String> why) {
     peers.reconnect().join();
     for (MemberStatus member : peers.statuses(STATUS_MILLIS_MAX).join()) {
       if (member.name().equals(candidate)) {
         String reason = why.apply(member);
-        return reason.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                Problem.refused(Problem.Code.MEMBER_UNFIT, "%s %s".formatted(candidate, reason)));
+        if (reason.isEmpty()) {
+          return;
+        }
+        throw ProblemException.refused(
+            Problem.Code.MEMBER_UNFIT, "%s %s".formatted(candidate, reason));
       }
     }
-    return Optional.of(
-        Problem.refused(
-            Problem.Code.MEMBER_NOT_FOUND,
-            "%s is not a member of this cluster, which has %s"
-                .formatted(candidate, peers.members())));
+    throw ProblemException.refused(
+        Problem.Code.MEMBER_NOT_FOUND,
+        "%s is not a member of this cluster, which has %s".formatted(candidate, peers.members()));
   }
 
-  private static Problem lost() {
-    return Problem.unavailable(
-        Problem.Code.NO_QUORUM, "no leader is known; a majority of the members must be reachable");
-  }
+  /**
+   * A member's newest snapshot.
+   *
+   * @param taken whether this call wrote it; false if nothing was applied since the last snapshot
+   * @param end the last entry that it includes
+   * @param tookMillis the time from the request until the file was durable
+   */
+  public record Snapshot(
+      NodeName member, boolean taken, LogPosition end, long sizeBytes, long tookMillis) {}
+
+  /**
+   * A member that was drained or undrained.
+   *
+   * @param leader the current leader; null if this node knows none
+   * @param detail what went wrong; empty if nothing did
+   */
+  public record DrainChange(
+      NodeName member, boolean drained, @Nullable NodeName leader, String detail) {}
+
+  /**
+   * A committed entry.
+   *
+   * @param leader the current leader; null if this node knows none
+   * @param nanos the time from the proposal to its result
+   */
+  public record Commit(LogPosition position, @Nullable NodeName leader, long nanos) {}
+
+  /**
+   * A completed leadership transfer.
+   *
+   * @param from the previous leader; null if this node knew none
+   */
+  public record Transfer(@Nullable NodeName from, NodeName leader) {}
 }

@@ -8,12 +8,11 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.StateReport;
-import io.tidemark.node.service.StateReport.Cause;
-import io.tidemark.node.service.StateReport.Risk;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.operate.StateReport.Cause;
+import io.tidemark.node.operate.StateReport.Risk;
+import io.tidemark.node.service.request.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -87,14 +86,19 @@ public final class StateSurvey {
   private Optional<Scan> recentScan() {
     scanning.lock();
     try {
-      if ((last == null || nanos.getAsLong() - last.untilNanos() >= 0)
-          && scans.runOwn(this::scan) instanceof Result.Success<Scan>(Scan scan)) {
-        last = scan;
+      if (last == null || nanos.getAsLong() - last.untilNanos() >= 0) {
+        last = scans.runOwn(this::scan);
       }
-      return scans.isClosed() ? Optional.empty() : Optional.ofNullable(last);
+      return lastScan();
+    } catch (ProblemException e) {
+      return lastScan(); // The scan thread is busy or closed.
     } finally {
       scanning.unlock();
     }
+  }
+
+  private Optional<Scan> lastScan() {
+    return scans.isClosed() ? Optional.empty() : Optional.ofNullable(last);
   }
 
   private Scan scan() {
@@ -131,13 +135,13 @@ public final class StateSurvey {
     return rows.size() > ROWS_PER_READ ? Optional.of(rows.getLast().key()) : Optional.empty();
   }
 
-  private static Optional<Risk> riskOf(Namespaces.Listed listed, Instant now) {
+  private static Optional<Risk> riskOf(NamespaceService.Listed listed, Instant now) {
     NamespaceKey key = listed.namespace().key();
     if (listed.held()) {
       return Optional.of(new Risk(key, Cause.HELD, Optional.empty()));
     }
     if (listed.line().isPresent()) {
-      Namespaces.LineStatus line = listed.line().get();
+      NamespaceService.LineStatus line = listed.line().get();
       if (line.left() == 0) {
         return Optional.of(new Risk(key, Cause.EXHAUSTED, Optional.empty()));
       }

@@ -8,17 +8,14 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
-import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,69 +23,51 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Collects the members' versions, and raises the feature level once all of them can follow. */
-public final class UpgradeService implements Upgrades {
+public final class UpgradeService {
 
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeService.class);
 
   private static final long STATUS_MILLIS_MAX = 2_000;
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
+  private final ClusterState state;
   private final Peers peers;
-  private final LeaderTracker leaderTracker;
 
   /** Creates a service that fails fast while no leader is known. */
-  public UpgradeService(
-      ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      Peers peers,
-      LeaderTracker leaderTracker) {
+  public UpgradeService(ClientCommands commands, ClusterState state, Peers peers) {
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
     this.peers = peers;
-    this.leaderTracker = leaderTracker;
   }
 
-  @Override
-  public Result<Progress> progress(RequestContext context) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (unconfirmed != null) {
-      return Result.failure(unconfirmed);
-    }
+  /** Returns the state of the upgrade. Needs a quorum, because a stale level would mislead. */
+  public Progress progress() {
+    state.catchUp();
     peers.reconnect().join();
     List<MemberStatus> statuses = peers.statuses(STATUS_MILLIS_MAX).join();
-    return Result.of(state.read(view -> progress(view, statuses)));
+    return state.readLocal(view -> progress(view, statuses));
   }
 
-  @Override
-  public Result<Finished> finish(RequestContext context) {
-    return switch (progress(context)) {
-      case Result.Failure<Progress>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Progress>(Progress progress) -> finish(context, progress);
-    };
-  }
-
-  private Result<Finished> finish(RequestContext context, Progress progress) {
+  /**
+   * Raises the feature level to that of the newest version in the cluster, which ends the
+   * possibility of a rollback. Fails unless every member is reachable and supports that level. Does
+   * nothing if the cluster has reached it already.
+   */
+  public Finished finish(RequestContext context) {
+    Progress progress = progress();
     if (progress.isFinished()) {
-      return Result.of(new Finished(progress.level(), progress.level()));
+      return new Finished(progress.level(), progress.level());
     }
     if (!progress.obstacles().isEmpty()) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.MEMBER_UNFIT,
-              "the upgrade can't be finished: " + String.join("; ", progress.obstacles())));
+      throw ProblemException.refused(
+          Problem.Code.MEMBER_UNFIT,
+          "the upgrade can't be finished: " + String.join("; ", progress.obstacles()));
     }
     LOG.info("raising the feature level to {}, as requested", progress.targetLevel());
-    return commands.untilDecided(
-        context,
-        new IncarnationCommand.FinishUpgrade(progress.targetLevel()),
-        (outcome, _) ->
-            outcome instanceof IncarnationOutcome.UpgradeFinished finished
-                ? new Finished(progress.level(), finished.to())
-                : null);
+    var command = new IncarnationCommand.FinishUpgrade(progress.targetLevel());
+    var committed =
+        commands.untilDecided(context, command, IncarnationOutcome.UpgradeFinished.class);
+    return new Finished(progress.level(), committed.outcome().to());
   }
 
   private static Progress progress(View view, List<MemberStatus> statuses) {
@@ -139,4 +118,35 @@ public final class UpgradeService implements Upgrades {
     }
     return obstacles;
   }
+
+  /**
+   * The state of an upgrade.
+   *
+   * @param level the cluster's feature level
+   * @param targetLevel the highest level that any member supports
+   * @param obstacles why the upgrade can't be finished now; empty if it can, or is finished
+   */
+  public record Progress(
+      int level, int targetLevel, List<MemberProgress> members, List<String> obstacles) {
+
+    public Progress {
+      members = List.copyOf(members);
+      obstacles = List.copyOf(obstacles);
+    }
+
+    /** Returns whether the cluster has reached the target level. */
+    public boolean isFinished() {
+      return level >= targetLevel;
+    }
+  }
+
+  /**
+   * One member's part in an upgrade.
+   *
+   * @param upgrade null if the member did not respond
+   */
+  public record MemberProgress(MemberStatus status, @Nullable UpgradeState upgrade) {}
+
+  /** The feature level before and after {@link #finish}. */
+  public record Finished(int from, int to) {}
 }

@@ -10,14 +10,14 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.decode.Reading;
+import io.tidemark.node.decode.Reading.Origin;
+import io.tidemark.node.decode.Reading.Owner;
+import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.event.EventFilter;
 import io.tidemark.node.event.EventLines;
 import io.tidemark.node.event.EventSelection;
-import io.tidemark.node.service.Decoding.Origin;
-import io.tidemark.node.service.Decoding.Owner;
-import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.Events;
+import io.tidemark.node.event.EventService;
 import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -48,7 +48,7 @@ final class EventSearch {
   private final EventHead head;
   private final EventSelection selection;
   private final Effort scanned = new Effort(SCANNED_MAX);
-  private final NavigableMap<Long, Events.Event> found = new TreeMap<>();
+  private final NavigableMap<Long, EventService.Event> found = new TreeMap<>();
   private final Set<String> transactions = new HashSet<>();
   private boolean skipped;
 
@@ -61,7 +61,7 @@ final class EventSearch {
   }
 
   /** Returns the events, newest first. */
-  List<Events.Event> events() {
+  List<EventService.Event> events() {
     return found.descendingMap().values().stream().limit(FOUND_MAX).toList();
   }
 
@@ -103,7 +103,7 @@ final class EventSearch {
                     && value(event, "action").startsWith("transaction.")));
   }
 
-  void addDocument(NamespaceName namespace, Documents.Document document) {
+  void addDocument(NamespaceName namespace, DocumentService.Document document) {
     if (!document.transaction().isEmpty()) {
       addTransaction(document.transaction());
       return;
@@ -123,7 +123,7 @@ final class EventSearch {
                     && (number.isPresent()
                         ? covers(event, number.getAsLong())
                         : minuteOf(event.timeMillis()) == minuteEnd)));
-    if (document.state() == Documents.State.CANCELLED || document.ref().isEmpty()) {
+    if (document.state() == DocumentService.State.CANCELLED || document.ref().isEmpty()) {
       String named =
           number.isPresent()
               ? field("number", Long.toString(number.getAsLong()))

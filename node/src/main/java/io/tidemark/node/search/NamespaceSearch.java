@@ -17,13 +17,12 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.decode.Reading;
+import io.tidemark.node.decode.Reading.Owner;
 import io.tidemark.node.document.DocumentPrinting;
+import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.service.Decoding.Owner;
-import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.Search;
-import io.tidemark.node.service.Search.Match;
+import io.tidemark.node.search.SearchService.Match;
 import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -126,7 +125,7 @@ final class NamespaceSearch {
                   byNumber(namespace);
                 }
               }
-              return documents.size() <= Search.MATCHES_MAX && namespaces.take();
+              return documents.size() <= SearchService.MATCHES_MAX && namespaces.take();
             });
   }
 
@@ -255,7 +254,7 @@ final class NamespaceSearch {
               if (value < line.highWaterMark()) {
                 addValue(namespace, key, value, null);
               }
-              return documents.size() <= Search.MATCHES_MAX && numberLookups.take();
+              return documents.size() <= SearchService.MATCHES_MAX && numberLookups.take();
             });
   }
 
@@ -273,7 +272,8 @@ final class NamespaceSearch {
   }
 
   private void add(NamespaceRecord namespace, Document entry, int index, @Nullable Reading known) {
-    Documents.Document document = new DocumentPrinting(view, namespace, printing).at(entry, index);
+    DocumentService.Document document =
+        new DocumentPrinting(view, namespace, printing).at(entry, index);
     Reading reading = known;
     if (!caller.may(Permission.READ, namespace.name())) {
       document = withoutPrincipal(document);
@@ -285,8 +285,8 @@ final class NamespaceSearch {
         new Match.OfDocument(namespace.name(), document, reading));
   }
 
-  private static Documents.Document withoutPrincipal(Documents.Document all) {
-    return new Documents.Document(
+  private static DocumentService.Document withoutPrincipal(DocumentService.Document all) {
+    return new DocumentService.Document(
         all.id(),
         all.value(),
         all.ref(),

@@ -1,9 +1,9 @@
 package io.tidemark.node.search;
 
-import io.tidemark.node.service.Decoding.Origin;
-import io.tidemark.node.service.Decoding.Owner;
-import io.tidemark.node.service.Decoding.Printed;
-import io.tidemark.node.service.Decoding.Reading;
+import io.tidemark.node.decode.Reading;
+import io.tidemark.node.decode.Reading.Origin;
+import io.tidemark.node.decode.Reading.Owner;
+import io.tidemark.node.decode.Reading.Printed;
 import io.tidemark.period.Period;
 import io.tidemark.template.PrintedId;
 import java.util.Optional;

@@ -7,61 +7,57 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.CopiedText;
 import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.decode.Reading;
+import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.event.EventService;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.ScanThread;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Search;
-import io.tidemark.node.service.Search.Found;
-import io.tidemark.node.service.Search.Match;
+import io.tidemark.node.search.SearchService.Found;
+import io.tidemark.node.search.SearchService.Match;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.TransactionPrinting;
+import io.tidemark.node.transaction.TransactionStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Searches the replicated state after one linearizable read. */
-public final class SearchService implements Search {
+public final class SearchService {
+
+  /** The most matches in a result. */
+  public static final int MATCHES_MAX = 50;
 
   /** How many transactions are compared with a ref, which has no index. */
   private static final int TRANSACTIONS_MAX = 20_000;
 
-  private final StateReader state;
+  private final ClusterState state;
   private final ScanThread scans;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
   private final DecodingService decoding;
   private final SequencePrinting printing;
 
   public SearchService(
-      StateReader state,
-      ScanThread scans,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      DecodingService decoding,
-      SequencePrinting printing) {
+      ClusterState state, ScanThread scans, DecodingService decoding, SequencePrinting printing) {
     this.state = state;
     this.scans = scans;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.decoding = decoding;
     this.printing = printing;
   }
 
-  @Override
-  public Result<Found> find(
-      RequestContext context, String text, Optional<NamespaceName> namespace) {
-    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return unconfirmed != null
-        ? Result.failure(unconfirmed)
-        : scans.run(
-            context.caller(),
-            () -> state.read(view -> find(view, context.caller(), text, namespace)));
+  /**
+   * Looks a text up as an ID, a document's number, a ref, a transaction id and a request id. What
+   * the caller may not read is treated as if it didn't exist.
+   *
+   * @param namespace the only namespace to look in; empty for all
+   */
+  public Found find(RequestContext context, String text, Optional<NamespaceName> namespace) {
+    state.catchUp();
+    return scans.run(
+        context.caller(),
+        () -> state.readLocal(view -> find(view, context.caller(), text, namespace)));
   }
 
   private Found find(View view, Caller caller, String text, Optional<NamespaceName> namespace) {
@@ -163,5 +159,34 @@ public final class SearchService implements Search {
                 item ->
                     Stream.of(anyOf)
                         .anyMatch(permission -> caller.may(permission, item.namespace())));
+  }
+
+  /**
+   * The result of a search.
+   *
+   * @param events the events of the matches, newest first
+   * @param complete false if a limit ended the search early
+   */
+  public record Found(List<Match> matches, List<EventService.Event> events, boolean complete) {}
+
+  /** One thing that the text stands for. */
+  public sealed interface Match {
+
+    /** An ID that is not a document. Its namespace is null if the ID doesn't reveal it. */
+    record OfId(@Nullable NamespaceName namespace, Reading reading) implements Match {}
+
+    /**
+     * A document. If the caller may only issue in its namespace, the document has no principal, and
+     * the reading is null.
+     */
+    record OfDocument(
+        NamespaceName namespace, DocumentService.Document document, @Nullable Reading reading)
+        implements Match {}
+
+    /** A transaction. */
+    record OfTransaction(TransactionStatus transaction) implements Match {}
+
+    /** A request that caused events. */
+    record OfRequest(String id) implements Match {}
   }
 }

@@ -7,6 +7,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,14 @@ public interface Admission {
    */
   @Nullable Problem refusal(
       Caller caller, Permission permission, @Nullable NamespaceName namespace);
+
+  /** Throws the {@link #refusal}, if there is one. */
+  default void require(Caller caller, Permission permission, @Nullable NamespaceName namespace) {
+    Problem refusal = refusal(caller, permission, namespace);
+    if (refusal != null) {
+      throw new ProblemException(refusal);
+    }
+  }
 
   /**
    * Returns whether this node's access state is fresh enough to check the permission. Never blocks.

@@ -1,6 +1,6 @@
 /**
- * The node's service interfaces, with typed requests and results. The HTTP module depends only on
- * this package of the node.
+ * What members and issuer nodes both offer to their protocols: issuing IDs, admitting callers and
+ * forwarding requests.
  */
 @NullMarked
 package io.tidemark.node.service;

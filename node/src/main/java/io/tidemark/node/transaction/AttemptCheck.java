@@ -5,14 +5,10 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.Optional;
-import java.util.function.LongFunction;
 
 /**
  * Checks the attempt that a request names. From feature level 6 on, the command carries it and the
@@ -21,52 +17,42 @@ import java.util.function.LongFunction;
  */
 final class AttemptCheck {
 
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
 
-  AttemptCheck(StateReader state, QuorumRead quorumRead, LeaderTracker leaderTracker) {
+  AttemptCheck(ClusterState state) {
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
   }
 
   /**
-   * Runs the proposal unless the attempt is known to be stale. By then this node has applied the
-   * opening of that attempt.
+   * Refuses an attempt that is known to be stale. Otherwise this node has applied the opening of
+   * that attempt.
    *
-   * @param proposal receives the attempt that its command must carry
+   * @return the attempt that the command must carry
    */
-  <T> Result<T> guard(
-      RequestContext context, String id, long attempt, LongFunction<Result<T>> proposal) {
+  long check(RequestContext context, String id, long attempt) {
     if (attempt == TransactionAttempts.NONE || !TransactionKey.isId(id)) {
-      return proposal.apply(TransactionAttempts.NONE);
+      return TransactionAttempts.NONE;
     }
     TransactionKey key = new TransactionKey(context.tenant(), id);
     if (isReplicated() && stored(key).filter(row -> row.attempt() == attempt).isPresent()) {
-      return proposal.apply(attempt);
+      return attempt;
     }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
+    state.catchUp();
+    TransactionRecord current =
+        stored(key).orElseThrow(() -> TransactionIds.missing(id, state.replicatedMillis()));
+    Rejected stale = TransactionAttempts.refusal(current, attempt);
+    if (stale != null) {
+      throw ProblemException.of(stale);
     }
-    Optional<TransactionRecord> current = stored(key);
-    if (current.isEmpty()) {
-      return Result.failure(
-          TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
-    }
-    Rejected stale = TransactionAttempts.refusal(current.get(), attempt);
-    return stale == null
-        ? proposal.apply(isReplicated() ? attempt : TransactionAttempts.NONE)
-        : Result.failure(Problem.of(stale));
+    return isReplicated() ? attempt : TransactionAttempts.NONE;
   }
 
   /** Returns whether all members understand commands that carry an attempt or a scope. */
   boolean isReplicated() {
-    return state.read(view -> view.cluster().featureLevel() >= FeatureLevel.REGISTRY);
+    return state.featureLevel() >= FeatureLevel.REGISTRY;
   }
 
   private Optional<TransactionRecord> stored(TransactionKey key) {
-    return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
+    return state.findLocal(TransactionRecord.TABLE, key);
   }
 }

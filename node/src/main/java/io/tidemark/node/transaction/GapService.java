@@ -16,21 +16,17 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.document.Selections;
-import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Gaps;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,21 +35,16 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Reports the numbers that belong to no document, after a linearizable read. */
-public final class GapService implements Gaps {
+public final class GapService {
 
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 10_000;
+
+  private final ClusterState state;
   private final SequencePrinting printing;
 
-  public GapService(
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
-      SequencePrinting printing) {
+  public GapService(ClusterState state, SequencePrinting printing) {
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.printing = printing;
   }
 
@@ -84,8 +75,17 @@ public final class GapService implements Gaps {
     }
   }
 
-  @Override
-  public Result<Report> report(
+  /**
+   * Returns the gap report for a period.
+   *
+   * @param period the period's label; empty for the current period, or if the namespace never
+   *     resets
+   * @param series required if each series has its own counter. If they share one, it selects the
+   *     gaps of that series and those that belong to no series; the totals are still the counter's
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Report#nextPageToken}
+   */
+  public Report report(
       RequestContext context,
       NamespaceName name,
       Optional<String> period,
@@ -93,70 +93,43 @@ public final class GapService implements Gaps {
       int limit,
       Optional<String> pageToken) {
     if (pageToken.isPresent() && !pageToken.get().matches("[0-9]{1,18}")) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "'%s' is not a page token of this API; take next_page_token of the page before"
-                  .formatted(pageToken.get())));
-    }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
+      throw ProblemException.invalidPageToken(pageToken.get());
     }
     long from = pageToken.map(Long::parseLong).orElse(0L);
     return state.read(
-        view ->
-            switch (subject(view, context, name, period, series)) {
-              case Result.Failure<Subject>(Problem problem) -> Result.failure(problem);
-              case Result.Success<Subject>(Subject subject) ->
-                  Result.of(report(view, subject, limit, from));
-            });
+        view -> report(view, subject(view, context, name, period, series), limit, from));
   }
 
-  private static Result<Subject> subject(
+  private static Subject subject(
       View view,
       RequestContext context,
       NamespaceName name,
       Optional<String> period,
       Optional<String> series) {
-    NamespaceRecord namespace =
-        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(context.tenant(), name));
-    if (namespace == null || namespace.deleted()) {
-      return Result.failure(IssuingService.unknown(context.tenant(), name));
-    }
+    NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.WRONG_KIND,
-              "only the numbers of a sequence can have gaps, and namespace %s is not a sequence"
-                  .formatted(name)));
+      throw ProblemException.refused(
+          Problem.Code.WRONG_KIND,
+          "only the numbers of a sequence can have gaps, and namespace %s is not a sequence"
+              .formatted(name));
     }
     if (series.isEmpty() && rule.hasSeriesLines()) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.SERIES_INVALID,
-              "each series of namespace %s has its own counter and its own gap report; name the series"
-                  .formatted(name)));
+      throw ProblemException.refused(
+          Problem.Code.SERIES_INVALID,
+          "each series of namespace %s has its own counter and its own gap report; name the series"
+              .formatted(name));
     }
-    Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
-    if (calendar.isEmpty()) {
-      return Result.failure(PeriodCalendar.unknownZone(name, rule));
-    }
-    PeriodSpan present = calendar.get().at(view.cluster().replicatedTimeMillis());
-    Optional<Problem> problem =
-        series
-            .map(text -> Selections.seriesProblem(namespace, text))
-            .or(() -> period.map(text -> Selections.periodProblem(view, namespace, text)));
-    if (problem.isPresent()) {
-      return Result.failure(problem.get());
-    }
+    PeriodCalendar calendar = PeriodCalendar.require(name, rule);
+    PeriodSpan present = calendar.at(view.cluster().replicatedTimeMillis());
+    series.ifPresent(text -> Selections.requireSeries(namespace, text));
+    period.ifPresent(text -> Selections.requirePeriod(view, namespace, text));
     PeriodSpan span =
         period
             .flatMap(text -> Period.parse(rule.recurrence(), text))
-            .map(calendar.get()::spanOf)
+            .map(calendar::spanOf)
             .orElse(present);
-    return Result.of(new Subject(namespace, rule, span, series.orElse("")));
+    return new Subject(namespace, rule, span, series.orElse(""));
   }
 
   /** Accumulates the gaps of a line. */
@@ -261,4 +234,54 @@ public final class GapService implements Gaps {
         transaction == null ? gap.cause() : transaction.stateAt(AgeRecord.servedMillis(view));
     return cause.name().toLowerCase(Locale.ROOT);
   }
+
+  /**
+   * One page of a gap report.
+   *
+   * @param period empty if the namespace never resets
+   * @param values how many numbers were ever reserved or skipped
+   * @param explained how many of them belong to no document, across all pages
+   * @param external how many of them another system issued; they are not counted as explained
+   * @param complete whether all other numbers belong to documents and the report is final: no
+   *     transaction is open, the namespace is not on hold, and the period is over. Unless the
+   *     namespace is {@code gapless}, this can't be known, because a node may have been killed
+   *     while it held numbers
+   * @param nextPageToken empty on the last page
+   */
+  public record Report(
+      Optional<String> period,
+      long values,
+      long explained,
+      long external,
+      boolean complete,
+      List<Gap> gaps,
+      Optional<String> nextPageToken) {
+
+    /** Returns how many numbers belong to documents. */
+    public long issued() {
+      return values - explained - external;
+    }
+  }
+
+  /**
+   * A run of numbers that belong to no document.
+   *
+   * @param first the first number, formatted as an ID
+   * @param last the last number, formatted as an ID
+   * @param offset how many of the line's numbers come before the first
+   * @param cause a keyword such as {@code voided}
+   * @param reason the reason that the caller gave; may be empty
+   * @param by the principal that caused the gap; empty for the cluster itself
+   * @param transaction the transaction that had the numbers; empty if there was none
+   */
+  public record Gap(
+      String first,
+      String last,
+      long count,
+      long offset,
+      String cause,
+      String reason,
+      Instant time,
+      String by,
+      String transaction) {}
 }

@@ -7,14 +7,10 @@ import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionRules;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,22 +48,15 @@ public final class ScopeCheck {
     }
   }
 
-  /** Proposes a command that carries an attempt and a scope. */
-  @FunctionalInterface
-  public interface ScopedProposal<T> {
-    Result<T> propose(long attempt, IssueScope scope);
-  }
+  /** The attempt and the scope that a command must carry. */
+  public record Checked(long attempt, IssueScope scope) {}
 
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final AttemptCheck attempts;
 
-  public ScopeCheck(StateReader state, QuorumRead quorumRead, LeaderTracker leaderTracker) {
+  public ScopeCheck(ClusterState state) {
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
-    this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
+    this.attempts = new AttemptCheck(state);
   }
 
   /** Returns the namespaces in which the caller may issue. */
@@ -76,40 +65,31 @@ public final class ScopeCheck {
   }
 
   /**
-   * Runs the proposal unless it is known to be refused.
+   * Refuses a command that is known to be stale or outside the caller's scope.
    *
    * @param context of a caller that may issue in at least one namespace
    * @param attempt the attempt that the request names, or {@link TransactionAttempts#NONE}
    */
-  public <T> Result<T> guard(
-      RequestContext context, String id, long attempt, Action action, ScopedProposal<T> proposal) {
+  public Checked check(RequestContext context, String id, long attempt, Action action) {
     IssueScope scope = scopeOf(context.caller());
     if (scope.equals(IssueScope.ALL) || !TransactionKey.isId(id)) {
-      return attempts.guard(
-          context, id, attempt, checked -> proposal.propose(checked, IssueScope.UNSTATED));
+      return new Checked(attempts.check(context, id, attempt), IssueScope.UNSTATED);
     }
-    if (state.read(view -> view.cluster().featureLevel() >= FeatureLevel.SCOPED_COMMANDS)) {
-      return attempts.guard(context, id, attempt, checked -> proposal.propose(checked, scope));
+    if (state.featureLevel() >= FeatureLevel.SCOPED_COMMANDS) {
+      return new Checked(attempts.check(context, id, attempt), scope);
     }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
-    }
+    state.catchUp();
     TransactionKey key = new TransactionKey(context.tenant(), id);
     TransactionRecord known =
         state
-            .read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)))
-            .orElse(null);
-    if (known == null) {
-      return Result.failure(
-          TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
-    }
+            .findLocal(TransactionRecord.TABLE, key)
+            .orElseThrow(() -> TransactionIds.missing(id, state.replicatedMillis()));
     Rejected refusal = refusal(known, attempt, scope, action);
-    return refusal != null
-        ? Result.failure(Problem.of(refusal))
-        : proposal.propose(
-            attempts.isReplicated() ? known.attempt() : TransactionAttempts.NONE,
-            IssueScope.UNSTATED);
+    if (refusal != null) {
+      throw ProblemException.of(refusal);
+    }
+    return new Checked(
+        attempts.isReplicated() ? known.attempt() : TransactionAttempts.NONE, IssueScope.UNSTATED);
   }
 
   private static @Nullable Rejected refusal(

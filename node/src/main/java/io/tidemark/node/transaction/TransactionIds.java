@@ -3,9 +3,10 @@ package io.tidemark.node.transaction;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.issue.support.RandomBits;
-import io.tidemark.node.service.Transactions.Name;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -37,12 +38,12 @@ final class TransactionIds {
   }
 
   /** Returns the problem for an id that has no row. */
-  static Problem missing(String id, long nowMillis) {
+  static ProblemException missing(String id, long nowMillis) {
     return mayBeDeleted(id, nowMillis)
-        ? Problem.refused(
+        ? ProblemException.refused(
             Problem.Code.TRANSACTION_FORGOTTEN,
             "transaction %s ended so long ago that its outcome is no longer stored".formatted(id))
-        : Problem.refused(
+        : ProblemException.refused(
             Problem.Code.TRANSACTION_NOT_FOUND, "transaction %s does not exist".formatted(id));
   }
 

@@ -10,8 +10,7 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.service.Transactions.Numbers;
-import io.tidemark.node.service.Transactions.TransactionStatus;
+import io.tidemark.node.transaction.TransactionStatus.Numbers;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -9,10 +9,10 @@ import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.service.Transactions.Page;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.transaction.TransactionService.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -74,22 +74,20 @@ record TransactionQuery(
 
   record Selection(List<TransactionRecord> rows, Optional<Position> next) {}
 
-  Result<Page> page(View view, TransactionPrinting printing) {
+  Page page(View view, TransactionPrinting printing) {
     Selection selection = select(view, SORTED_MAX);
     if (selection == null) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "the page token is for another order of the transactions, which changes with the"
-                  + " filter, the encryption key and the size of the history; list them again"
-                  + " from the first page"));
+      throw ProblemException.refused(
+          Problem.Code.PAGE_TOKEN_INVALID,
+          "the page token is for another order of the transactions, which changes with the"
+              + " filter, the encryption key and the size of the history; list them again"
+              + " from the first page");
     }
-    return Result.of(
-        new Page(
-            selection.rows().stream()
-                .map(row -> printing.status(view, caller.tenant(), row, true))
-                .toList(),
-            selection.next().map(Position::token)));
+    return new Page(
+        selection.rows().stream()
+            .map(row -> printing.status(view, caller.tenant(), row, true))
+            .toList(),
+        selection.next().map(Position::token));
   }
 
   /** Returns null if this store can't continue in the order of the previous page. */

@@ -19,18 +19,18 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.DiskGuard;
-import io.tidemark.node.log.LeaderTracker;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.Transactions;
+import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,10 +39,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens and ends transactions through the replicated log. Every command is idempotent, so it can be
- * proposed again after a lost response.
+ * Ties IDs to the outcome of a caller's transaction. Every method is idempotent, so it can be
+ * retried on any node after a lost response.
  */
-public final class TransactionService implements Transactions {
+public final class TransactionService {
+
+  /** The maximum page size. */
+  public static final int PAGE_MAX = 1_000;
 
   /** The maximum number of proposals when a period keeps ending in between. */
   private static final int ATTEMPTS_MAX = 3;
@@ -51,9 +54,7 @@ public final class TransactionService implements Transactions {
   private static final int RETRY_AFTER_SECONDS = 3_600;
 
   private final ClientCommands commands;
-  private final StateReader state;
-  private final QuorumRead quorumRead;
-  private final LeaderTracker leaderTracker;
+  private final ClusterState state;
   private final TenantShares shares;
   private final DiskGuard disk;
   private final TransactionIds ids;
@@ -67,41 +68,48 @@ public final class TransactionService implements Transactions {
    */
   public TransactionService(
       ClientCommands commands,
-      StateReader state,
-      QuorumRead quorumRead,
-      LeaderTracker leaderTracker,
+      ClusterState state,
       TenantShares shares,
       DiskGuard disk,
       SequencePrinting printing,
       RandomBits random,
-      Function<IssueRequest, Result<IssuedIds>> generator) {
+      Function<IssueRequest, IssuedIds> generator) {
     this.places = new ItemPlaces(state, generator);
     this.commands = commands;
     this.state = state;
-    this.quorumRead = quorumRead;
-    this.leaderTracker = leaderTracker;
     this.shares = shares;
     this.disk = disk;
-    this.attempts = new AttemptCheck(state, quorumRead, leaderTracker);
-    this.scopes = new ScopeCheck(state, quorumRead, leaderTracker);
+    this.attempts = new AttemptCheck(state);
+    this.scopes = new ScopeCheck(state);
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
   }
 
-  @Override
-  public Result<TransactionStatus> reserve(RequestContext context, OpenRequest opening) {
-    return switch (idOf(context, opening)) {
-      case Result.Failure<String>(Problem problem) -> Result.failure(problem);
-      case Result.Success<String>(String id) -> admitAndReserve(context, id, opening);
-    };
+  /** Opens a transaction, or reopens one that expired. */
+  public TransactionStatus reserve(RequestContext context, OpenRequest opening) {
+    String id = idOf(context, opening);
+    Supplier<TransactionStatus> proposal = () -> proposeOpening(context, id, opening);
+    if (!admitAsNew(new TransactionKey(context.tenant(), id))) {
+      return retryingOnPeriodEnd(proposal); // A replay is not charged again.
+    }
+    IdQuota quota = context.caller().quota();
+    int count = Math.max(1, opening.items().stream().mapToInt(Item::count).sum());
+    long day = quota.take(count).orThrow();
+    try {
+      TransactionStatus status = retryingOnPeriodEnd(proposal);
+      if (status.replayed()) {
+        quota.refund(count, day);
+      }
+      return status;
+    } catch (ProblemException e) {
+      quota.refund(count, day);
+      throw e;
+    }
   }
 
-  private Result<String> idOf(RequestContext context, OpenRequest opening) {
+  private String idOf(RequestContext context, OpenRequest opening) {
     if (opening.items().isEmpty()) {
-      Problem tooNew = places.refusalBelowRegistry("reserving nothing");
-      if (tooNew != null) {
-        return Result.failure(tooNew);
-      }
+      places.requireRegistry("reserving nothing");
       if (!(opening.name() instanceof Name.Given)) {
         // No key from a client has a line break, so this one can't collide with a key for
         // /generate.
@@ -112,53 +120,35 @@ public final class TransactionService implements Transactions {
                 : null);
       }
     }
-    return Result.of(
-        ids.idOf(
-            opening.name(), context, state.read(view -> view.cluster().replicatedTimeMillis())));
+    return ids.idOf(opening.name(), context, state.replicatedMillis());
   }
 
-  private Result<TransactionStatus> admitAndReserve(
-      RequestContext context, String id, OpenRequest opening) {
-    if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
-      return retryingOnPeriodEnd(
-          () -> reserve(context, id, opening)); // A replay is not charged again.
+  /** Returns false if the transaction exists already. Refuses a new one if there is no room. */
+  private boolean admitAsNew(TransactionKey key) {
+    if (state.readLocal(view -> isKnown(view, key))) {
+      return false;
     }
-    Problem noRoom = lackOfRoom(context.tenant());
-    if (noRoom != null) {
+    try {
+      requireRoom(key.tenant());
+      return true;
+    } catch (ProblemException noRoom) {
       // It may have been opened through another node.
-      Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-      if (readFailure != null) {
-        return Result.failure(readFailure);
+      if (state.read(view -> isKnown(view, key))) {
+        return false;
       }
-      if (state.read(view -> isKnown(view, new TransactionKey(context.tenant(), id)))) {
-        return retryingOnPeriodEnd(() -> reserve(context, id, opening));
-      }
-      return Result.failure(noRoom);
+      throw noRoom;
     }
-    int count = Math.max(1, opening.items().stream().mapToInt(Item::count).sum());
-    return switch (context.caller().quota().take(count)) {
-      case Result.Failure<Long>(Problem problem) -> Result.failure(problem);
-      case Result.Success<Long>(Long day) -> {
-        Result<TransactionStatus> result = retryingOnPeriodEnd(() -> reserve(context, id, opening));
-        if (!(result instanceof Result.Success<TransactionStatus>(TransactionStatus status))
-            || status.replayed()) {
-          context.caller().quota().refund(count, day);
-        }
-        yield result;
-      }
-    };
   }
 
-  /** Returns why there is no room for a new transaction, or null. */
-  private @Nullable Problem lackOfRoom(TenantId tenant) {
-    Problem diskFull = disk.refusal();
-    if (diskFull != null || !shares.isUsedUp(TenantShares.TRANSACTIONS, tenant)) {
-      return diskFull;
+  private void requireRoom(TenantId tenant) {
+    disk.requireRoom();
+    if (shares.isUsedUp(TenantShares.TRANSACTIONS, tenant)) {
+      throw new ProblemException(
+          Problem.limited(
+              "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones with their documents; %s"
+                  .formatted(tenant, shares.advice()),
+              RETRY_AFTER_SECONDS));
     }
-    return Problem.limited(
-        "tenant %s has used up its share of the cluster's capacity for transactions; voided ones are deleted after a day if space is needed, committed ones with their documents; %s"
-            .formatted(tenant, shares.advice()),
-        RETRY_AFTER_SECONDS);
   }
 
   private static boolean isKnown(View view, TransactionKey key) {
@@ -166,160 +156,141 @@ public final class TransactionService implements Transactions {
     return known != null && known.stateAt(AgeRecord.servedMillis(view)) != TransactionState.EXPIRED;
   }
 
-  private Result<TransactionStatus> reserve(
-      RequestContext context, String id, OpenRequest opening) {
+  private TransactionStatus proposeOpening(RequestContext context, String id, OpenRequest opening) {
     List<Wanted> wanted = new ArrayList<>();
     for (Item item : opening.items()) {
-      Result<Place> place = places.toOpen(context, item);
-      if (place instanceof Result.Failure<Place>(Problem problem)
-          && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND) {
-        // It may have just been created through another node.
-        Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-        place = readFailure == null ? places.toOpen(context, item) : Result.failure(readFailure);
-      }
-      switch (place) {
-        case Result.Failure<Place>(Problem problem) -> {
-          return Result.failure(problem);
-        }
-        case Result.Success<Place>(Place found) ->
-            wanted.add(new Wanted(item.namespace(), item.count(), item.early(), found));
-      }
+      wanted.add(new Wanted(item.namespace(), item.count(), item.early(), placeOf(context, item)));
     }
-    return explained(
-        decided(
-            context,
-            new TransactionCommand.Reserve(
-                id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations())),
+    return decidedInPeriod(
+        context,
+        new TransactionCommand.Reserve(
+            id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations()),
         opening.items().stream().anyMatch(item -> item.date() != null));
   }
 
-  @Override
-  public Result<TransactionStatus> commit(
+  private Place placeOf(RequestContext context, Item item) {
+    try {
+      return places.toOpen(context, item);
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.NAMESPACE_NOT_FOUND)) {
+        throw e;
+      }
+      state.catchUp(); // It may have just been created through another node.
+      return places.toOpen(context, item);
+    }
+  }
+
+  /**
+   * Commits a transaction and returns its numbers, which now belong to documents.
+   *
+   * @param afterRestore for a transaction that was open when the cluster was restored: whether the
+   *     caller has verified that the original cluster assigned it no numbers
+   * @param attempt the only {@link TransactionStatus#attempt} to commit, or {@link
+   *     TransactionAttempts#NONE}
+   */
+  public TransactionStatus commit(
       RequestContext context, String id, boolean afterRestore, long attempt) {
-    Result<TransactionStatus> result =
-        scopes.guard(
-            context,
-            id,
-            attempt,
-            ScopeCheck.Action.COMMIT,
-            (checked, scope) -> proposeCommit(context, id, afterRestore, checked, scope));
+    ScopeCheck.Checked checked = scopes.check(context, id, attempt, ScopeCheck.Action.COMMIT);
+    TransactionStatus committed =
+        retryingOnPeriodEnd(() -> proposeCommit(context, id, afterRestore, checked));
     // Below feature level 6 it can be opened again between the check and the commit. The caller
     // must still not take the numbers of that attempt for its own.
-    return attempt != TransactionAttempts.NONE
-            && result instanceof Result.Success<TransactionStatus>(TransactionStatus committed)
-            && committed.attempt() != attempt
-        ? Result.failure(Problem.of(TransactionAttempts.stale(id, attempt)))
-        : result;
+    if (attempt != TransactionAttempts.NONE && committed.attempt() != attempt) {
+      throw ProblemException.of(TransactionAttempts.stale(id, attempt));
+    }
+    return committed;
   }
 
-  private Result<TransactionStatus> proposeCommit(
-      RequestContext context, String id, boolean afterRestore, long attempt, IssueScope scope) {
-    return retryingOnPeriodEnd(
-        () ->
-            switch (find(context, id)) {
-              case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
-              case Result.Success<TransactionRecord>(TransactionRecord known) ->
-                  known.state() == TransactionState.UNKNOWN && !afterRestore
-                      ? Result.failure(undecided(id))
-                      : commit(context, known, attempt, scope);
-            });
-  }
-
-  private static Problem undecided(String id) {
-    return Problem.refused(
-        Problem.Code.TRANSACTION_ENDED,
-        "transaction %s was open when the cluster was restored, and may have got its numbers after the backup; if no document has them, commit it with after_restore, else void it"
-            .formatted(id));
-  }
-
-  private Result<TransactionStatus> commit(
-      RequestContext context, TransactionRecord known, long attempt, IssueScope scope) {
-    return switch (places.toCommit(context, known)) {
-      case Result.Failure<List<Place>>(Problem problem) -> Result.failure(problem);
-      case Result.Success<List<Place>>(List<Place> found) ->
-          explained(
-              decided(context, new TransactionCommand.Commit(known.id(), found, attempt, scope)),
-              known.items().stream()
-                  .anyMatch(item -> !item.isAssigned() && !item.details().date().isEmpty()));
-    };
+  private TransactionStatus proposeCommit(
+      RequestContext context, String id, boolean afterRestore, ScopeCheck.Checked checked) {
+    TransactionRecord known = require(context, id);
+    if (known.state() == TransactionState.UNKNOWN && !afterRestore) {
+      throw ProblemException.refused(
+          Problem.Code.TRANSACTION_ENDED,
+          "transaction %s was open when the cluster was restored, and may have got its numbers after the backup; if no document has them, commit it with after_restore, else void it"
+              .formatted(id));
+    }
+    List<Place> found = places.toCommit(context, known);
+    return decidedInPeriod(
+        context,
+        new TransactionCommand.Commit(known.id(), found, checked.attempt(), checked.scope()),
+        known.items().stream()
+            .anyMatch(item -> !item.isAssigned() && !item.details().date().isEmpty()));
   }
 
   /**
    * If the caller chose the date, a period that is not open is no matter of clocks, and a retry
    * won't help.
    */
-  private static Result<TransactionStatus> explained(
-      Result<TransactionStatus> result, boolean dated) {
-    return dated
-            && isUntimely(result)
-            && result instanceof Result.Failure<TransactionStatus>(Problem problem)
-        ? Result.failure(Problem.refused(Problem.Code.PERIOD_NOT_OPEN, problem.detail()))
-        : result;
-  }
-
-  @Override
-  public Result<TransactionStatus> annul(
-      RequestContext context, String id, String reason, long attempt) {
-    IssueScope scope = ScopeCheck.scopeOf(context.caller());
-    Problem refusal =
-        switch (find(context, id)) {
-          case Result.Failure<TransactionRecord>(Problem problem) ->
-              problem.code() == Problem.Code.TRANSACTION_NOT_FOUND ? null : problem;
-          case Result.Success<TransactionRecord>(TransactionRecord known) -> {
-            // Below feature level 6 the command can't carry the scope.
-            Rejected denied = scope.refusal(known, "voiding");
-            yield denied == null ? null : Problem.of(denied);
-          }
-        };
-    IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
-    return refusal != null
-        ? Result.failure(refusal)
-        : attempts.guard(
-            context,
-            id,
-            attempt,
-            checked -> decided(context, new TransactionCommand.Annul(id, reason, checked, stated)));
-  }
-
-  @Override
-  public Result<TransactionStatus> cancel(RequestContext context, String id, String reason) {
-    return switch (find(context, id)) {
-      case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
-      case Result.Success<TransactionRecord> _ ->
-          scopes.guard(
-              context,
-              id,
-              TransactionAttempts.NONE,
-              ScopeCheck.Action.CANCEL,
-              (_, scope) -> decided(context, new TransactionCommand.Cancel(id, reason, scope)));
-    };
-  }
-
-  @Override
-  public Result<TransactionStatus> get(RequestContext context, String id) {
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
+  private TransactionStatus decidedInPeriod(
+      RequestContext context, Command command, boolean dated) {
+    try {
+      return decided(context, command);
+    } catch (ProblemException e) {
+      throw dated && e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS)
+          ? ProblemException.refused(Problem.Code.PERIOD_NOT_OPEN, e.problem().detail())
+          : e;
     }
-    return switch (find(context, id)) {
-      case Result.Failure<TransactionRecord>(Problem problem) -> Result.failure(problem);
-      case Result.Success<TransactionRecord>(TransactionRecord known) ->
-          Result.of(state.read(view -> printing.status(view, context.tenant(), known, true)));
-    };
   }
 
-  @Override
-  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    return switch (find(context, id)) {
-      case Result.Failure<TransactionRecord>(Problem problem) ->
-          problem.retryable() ? Result.failure(problem) : Result.of(List.of());
-      case Result.Success<TransactionRecord>(TransactionRecord known) ->
-          Result.of(known.items().stream().map(TransactionItem::namespace).distinct().toList());
-    };
+  /**
+   * Voids a transaction. If it was not opened yet, it can no longer be opened in the namespaces in
+   * which the caller may issue.
+   *
+   * @param attempt the only {@link TransactionStatus#attempt} to void, or {@link
+   *     TransactionAttempts#NONE}
+   */
+  public TransactionStatus annul(RequestContext context, String id, String reason, long attempt) {
+    IssueScope scope = ScopeCheck.scopeOf(context.caller());
+    Optional<TransactionRecord> known = find(context, id);
+    long now = state.replicatedMillis();
+    if (known.isEmpty() && TransactionIds.mayBeDeleted(id, now)) {
+      throw TransactionIds.missing(id, now);
+    }
+    // Below feature level 6 the command can't carry the scope.
+    Rejected denied = known.isEmpty() ? null : scope.refusal(known.get(), "voiding");
+    if (denied != null) {
+      throw ProblemException.of(denied);
+    }
+    IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
+    long checked = attempts.check(context, id, attempt);
+    return decided(context, new TransactionCommand.Annul(id, reason, checked, stated));
   }
 
-  @Override
-  public Result<Page> list(
+  /** Cancels a committed transaction, marking its documents as void. */
+  public TransactionStatus cancel(RequestContext context, String id, String reason) {
+    var _ = require(context, id);
+    IssueScope scope =
+        scopes.check(context, id, TransactionAttempts.NONE, ScopeCheck.Action.CANCEL).scope();
+    return decided(context, new TransactionCommand.Cancel(id, reason, scope));
+  }
+
+  /** Returns the status of a transaction. */
+  public TransactionStatus get(RequestContext context, String id) {
+    state.catchUp();
+    TransactionRecord known = require(context, id);
+    return state.readLocal(view -> printing.status(view, context.tenant(), known, true));
+  }
+
+  /**
+   * Returns the namespaces of a transaction, or none if it doesn't exist. They are used for
+   * authorization, and change only if the transaction is reopened.
+   */
+  public List<NamespaceName> namespaces(RequestContext context, String id) {
+    return find(context, id)
+        .map(known -> known.items().stream().map(TransactionItem::namespace).distinct().toList())
+        .orElse(List.of());
+  }
+
+  /**
+   * Lists transactions, ordered by id, except for a long history in an encrypted store.
+   *
+   * @param wanted a filter; null for all
+   * @param namespace a filter; null for all that the caller may read
+   * @param limit 1 to {@link #PAGE_MAX}
+   * @param pageToken the previous page's {@link Page#nextPageToken}
+   */
+  public Page list(
       RequestContext context,
       @Nullable TransactionState wanted,
       @Nullable NamespaceName namespace,
@@ -327,15 +298,7 @@ public final class TransactionService implements Transactions {
       Optional<String> pageToken) {
     Optional<TransactionQuery.Position> after = pageToken.flatMap(TransactionQuery.Position::parse);
     if (pageToken.isPresent() && after.isEmpty()) {
-      return Result.failure(
-          Problem.refused(
-              Problem.Code.PAGE_TOKEN_INVALID,
-              "'%s' is not a page token of this API; take next_page_token of the page before"
-                  .formatted(pageToken.get())));
-    }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    if (readFailure != null) {
-      return Result.failure(readFailure);
+      throw ProblemException.invalidPageToken(pageToken.get());
     }
     TransactionQuery query =
         new TransactionQuery(context.caller(), wanted, namespace, limit, after);
@@ -345,80 +308,72 @@ public final class TransactionService implements Transactions {
   /**
    * Looks up a transaction, falling back to a linearizable read if the local state may be stale.
    */
-  private Result<TransactionRecord> find(RequestContext context, String id) {
-    Optional<TransactionRecord> known = Optional.empty();
-    if (TransactionKey.isId(id)) {
-      TransactionKey key = new TransactionKey(context.tenant(), id);
-      known = readLocal(key);
-      // An id that is expired or only voided here may have been opened through another node.
-      if (known
-          .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
-          .isEmpty()) {
-        Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-        if (readFailure != null) {
-          return Result.failure(readFailure);
-        }
-        known = readLocal(key);
-      }
+  private Optional<TransactionRecord> find(RequestContext context, String id) {
+    if (!TransactionKey.isId(id)) {
+      return Optional.empty();
     }
-    return known.isPresent()
-        ? Result.of(known.get())
-        : Result.failure(
-            TransactionIds.missing(id, state.read(view -> view.cluster().replicatedTimeMillis())));
+    TransactionKey key = new TransactionKey(context.tenant(), id);
+    Optional<TransactionRecord> known = state.findLocal(TransactionRecord.TABLE, key);
+    if (known
+        .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
+        .isPresent()) {
+      return known;
+    }
+    // An id that is expired or only voided here may have been opened through another node.
+    state.catchUp();
+    return state.findLocal(TransactionRecord.TABLE, key);
   }
 
-  private Optional<TransactionRecord> readLocal(TransactionKey key) {
-    return state.read(view -> Optional.ofNullable(view.table(TransactionRecord.TABLE).get(key)));
+  private TransactionRecord require(RequestContext context, String id) {
+    return find(context, id)
+        .orElseThrow(() -> TransactionIds.missing(id, state.replicatedMillis()));
   }
 
   /** Retries if a period ended between the lookup and the commit. */
-  private static Result<TransactionStatus> retryingOnPeriodEnd(
-      Supplier<Result<TransactionStatus>> attempt) {
-    Result<TransactionStatus> result = attempt.get();
-    for (int tries = 1; tries < ATTEMPTS_MAX && isUntimely(result); tries++) {
-      result = attempt.get();
+  private static TransactionStatus retryingOnPeriodEnd(Supplier<TransactionStatus> attempt) {
+    for (int tries = 1; ; tries++) {
+      try {
+        return attempt.get();
+      } catch (ProblemException e) {
+        if (tries == ATTEMPTS_MAX || !e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS)) {
+          throw e;
+        }
+      }
     }
-    return result;
   }
 
-  private static boolean isUntimely(Result<TransactionStatus> result) {
-    return result instanceof Result.Failure<TransactionStatus>(Problem problem)
-        && problem.code() == Problem.Code.CLOCK_OUT_OF_BOUNDS
-        && problem.effect() == Problem.Effect.REFUSED;
-  }
-
-  private Result<TransactionStatus> decided(RequestContext context, Command command) {
-    Result<TransactionStored> decision =
-        commands.untilDecided(
-            context,
-            command,
-            (outcome, position) -> outcome instanceof TransactionStored stored ? stored : null);
-    return switch (decision) {
-      case Result.Failure<TransactionStored>(Problem problem) -> Result.failure(problem);
-      case Result.Success<TransactionStored>(
-              TransactionStored(TransactionRecord now, boolean replayed)) ->
-          statusOf(context, now, replayed);
-    };
+  private TransactionStatus decided(RequestContext context, Command command) {
+    var stored = commands.untilDecided(context, command, TransactionStored.class).outcome();
+    return statusOf(context, stored.transaction(), stored.replayed());
   }
 
   /**
    * Formats the result. This node may not have applied the command or the latest rule yet, and
    * catches up if necessary.
    */
-  private Result<TransactionStatus> statusOf(
+  private TransactionStatus statusOf(
       RequestContext context, TransactionRecord now, boolean replayed) {
     Optional<TransactionStatus> status =
-        state.read(
+        state.readLocal(
             view ->
                 TransactionPrinting.isKnownTo(view, context.tenant(), now)
                     ? Optional.of(printing.status(view, context.tenant(), now, replayed))
                     : Optional.empty());
     if (status.isPresent()) {
-      return Result.of(status.get());
+      return status.get();
     }
-    Problem readFailure = quorumRead.confirm(leaderTracker.deadlineNanos());
-    return readFailure == null
-        ? Result.of(state.read(view -> printing.status(view, context.tenant(), now, replayed)))
-        : Result.failure(Problem.unknown(readFailure.code(), readFailure.detail(), true));
+    try {
+      return state.read(view -> printing.status(view, context.tenant(), now, replayed));
+    } catch (ProblemException e) {
+      // The command is committed, so this must not look like a refusal.
+      throw ProblemException.unknown(e.problem().code(), e.problem().detail(), true);
+    }
   }
+
+  /**
+   * A page of transactions.
+   *
+   * @param nextPageToken empty on the last page
+   */
+  public record Page(List<TransactionStatus> transactions, Optional<String> nextPageToken) {}
 }

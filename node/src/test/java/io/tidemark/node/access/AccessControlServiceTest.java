@@ -1,6 +1,8 @@
 package io.tidemark.node.access;
 
 import static io.tidemark.node.access.FakeAccessState.ACME;
+import static io.tidemark.node.issue.TestingNode.problemOf;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -20,20 +22,20 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.FakePeers;
-import io.tidemark.node.service.AccessControl.Issued;
-import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -77,7 +79,7 @@ final class AccessControlServiceTest {
             new StoredTokens(state),
             read,
             new FakeAccessState(),
-            tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
+            tenant -> (min, wanted) -> new DailyQuota.Share(0, wanted),
             node.ticker,
             node.clock);
     node.log.onApplied((entry, replies) -> authorizer.renew());
@@ -87,70 +89,55 @@ final class AccessControlServiceTest {
             FakePeers.N1,
             new ClientCommands(node.proposer, node.sight),
             peers,
-            state,
-            read,
+            new ClusterState(state, node.log, node.sight),
             authorizer,
             proof,
             random,
             60_000,
             node.clock);
-    root = by(granted(service.resetRootKey(RequestContext.ofNode(), presentedProof())).key());
+    root = by(service.resetRootKey(RequestContext.ofNode(), presentedProof()).key());
   }
 
   private String presentedProof() throws IOException {
     return Files.readString(proof.file());
   }
 
-  private static <T> T granted(Result<T> result) {
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
-  }
-
-  private static Problem problem(Result<?> result) {
-    if (result instanceof Result.Failure<?>(Problem problem)) {
-      return problem;
-    }
-    throw new AssertionError("granted: " + result);
-  }
-
   private RequestContext by(KeyText key) {
     return new RequestContext(
-        granted(authorizer.authenticate(new Credential(key.reveal(), HERE))), "request-1");
+        authorizer.authenticate(new Credential(key.reveal(), HERE)).orThrow(), "request-1");
   }
 
-  private Result<Issued> create(RequestContext context, Grants grants) {
+  private Issued create(RequestContext context, Grants grants) {
     return service.createKey(context, "shop", grants, List.of(), 0, Optional.empty());
   }
 
   @Test
   void aKeyResponseListsWhereTheKeyIsInForce() {
     peers.upToDate(FakePeers.N2, FakePeers.N1);
-    Propagation inForce = granted(create(root, ISSUER)).inForce();
+    Propagation inForce = create(root, ISSUER).inForce();
     assertEquals(List.of(FakePeers.N1, FakePeers.N2), inForce.on());
     assertEquals(List.of(FakePeers.N3), inForce.others());
     assertEquals(node.clock.instant().plusSeconds(60), inForce.until());
     peers.upToDate(FakePeers.N1, FakePeers.N2, FakePeers.N3);
-    assertNull(granted(create(root, ISSUER)).inForce().until());
+    assertNull(create(root, ISSUER).inForce().until());
   }
 
   @Test
   void aRevokedKeyCanNoLongerMakeChanges() {
-    KeyText admin = granted(create(root, new Grants(List.of(new Grant(Role.ADMIN))))).key();
+    KeyText admin = create(root, new Grants(List.of(new Grant(Role.ADMIN)))).key();
     RequestContext known = by(admin);
-    assertTrue(create(known, ISSUER) instanceof Result.Success<Issued>);
-    assertEquals(admin.id(), granted(service.revokeKey(root, admin.id())).value());
-    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(known, ISSUER)).code());
+    assertDoesNotThrow(() -> create(known, ISSUER));
+    assertEquals(admin.id(), service.revokeKey(root, admin.id()).value());
+    assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(known, ISSUER)).code());
     assertFalse(by(admin).caller().fault().isEmpty());
   }
 
   @Test
   void theOutcomeOfALostResponseIsReadFromTheState() {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    KeyText made = granted(create(root, ISSUER)).key();
+    KeyText made = create(root, ISSUER).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    KeyText next = granted(service.rotateKey(root, made.id(), Duration.ZERO)).key();
+    KeyText next = service.rotateKey(root, made.id(), Duration.ZERO).key();
     assertEquals("", by(next).caller().fault());
     assertFalse(by(made).caller().fault().isEmpty());
     assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
@@ -161,74 +148,78 @@ final class AccessControlServiceTest {
   @Test
   void aKeyIsNotProposedTwice() {
     node.log.next(FakeLog.Fate.LOSE_ENTRY);
-    assertEquals(Problem.Effect.UNKNOWN, problem(create(root, ISSUER)).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> create(root, ISSUER)).effect());
     assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
     node.log.next(FakeLog.Fate.REFUSE);
-    assertTrue(create(root, ISSUER) instanceof Result.Success<Issued>);
+    assertDoesNotThrow(() -> create(root, ISSUER));
   }
 
   @Test
   void aRevocationWhoseResponseIsLostIsNotReportedAsFailed() {
-    KeyText key = granted(create(root, ISSUER)).key();
+    KeyText key = create(root, ISSUER).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    assertEquals(Problem.Effect.UNKNOWN, problem(service.revokeKey(root, key.id())).effect());
-    assertEquals(Problem.Effect.REFUSED, problem(service.revokeKey(root, key.id())).effect());
+    assertEquals(
+        Problem.Effect.UNKNOWN, problemOf(() -> service.revokeKey(root, key.id())).effect());
+    assertEquals(
+        Problem.Effect.REFUSED, problemOf(() -> service.revokeKey(root, key.id())).effect());
   }
 
   @Test
   void keysOfAnotherTenantAreInvisible() {
-    granted(service.putTenant(root, ACME, TenantLimits.NONE));
+    service.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there =
-        new RequestContext(granted(authorizer.switchTenant(root.caller(), ACME)), "");
-    KeyText theirs = granted(create(there, ISSUER)).key();
-    KeyText ours = granted(create(root, ISSUER)).key();
-    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(service.key(root, theirs.id())).code());
-    assertEquals(Problem.Code.KEY_NOT_FOUND, problem(service.revokeKey(root, theirs.id())).code());
+        new RequestContext(authorizer.switchTenant(root.caller(), ACME).orThrow(), "");
+    KeyText theirs = create(there, ISSUER).key();
+    KeyText ours = create(root, ISSUER).key();
     assertEquals(
-        List.of(theirs.id()),
-        granted(service.keys(there, null, 10)).stream().map(KeyRecord::id).toList());
-    assertEquals(2, granted(service.keys(root, null, 10)).size());
-    assertEquals(TenantId.DEFAULT, granted(service.key(root, ours.id())).tenant());
+        Problem.Code.KEY_NOT_FOUND, problemOf(() -> service.key(root, theirs.id())).code());
+    assertEquals(
+        Problem.Code.KEY_NOT_FOUND, problemOf(() -> service.revokeKey(root, theirs.id())).code());
+    assertEquals(
+        List.of(theirs.id()), service.keys(there, null, 10).stream().map(KeyRecord::id).toList());
+    assertEquals(2, service.keys(root, null, 10).size());
+    assertEquals(TenantId.DEFAULT, service.key(root, ours.id()).tenant());
     assertEquals(
         List.of(ACME, TenantId.DEFAULT),
-        granted(service.tenants(root)).stream().map(tenant -> tenant.name()).toList());
+        service.tenants().stream().map(tenant -> tenant.name()).toList());
   }
 
   @Test
   void aPermissionCheckReportsWhatAKeyMayDoAndWhy() {
-    KeyText key = granted(create(root, ISSUER)).key();
+    KeyText key = create(root, ISSUER).key();
     var orders = Optional.of(new NamespaceName("orders-eu"));
     var refunds = Optional.of(new NamespaceName("refunds"));
-    assertTrue(granted(service.check(root, key.id(), Permission.ISSUE, orders)).allowed());
-    assertFalse(granted(service.check(root, key.id(), Permission.ISSUE, refunds)).allowed());
-    assertFalse(granted(service.check(root, key.id(), Permission.READ, orders)).allowed());
+    assertTrue(service.check(root, key.id(), Permission.ISSUE, orders).allowed());
+    assertFalse(service.check(root, key.id(), Permission.ISSUE, refunds).allowed());
+    assertFalse(service.check(root, key.id(), Permission.READ, orders).allowed());
   }
 
   @Test
   void replacingALostRootKeyRequiresProofOfDiskAccess() throws IOException {
-    granted(service.setMode(root, AccessMode.ENFORCE));
+    service.setMode(root, AccessMode.ENFORCE);
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(service.resetRootKey(RequestContext.ofNode(), "guessed")).code());
+        problemOf(() -> service.resetRootKey(RequestContext.ofNode(), "guessed")).code());
     String present = presentedProof();
-    RequestContext next = by(granted(service.resetRootKey(RequestContext.ofNode(), present)).key());
+    RequestContext next = by(service.resetRootKey(RequestContext.ofNode(), present).key());
+    assertTrue(next.caller().grants().isRoot());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(service.resetRootKey(RequestContext.ofNode(), present)).code());
-    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(root, ISSUER)).code());
-    assertEquals(1, granted(service.access(next)).rootKeys());
-    assertEquals(AccessMode.ENFORCE, granted(service.access(next)).mode());
+        problemOf(() -> service.resetRootKey(RequestContext.ofNode(), present)).code());
+    assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(root, ISSUER)).code());
+    assertEquals(1, service.access().rootKeys());
+    assertEquals(AccessMode.ENFORCE, service.access().mode());
   }
 
   @Test
   void keyUsageIsReportedOnceAnHour() {
-    KeyText key = granted(create(root, ISSUER)).key();
+    KeyText key = create(root, ISSUER).key();
     KeyUsageReporter use =
         new KeyUsageReporter(authorizer, new StoredAccess(stored()), node.proposer);
     Caller caller = by(key).caller();
     assertEquals(key.id(), caller.principal().key().orElseThrow());
     use.report();
-    assertTrue(granted(service.key(root, key.id())).usedMillis() > 0);
+    assertTrue(service.key(root, key.id()).usedMillis() > 0);
     int reports = node.log.submitted(AccessCommand.NoteKeyUse.class).size();
     authorizer.renew();
     Objects.requireNonNull(authorizer.authenticateCached(new Credential(key.reveal(), HERE)));
@@ -250,7 +241,7 @@ final class AccessControlServiceTest {
     node.setFeatureLevel(FeatureLevel.ACCESS);
     var applied = stored().read(view -> view.cluster().applied());
     for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
-      Problem refused = problem(create(root, new Grants(List.of(new Grant(role)))));
+      Problem refused = problemOf(() -> create(root, new Grants(List.of(new Grant(role)))));
       assertEquals(Problem.Code.UNKNOWN_FEATURE, refused.code());
     }
     assertEquals(applied, stored().read(view -> view.cluster().applied()));
@@ -259,10 +250,10 @@ final class AccessControlServiceTest {
   @Test
   void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
     node.setFeatureLevel(FeatureLevel.ACCESS);
-    granted(service.putTenant(root, ACME, TenantLimits.NONE));
+    service.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
-    assertEquals(Problem.Code.NOT_ALLOWED, problem(create(there, operator)).code());
+    assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(there, operator)).code());
 
     StoredAccess access = new StoredAccess(stored());
     KeyText old = new ApiKeyGenerator(Objects.requireNonNull(access.secret()), random).generate();
@@ -273,7 +264,7 @@ final class AccessControlServiceTest {
     assertTrue(by(old).caller().may(Permission.OPERATE, null));
     assertEquals(
         Problem.Code.NOT_ALLOWED,
-        problem(service.rotateKey(there, old.id(), Duration.ZERO)).code());
+        problemOf(() -> service.rotateKey(there, old.id(), Duration.ZERO)).code());
     TokenService tokens =
         new TokenService(
             new ClientCommands(node.proposer, node.sight),
@@ -283,6 +274,6 @@ final class AccessControlServiceTest {
             random,
             node.clock);
     // A token has its key's permissions and expires with it, so clients that use one keep working.
-    granted(tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1)));
+    tokens.create(new Credential(old.reveal(), HERE), Duration.ofMinutes(1));
   }
 }

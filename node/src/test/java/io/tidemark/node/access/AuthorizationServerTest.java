@@ -2,8 +2,8 @@ package io.tidemark.node.access;
 
 import static io.tidemark.node.access.TokenCluster.caller;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,10 +14,9 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.outbound.OutboundTrust;
-import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Result;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +32,7 @@ final class AuthorizationServerTest {
       new TokenIssuerService(
           cluster.commands(),
           stored,
-          () -> null,
+          cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
           new KeyFetcher(new OutboundTrust(null)));
   private final IssuerKeys keys =
@@ -46,19 +45,19 @@ final class AuthorizationServerTest {
           cluster.node.ticker);
 
   private void trust(JsonNode discovery) {
-    assertInstanceOf(
-        Result.Success.class,
-        service.put(
-            cluster.rootContext(),
-            new IssuerName("corp"),
-            new TokenIssuer(
-                discovery.path("issuer").asText(),
-                "shop",
-                List.of("RS256"),
-                List.of("shop"),
-                discovery.path("jwks_uri").asText(),
-                new Grants(List.of(new Grant(Role.ISSUER)))),
-            ""));
+    assertDoesNotThrow(
+        () ->
+            service.put(
+                cluster.rootContext(),
+                new IssuerName("corp"),
+                new TokenIssuer(
+                    discovery.path("issuer").asText(),
+                    "shop",
+                    List.of("RS256"),
+                    List.of("shop"),
+                    discovery.path("jwks_uri").asText(),
+                    new Grants(List.of(new Grant(Role.ISSUER)))),
+                ""));
   }
 
   /**

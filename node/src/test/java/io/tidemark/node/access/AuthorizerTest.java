@@ -55,7 +55,7 @@ final class AuthorizerTest {
         state,
         state::read,
         state,
-        tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(START_MILLIS, wanted)),
+        tenant -> (min, wanted) -> new DailyQuota.Share(START_MILLIS, wanted),
         ticker,
         new TestingClock());
   }

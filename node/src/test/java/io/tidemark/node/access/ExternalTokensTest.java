@@ -2,10 +2,10 @@ package io.tidemark.node.access;
 
 import static io.tidemark.node.access.TokenCluster.caller;
 import static io.tidemark.node.access.TokenCluster.present;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,12 +24,11 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.SignedToken;
 import io.tidemark.node.outbound.OutboundTrust;
-import io.tidemark.node.service.AccessControl.Propagation;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +51,7 @@ final class ExternalTokensTest {
       new TokenIssuerService(
           cluster.commands(),
           new StoredTokens(cluster.state),
-          () -> null,
+          cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
           new KeyFetcher(new OutboundTrust(null)));
   private final IssuerKeys keys =
@@ -68,7 +67,7 @@ final class ExternalTokensTest {
   @BeforeEach
   void trust() throws IOException, JOSEException {
     issuer = new TestingIssuer();
-    assertInstanceOf(Result.Success.class, put(issuer.address()));
+    assertDoesNotThrow(() -> put(issuer.address()));
   }
 
   @AfterEach
@@ -76,7 +75,7 @@ final class ExternalTokensTest {
     issuer.close();
   }
 
-  private Result<?> put(String keysFrom) {
+  private Object put(String keysFrom) {
     return service.put(
         cluster.rootContext(),
         CORP,
@@ -106,7 +105,7 @@ final class ExternalTokensTest {
     assertEquals("token:corp:repo:acme/shop", caller.principal().text());
     assertTrue(caller.may(Permission.ISSUE, null));
     assertTrue(!caller.may(Permission.READ, null));
-    assertInstanceOf(Result.Success.class, service.delete(cluster.rootContext(), CORP));
+    assertDoesNotThrow(() -> service.delete(cluster.rootContext(), CORP));
     assertWrong(issuer.sign(issuer.claims(now())), "issuer or audience is not trusted");
   }
 
@@ -190,15 +189,15 @@ final class ExternalTokensTest {
             "https://user@id.example.com/keys",
             "http://localhost.example.com/keys",
             "nowhere")) {
-      Problem refused = problem(put(address));
+      Problem refused = problemOf(() -> put(address));
       assertEquals(Problem.Code.ISSUER_KEYS_MISSING, refused.code());
       assertTrue(refused.detail().contains("https only"), refused.detail());
     }
     issuer.status = 302;
-    assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
+    assertTrue(problemOf(() -> put(issuer.address())).detail().contains("did not return keys"));
     issuer.status = 200;
     issuer.padding = " ".repeat(300_000);
-    assertTrue(problem(put(issuer.address())).detail().contains("did not return keys"));
+    assertTrue(problemOf(() -> put(issuer.address())).detail().contains("did not return keys"));
   }
 
   @Test

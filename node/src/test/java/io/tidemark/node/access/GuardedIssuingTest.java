@@ -53,7 +53,7 @@ final class GuardedIssuingTest {
           state,
           state::read,
           state,
-          tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
+          tenant -> (min, wanted) -> new DailyQuota.Share(0, wanted),
           new TestingTicker(),
           new TestingClock());
   private final FakeIssuing issuing = new FakeIssuing();

@@ -1,7 +1,9 @@
 package io.tidemark.node.access;
 
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
@@ -9,24 +11,32 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.compensation.Compensation;
-import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.compensation.DestinationRecord;
+import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.access.quota.DailyQuota;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.imports.ImportService;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Transactions;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
-import java.lang.reflect.Proxy;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.TransactionService;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,6 +54,9 @@ final class NamespaceGuardTest {
   private static final List<String> CHANGES =
       List.of("reserve", "commit", "annul", "cancel", "register", "retry", "dismiss");
   private static final int OPERATIONS = 10;
+  private static final long ANY = TransactionAttempts.NONE;
+  private static final RequestContext OWNER = RequestContext.ofNode();
+  private static final Compensation CALL = new Compensation("https://shop.example/undo", "{}");
 
   private final FakeAccessState state = new FakeAccessState();
   private final Authorizer authorizer =
@@ -52,47 +65,48 @@ final class NamespaceGuardTest {
           state,
           state::read,
           state,
-          _ -> (_, wanted) -> Result.of(new DailyQuota.Share(state.millis, wanted)),
+          _ -> (_, wanted) -> new DailyQuota.Share(state.millis, wanted),
           new TestingTicker(),
           new TestingClock());
   private final List<String> executed = new ArrayList<>();
-  private final Transactions transactions =
-      new GuardedTransactions(fake(Transactions.class), authorizer);
-  private final Compensations compensations =
-      new GuardedCompensations(fake(Compensations.class), fake(Transactions.class), authorizer);
+  private final TestingNode node = new TestingNode();
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final TransactionService unguarded =
+      new TransactionService(
+          commands,
+          node.state,
+          node.context.shares(),
+          node.context.disk(),
+          node.context.printing(),
+          () -> 1,
+          _ -> fail("only sequences are used"));
+  private final GuardedTransactions transactions = new GuardedTransactions(unguarded, authorizer);
+  private final CompensationService steps = new CompensationService(commands, node.state);
+  private final GuardedCompensations compensations =
+      new GuardedCompensations(steps, unguarded, authorizer);
   private List<NamespaceName> reserved = BOTH;
-  private boolean replayed;
-  private Result<List<NamespaceName>> lookup = Result.of(BOTH);
+  private int opened;
 
-  /** Returns a service that records changes and always responds with the same transaction. */
-  private <T> T fake(Class<T> service) {
-    return service.cast(
-        Proxy.newProxyInstance(
-            service.getClassLoader(),
-            new Class<?>[] {service},
-            (_, method, _) -> {
-              if (CHANGES.contains(method.getName())) {
-                executed.add(method.getName());
-              }
-              return method.getName().equals("namespaces") ? lookup : Result.of(transaction());
-            }));
+  NamespaceGuardTest() {
+    for (String name : List.of("orders", "refunds", "parcels")) {
+      node.put(name, SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS));
+    }
+    var key = new NamespaceKey(TenantId.DEFAULT, new NamespaceName("shop"));
+    var shop = new DestinationRecord(CALL.url(), WebhookSecret.of(new byte[24]), null, 0, 0);
+    node.log.store().writeOnly(tables -> tables.table(DestinationRecord.TABLE).put(key, shop));
   }
 
-  private Transactions.TransactionStatus transaction() {
-    return new Transactions.TransactionStatus(
-        "t",
-        1,
-        TransactionState.OPEN,
+  private OpenRequest opening() {
+    return new OpenRequest(
+        new OpenRequest.Name.Given("t" + ++opened),
+        reserved.stream().map(name -> new OpenRequest.Item(name, 1, false)).toList(),
         "",
-        Instant.EPOCH,
-        Optional.empty(),
-        Optional.empty(),
-        "",
-        "",
-        reserved.stream()
-            .map(name -> new Transactions.Numbers(name, 1, false, Optional.empty(), List.of()))
-            .toList(),
-        replayed);
+        Duration.ofMinutes(1),
+        List.of());
+  }
+
+  private String open() {
+    return unguarded.reserve(OWNER, opening()).id();
   }
 
   private RequestContext caller(Role role, String pattern) {
@@ -106,32 +120,35 @@ final class NamespaceGuardTest {
 
   /** Tries every operation, and returns the names of those that were allowed. */
   private List<String> allowed(RequestContext context) {
-    Transactions.OpenRequest opening =
-        new Transactions.OpenRequest(
-            new Transactions.Name.Given("t"),
-            reserved.stream().map(name -> new Transactions.Item(name, 1, false)).toList(),
-            "",
-            Duration.ofMinutes(1),
-            List.of());
-    Compensation call = new Compensation("https://shop.example/undo", "{}");
-    Map<String, Result<?>> results = new LinkedHashMap<>();
-    results.put("reserve", transactions.reserve(context, opening));
-    results.put("commit", transactions.commit(context, "t", false));
-    results.put("annul", transactions.annul(context, "t", ""));
-    results.put("cancel", transactions.cancel(context, "t", ""));
-    results.put("register", compensations.register(context, "t", call, 1));
-    results.put("retry", compensations.retry(context, "c"));
-    results.put("dismiss", compensations.dismiss(context, "c", ""));
-    results.put("get", transactions.get(context, "t"));
-    results.put("getCompensation", compensations.get(context, "c"));
-    results.put("list", transactions.list(context, null, REFUNDS, 1, Optional.empty()));
+    String toCommit = open();
+    String toVoid = open();
+    String undecided = open();
+    String voided = open();
+    String step = steps.register(OWNER, voided, CALL, ANY).id();
+    unguarded.annul(OWNER, voided, "", ANY);
+    Map<String, Runnable> operations = new LinkedHashMap<>();
+    operations.put("reserve", () -> transactions.reserve(context, opening()));
+    operations.put("commit", () -> transactions.commit(context, toCommit, false, ANY));
+    operations.put("annul", () -> transactions.annul(context, toVoid, "", ANY));
+    operations.put("cancel", () -> transactions.cancel(context, toCommit, ""));
+    operations.put("register", () -> compensations.register(context, undecided, CALL, ANY));
+    operations.put("retry", () -> compensations.retry(context, step));
+    operations.put("dismiss", () -> compensations.dismiss(context, step, "by hand"));
+    operations.put("get", () -> transactions.get(context, undecided));
+    operations.put("getCompensation", () -> compensations.get(context, step));
+    operations.put("list", () -> transactions.list(context, null, REFUNDS, 1, Optional.empty()));
     List<String> allowed = new ArrayList<>();
-    results.forEach(
-        (name, result) -> {
-          if (result instanceof Result.Failure<?>(Problem problem)) {
-            assertEquals(Problem.Code.NOT_ALLOWED, problem.code(), name);
-          } else {
+    operations.forEach(
+        (name, operation) -> {
+          int submitted = node.log.submitted().size();
+          try {
+            operation.run();
             allowed.add(name);
+          } catch (ProblemException e) {
+            assertEquals(Problem.Code.NOT_ALLOWED, e.problem().code(), name + ": " + e.problem());
+          }
+          if (node.log.submitted().size() > submitted) {
+            executed.add(name);
           }
         });
     return allowed;
@@ -170,7 +187,6 @@ final class NamespaceGuardTest {
 
   @Test
   void aTransactionWithoutNamespacesNeedsThePermissionSomewhere() {
-    lookup = Result.of(List.of());
     reserved = List.of();
     assertEquals(List.of("get", "getCompensation", "list"), allowed(caller(Role.READER, "*")));
     assertEquals(List.of(), executed);
@@ -198,24 +214,31 @@ final class NamespaceGuardTest {
   @Test
   void aFailedLookupOfTheNamespacesFailsTheRequest() {
     RequestContext admin = caller(Role.ADMIN, "*");
-    lookup = Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "no quorum"));
-    assertEquals(lookup, (Result<?>) transactions.commit(admin, "t", false));
-    assertEquals(lookup, (Result<?>) compensations.retry(admin, "c"));
-    assertEquals(List.of(), executed);
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    int submitted = node.log.submitted().size();
+    assertEquals(
+        Problem.Code.NO_QUORUM,
+        problemOf(() -> transactions.commit(admin, "t", false, ANY)).code());
+    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> compensations.retry(admin, "c")).code());
+    assertEquals(submitted, node.log.submitted().size());
   }
 
   @Test
   void aReplayedOpeningShowsNoNumbersOfOtherNamespaces() {
-    replayed = true;
-    Transactions.OpenRequest opening =
-        new Transactions.OpenRequest(
-            new Transactions.Name.Given("t"),
-            List.of(new Transactions.Item(new NamespaceName("parcels"), 1, false)),
-            "",
-            Duration.ofMinutes(1),
-            List.of());
-    assertInstanceOf(
-        Result.Failure.class, transactions.reserve(caller(Role.ISSUER, "parcels"), opening));
-    assertInstanceOf(Result.Success.class, transactions.reserve(caller(Role.ISSUER, "*"), opening));
+    var row = new ImportService.Row("1", "", "", ImportRow.State.UNSTATED, "t1");
+    new ImportService(
+            commands,
+            node.state,
+            node.context.shares(),
+            node.context.disk(),
+            node.context.printing())
+        .importDocuments(OWNER, ORDERS, List.of(row), false);
+    reserved = List.of(new NamespaceName("parcels"));
+    OpenRequest opening = opening();
+    assertEquals(
+        Problem.Code.NOT_ALLOWED,
+        problemOf(() -> transactions.reserve(caller(Role.ISSUER, "parcels"), opening)).code());
+    assertTrue(transactions.reserve(caller(Role.ISSUER, "*"), opening).replayed());
   }
 }

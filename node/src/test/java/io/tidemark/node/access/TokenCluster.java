@@ -69,7 +69,7 @@ final class TokenCluster {
               return null;
             },
             new FakeAccessState(),
-            tenant -> (min, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
+            tenant -> (min, wanted) -> new DailyQuota.Share(0, wanted),
             node.ticker,
             node.clock);
     node.log.onApplied(

@@ -2,7 +2,7 @@ package io.tidemark.node.access;
 
 import static io.tidemark.node.access.TokenCluster.caller;
 import static io.tidemark.node.access.TokenCluster.present;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -23,10 +23,9 @@ import io.tidemark.access.KeyText;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.value.ClusterSecret;
-import io.tidemark.node.service.Tokens.Token;
+import io.tidemark.node.access.TokenService.Token;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.text.ParseException;
@@ -43,11 +42,7 @@ final class TokensTest {
   private final Authorizer authorizer = cluster.authorizer;
 
   private Token token(KeyText key, Duration life) {
-    if (cluster.service.create(present(key.reveal()), life)
-        instanceof Result.Success<Token>(var made)) {
-      return made;
-    }
-    throw new AssertionError("no token was issued");
+    return cluster.service.create(present(key.reveal()), life);
   }
 
   private void assertWrong(String text, String fault) {
@@ -113,12 +108,13 @@ final class TokensTest {
     String token = token(cluster.key(0), Duration.ofHours(1)).text();
     assertEquals(
         Problem.Code.CREDENTIALS_REQUIRED,
-        problem(cluster.service.create(present(token), Duration.ofHours(1))).code());
+        problemOf(() -> cluster.service.create(present(token), Duration.ofHours(1))).code());
     assertEquals(
         Problem.Code.CREDENTIALS_INVALID,
-        problem(
-                cluster.service.create(
-                    present(cluster.generateKey().reveal()), Duration.ofHours(1)))
+        problemOf(
+                () ->
+                    cluster.service.create(
+                        present(cluster.generateKey().reveal()), Duration.ofHours(1)))
             .code());
   }
 

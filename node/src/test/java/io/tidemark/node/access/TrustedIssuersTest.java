@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,15 +20,14 @@ import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.AccessControlService.Changed;
+import io.tidemark.node.access.AccessControlService.Propagation;
+import io.tidemark.node.access.TokenIssuerService.Entry;
 import io.tidemark.node.access.jwt.PublishedKeys;
 import io.tidemark.node.outbound.OutboundTrust;
-import io.tidemark.node.service.AccessControl.Changed;
-import io.tidemark.node.service.AccessControl.Propagation;
-import io.tidemark.node.service.TokenIssuers.Entry;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -49,7 +48,7 @@ final class TrustedIssuersTest {
       new TokenIssuerService(
           cluster.commands(),
           stored,
-          () -> null,
+          cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
           new KeyFetcher(new OutboundTrust(null)));
 
@@ -73,14 +72,7 @@ final class TrustedIssuersTest {
         ISSUER, "tidemark", List.of("RS256"), List.of(subjects), keysFrom, grants);
   }
 
-  private static <T> T granted(Result<T> result) {
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
-  }
-
-  private Result<Changed<Entry>> put(String name, Role role, String subject, String jwks) {
+  private Changed<Entry> put(String name, Role role, String subject, String jwks) {
     return service.put(
         cluster.rootContext(), new IssuerName(name), trusted(role, "", subject), jwks);
   }
@@ -111,7 +103,7 @@ final class TrustedIssuersTest {
   }
 
   private String warningsOfFirst() {
-    return String.join("\n", granted(service.all(cluster.rootContext())).getFirst().warnings());
+    return String.join("\n", service.all().getFirst().warnings());
   }
 
   private static void assertContains(String part, String text) {
@@ -120,8 +112,8 @@ final class TrustedIssuersTest {
 
   @Test
   void theSubjectSelectsTheEntry() throws JOSEException {
-    granted(put("a", Role.ADMIN, "ops/*", jwks(1)));
-    granted(put("b", Role.READER, "shop/*", jwks(1)));
+    put("a", Role.ADMIN, "ops/*", jwks(1));
+    put("b", Role.READER, "shop/*", jwks(1));
     assertEquals(trusted(Role.ADMIN, "").grants(), caller("ops/ann", 0).grants());
     assertEquals(trusted(Role.READER, "").grants(), caller("shop/web", 0).grants());
     assertContains("subject", caller("other", 0).fault());
@@ -130,10 +122,10 @@ final class TrustedIssuersTest {
 
   @Test
   void anOverlapIsRefusedBeforeAndAfterTheUpgrade() {
-    granted(put("a", Role.ADMIN, "ops/*", jwks(1)));
+    put("a", Role.ADMIN, "ops/*", jwks(1));
     for (int level : List.of(FeatureLevel.ACCESS, FeatureLevel.REGISTRY)) {
       cluster.node.setFeatureLevel(level);
-      Problem refused = problem(put("b", Role.READER, "ops/ann", jwks(1)));
+      Problem refused = problemOf(() -> put("b", Role.READER, "ops/ann", jwks(1)));
       assertEquals(Problem.Code.RULE_INVALID, refused.code());
       assertContains("overlap with those of a", refused.detail());
     }
@@ -166,10 +158,10 @@ final class TrustedIssuersTest {
 
   @Test
   void everyKeyUpToTheLimitVerifiesAndTheRestAreReported() throws JOSEException {
-    assertEquals(List.of(), granted(put("a", Role.READER, "*", jwks(26))).value().warnings());
+    assertEquals(List.of(), put("a", Role.READER, "*", jwks(26)).value().warnings());
     assertEquals("", caller("ann", 25).fault());
 
-    Entry cut = granted(put("a", Role.READER, "*", jwks(102))).value();
+    Entry cut = put("a", Role.READER, "*", jwks(102)).value();
     assertContains(
         "102 keys and the limit is 100; 2 are ignored, and their tokens refused: k100, k101",
         cut.warnings().getFirst());
@@ -181,10 +173,10 @@ final class TrustedIssuersTest {
   void aKeyThatIsTooLongIsReported() {
     RSAKey large = new RSAKey.Builder(key).keyID("long\n".repeat(200)).build();
     String both = new JWKSet(List.<JWK>of(key, large)).toString();
-    Entry entry = granted(put("a", Role.READER, "*", both)).value();
+    Entry entry = put("a", Role.READER, "*", both).value();
     assertEquals(1, entry.issuer().keys().size());
     assertContains("refused: long?long?", entry.warnings().getFirst());
-    Problem refused = problem(put("a", Role.READER, "*", new JWKSet(large).toString()));
+    Problem refused = problemOf(() -> put("a", Role.READER, "*", new JWKSet(large).toString()));
     assertContains("more than 1024 characters", refused.detail());
   }
 

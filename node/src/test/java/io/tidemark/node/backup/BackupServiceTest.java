@@ -1,22 +1,19 @@
 package io.tidemark.node.backup;
 
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.backup.BackupService.Backup;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Backups.Backup;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.SnapshotSummary;
 import io.tidemark.snapshot.encrypted.BackupKey;
@@ -33,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,20 +56,10 @@ final class BackupServiceTest {
   @BeforeEach
   void start() {
     new Random(1).nextBytes(bytes);
-    StateReader state =
-        new StateReader() {
-          @Override
-          public <R> R read(Function<? super View, R> query) {
-            return node.log.store().read(query);
-          }
-        };
-    QuorumRead read = new QuorumRead(node.log, node.sight);
     service =
         new BackupService(
-            state,
+            node.state,
             _ -> new FakeBackup(),
-            read,
-            node.sight,
             work,
             _ -> reserveBytes,
             (_, decrypted) -> reported.add(decrypted));
@@ -112,7 +98,7 @@ final class BackupServiceTest {
     try (InputStream _ = download(PATIENT)) {
       assertEquals(
           Problem.Code.OVERLOADED,
-          TestingNode.problem(service.backup(RequestContext.ofNode(), false)).code());
+          problemOf(() -> service.backup(RequestContext.ofNode(), false)).code());
 
       first.close();
       await().until(() -> open.get() == 1);
@@ -152,9 +138,9 @@ final class BackupServiceTest {
     MasterKey configured = MasterKey.generate();
     Path file = work.resolve("scheduled");
 
-    assertInstanceOf(Result.Success.class, service.write(file, null));
+    assertDoesNotThrow(() -> service.write(file, null));
     assertEquals(Optional.of(master.id()), EncryptedBackup.claimedMasterKey(file));
-    assertInstanceOf(Result.Success.class, service.write(file, BackupKey.of(configured)));
+    assertDoesNotThrow(() -> service.write(file, BackupKey.of(configured)));
     assertEquals(Optional.of(configured.id()), EncryptedBackup.claimedMasterKey(file));
   }
 
@@ -194,7 +180,7 @@ final class BackupServiceTest {
     download(PATIENT).close(); // It needs no sort.
 
     temporaryBytes = 3 << 20;
-    Problem refusal = TestingNode.problem(service.backup(RequestContext.ofNode(), false));
+    Problem refusal = problemOf(() -> service.backup(RequestContext.ofNode(), false));
     assertEquals(Problem.Code.BACKUP_FAILED, refusal.code());
     assertTrue(refusal.toString().contains("needs 3 MiB"), refusal.toString());
     assertThrows(IOException.class, () -> service.write(work.resolve("scheduled"), null));
@@ -207,7 +193,7 @@ final class BackupServiceTest {
     try (InputStream _ = download(PATIENT)) {
       assertEquals(
           Problem.Code.BACKUP_FAILED,
-          TestingNode.problem(service.backup(RequestContext.ofNode(), false)).code());
+          problemOf(() -> service.backup(RequestContext.ofNode(), false)).code());
     }
     await().until(() -> open.get() == 0);
     download(PATIENT).close();
@@ -218,8 +204,7 @@ final class BackupServiceTest {
   }
 
   private Backup backup(boolean plaintext, Duration stallMax) {
-    Result<Backup> result = service.backup(RequestContext.ofNode(), plaintext, stallMax);
-    return (Backup) assertInstanceOf(Result.Success.class, result).value();
+    return service.backup(RequestContext.ofNode(), plaintext, stallMax);
   }
 
   private final class FakeBackup implements LogicalBackup {

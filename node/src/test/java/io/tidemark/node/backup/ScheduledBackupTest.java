@@ -11,7 +11,6 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.schedule.TestingScheduler;
 import io.tidemark.snapshot.BrokenSnapshotException;
@@ -62,14 +61,12 @@ final class ScheduledBackupTest {
     return new ScheduledBackup(
         new BackupSchedule(backups, 60_000, 2, encryptTo),
         new BackupService(
-            state,
+            node.state,
             work -> {
               Path snapshot = work.resolve("snapshot");
               state.read(view -> SnapshotFile.write(view, snapshot));
               return SnapshotExport.of(SnapshotSource.of(snapshot));
             },
-            new QuorumRead(node.log, node.sight),
-            node.sight,
             directory.resolve("work"),
             _ -> 0,
             (_, _) -> {}),

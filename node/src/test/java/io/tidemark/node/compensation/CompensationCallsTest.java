@@ -13,22 +13,21 @@ import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.compensation.CompensationService.CompensationStatus;
+import io.tidemark.node.compensation.CompensationService.Page;
+import io.tidemark.node.compensation.CompensationService.Phase;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Compensations.CompensationStatus;
-import io.tidemark.node.service.Compensations.Page;
-import io.tidemark.node.service.Compensations.Phase;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService;
 import java.io.IOException;
 import java.time.Duration;
@@ -61,15 +60,11 @@ final class CompensationCallsTest {
         }
       };
   private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
-  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
-  private final CompensationService service =
-      new CompensationService(commands, state, quorumRead, node.sight);
+  private final CompensationService service = new CompensationService(commands, node.state);
   private final TransactionService transactions =
       new TransactionService(
           commands,
-          state,
-          quorumRead,
-          node.sight,
+          node.state,
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
@@ -128,13 +123,6 @@ final class CompensationCallsTest {
     }
   }
 
-  private static <T> T granted(Result<T> response) {
-    if (response instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + response);
-  }
-
   /** Creates an aborted transaction. */
   private void undo(String id, String... steps) {
     undoAt(SHOP, id, steps);
@@ -143,20 +131,19 @@ final class CompensationCallsTest {
   private void undoAt(String destination, String id, String... steps) {
     List<Compensation> compensations =
         List.of(steps).stream().map(step -> new Compensation(destination + step, "{}")).toList();
-    granted(
-        transactions.reserve(
-            CONTEXT,
-            new OpenRequest(
-                new Name.Given(id),
-                List.of(new Item(INVOICES, 1, false)),
-                "",
-                Duration.ofMinutes(1),
-                compensations)));
-    granted(transactions.annul(CONTEXT, id, "no"));
+    transactions.reserve(
+        CONTEXT,
+        new OpenRequest(
+            new Name.Given(id),
+            List.of(new Item(INVOICES, 1, false)),
+            "",
+            Duration.ofMinutes(1),
+            compensations));
+    transactions.annul(CONTEXT, id, "no", TransactionAttempts.NONE);
   }
 
   private Page list(@Nullable Phase phase) {
-    return granted(service.list(CONTEXT, phase, null, 100, Optional.empty()));
+    return service.list(CONTEXT, phase, null, 100, Optional.empty());
   }
 
   private void scanUntil(Phase phase, int count) {
@@ -314,12 +301,11 @@ final class CompensationCallsTest {
   void listPagesAreConsecutive() {
     undo("a", "stock", "payment");
     undo("b", "stock");
-    Page first = granted(service.list(CONTEXT, Phase.PENDING, null, 2, Optional.empty()));
-    Page second = granted(service.list(CONTEXT, null, null, 2, first.nextPageToken()));
+    Page first = service.list(CONTEXT, Phase.PENDING, null, 2, Optional.empty());
+    Page second = service.list(CONTEXT, null, null, 2, first.nextPageToken());
     assertEquals(2, first.compensations().size());
     assertEquals(1, second.compensations().size());
     assertEquals(Optional.empty(), second.nextPageToken());
-    assertEquals(
-        2, granted(service.list(CONTEXT, null, "a", 5, Optional.empty())).compensations().size());
+    assertEquals(2, service.list(CONTEXT, null, "a", 5, Optional.empty()).compensations().size());
   }
 }

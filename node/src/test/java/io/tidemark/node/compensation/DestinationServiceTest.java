@@ -1,26 +1,22 @@
 package io.tidemark.node.compensation;
 
+import static io.tidemark.node.issue.TestingNode.problemOf;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.security.SecureRandom;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class DestinationServiceTest {
@@ -30,20 +26,9 @@ final class DestinationServiceTest {
   private static final NamespaceName SHOP = new NamespaceName("shop");
 
   private final TestingNode node = new TestingNode();
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
   private final DestinationService service =
       new DestinationService(
-          new ClientCommands(node.proposer, node.sight),
-          state,
-          new QuorumRead(node.log, node.sight),
-          node.sight,
-          new SecureRandom());
+          new ClientCommands(node.proposer, node.sight), node.state, new SecureRandom());
 
   private static RequestContext by(Principal principal) {
     return new RequestContext(TenantId.DEFAULT, principal.text(), "r-1");
@@ -56,12 +41,11 @@ final class DestinationServiceTest {
             .propose(
                 new AccessCommand.ResetRootKey(KEY, SecretHash.of("s")), by(Principal.ofDisk("n1")))
             .join();
-    assertInstanceOf(
-        Result.Success.class,
-        service.put(ROOT, SHOP, "https://shop.example/undo", Optional.empty()));
+    assertDoesNotThrow(
+        () -> service.put(ROOT, SHOP, "https://shop.example/undo", Optional.empty()));
     node.log.next(Fate.LOSE_REPLY);
-    assertEquals(Problem.Effect.UNKNOWN, TestingNode.problem(service.delete(ROOT, SHOP)).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> service.delete(ROOT, SHOP)).effect());
     assertEquals(
-        Problem.Code.DESTINATION_NOT_FOUND, TestingNode.problem(service.delete(ROOT, SHOP)).code());
+        Problem.Code.DESTINATION_NOT_FOUND, problemOf(() -> service.delete(ROOT, SHOP)).code());
   }
 }

@@ -4,7 +4,7 @@ import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.id;
 import static io.tidemark.node.issue.TestingNode.key;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,19 +25,18 @@ import io.tidemark.layout.KsuidText;
 import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
+import io.tidemark.node.decode.Reading.Origin;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.ClusterKey;
 import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Decoding.Origin;
-import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.util.List;
@@ -51,17 +50,7 @@ final class DecodingServiceTest {
 
   private final TestingNode node = new TestingNode();
   private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
-  private final DecodingService service =
-      new DecodingService(
-          new StateReader() {
-            @Override
-            public <R> R read(Function<? super View, R> query) {
-              return node.log.store().read(query);
-            }
-          },
-          node.sight,
-          node.log,
-          node.context.printing());
+  private final DecodingService service = new DecodingService(node.state, node.context.printing());
 
   private String issued(@Nullable Issuer issuer) {
     if (issuer == null) {
@@ -70,14 +59,14 @@ final class DecodingServiceTest {
     return id(node.issue(issuer, 1));
   }
 
-  private Result<List<Reading>> decode(String id, String namespace) {
+  private List<Reading> decode(String id, String namespace) {
     Optional<NamespaceName> name =
         namespace.isEmpty() ? Optional.empty() : Optional.of(new NamespaceName(namespace));
     return get(later(() -> service.decode(RequestContext.ofNode(), id, name)));
   }
 
   private List<Reading> readings(String id, String namespace) {
-    return granted(decode(id, namespace));
+    return decode(id, namespace);
   }
 
   private Reading.Stamped stamped(String id) {
@@ -149,7 +138,7 @@ final class DecodingServiceTest {
     assertEquals(List.of(Kind.TYPEID), readings(id, "").stream().map(Reading::kind).toList());
     assertEquals(Optional.of("user"), stamped(id).prefix());
     assertEquals(readings(id, ""), readings(id, "users"));
-    assertEquals(Problem.Code.ID_INVALID, problem(decode(id, "orders")).code());
+    assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode(id, "orders")).code());
   }
 
   @Test
@@ -187,13 +176,13 @@ final class DecodingServiceTest {
   void anIdFromOutsideTheNamespaceIsRejected() {
     node.put("orders", SequenceRule.DEFAULT);
     String uuid = issued(issuers.ofKind(Kind.UUID7));
-    assertEquals(Problem.Code.ID_INVALID, problem(decode(uuid, "orders")).code());
-    assertEquals(Problem.Code.ID_INVALID, problem(decode("not an id", "")).code());
+    assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode(uuid, "orders")).code());
+    assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode("not an id", "")).code());
   }
 
   @Test
   void anUnknownNamespaceIsReportedOnlyAfterALinearizableRead() {
-    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(decode("1", "late")).code());
+    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problemOf(() -> decode("1", "late")).code());
     assertEquals(1, node.log.readCount());
     node.log.reads(
         () -> {
@@ -222,7 +211,8 @@ final class DecodingServiceTest {
           return new ReadPoint.Reached(node.log.store().read(view -> view.cluster().applied()));
         });
     DecodingService requested =
-        new DecodingService(lagging, node.sight, node.log, node.context.printing());
+        new DecodingService(
+            new ClusterState(lagging, node.log, node.sight), node.context.printing());
     SequenceRule templated = SequenceRule.DEFAULT.withTemplate("A-{seq:8}", Reset.NONE, "UTC");
     for (TestingNode either : List.of(behind, node)) {
       either.put("orders", SequenceRule.DEFAULT);
@@ -240,8 +230,7 @@ final class DecodingServiceTest {
         Reading.Value value =
             assertInstanceOf(
                 Reading.Value.class,
-                granted(get(later(() -> requested.decode(RequestContext.ofNode(), id, name))))
-                    .getFirst());
+                get(later(() -> requested.decode(RequestContext.ofNode(), id, name))).getFirst());
         assertEquals(
             Optional.of(new NodeName("n1")), value.origin().flatMap(Origin::node), namespace);
       }
@@ -266,12 +255,5 @@ final class DecodingServiceTest {
       assertEquals(id.equals("10"), value(id).origin().isPresent(), id);
     }
     assertEquals(0, node.log.readCount());
-  }
-
-  private static List<Reading> granted(Result<List<Reading>> result) {
-    if (result instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
-      return readings;
-    }
-    throw new AssertionError("request failed: " + result);
   }
 }

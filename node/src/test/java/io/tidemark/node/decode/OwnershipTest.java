@@ -16,38 +16,33 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.decode.Reading.Owner;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Decoding.Owner;
-import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
-import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.node.transaction.TransactionStatus;
 import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,29 +56,19 @@ final class OwnershipTest {
   private static final SequenceRule GAPLESS = SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS);
 
   private final TestingNode node = new TestingNode();
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
   private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
   private final IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
-  private final DecodingService decoding =
-      new DecodingService(state, node.sight, node.log, node.context.printing());
+  private final DecodingService decoding = new DecodingService(node.state, node.context.printing());
 
   private final TransactionService transactions =
       new TransactionService(
           new ClientCommands(node.proposer, node.sight),
-          state,
-          new QuorumRead(node.log, node.sight),
-          node.sight,
+          node.state,
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
           () -> 1,
-          request -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join());
+          request -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join().orThrow());
 
   OwnershipTest() {
     issuing.open(issuers);
@@ -178,7 +163,7 @@ final class OwnershipTest {
   void theUuidOfATransactionHasItsState() {
     String id = open(List.of()).id();
     assertEquals("open", owner(anywhere(id).getFirst()).state());
-    granted(() -> transactions.annul(SHOP, id, "declined"));
+    granted(() -> transactions.annul(SHOP, id, "declined", TransactionAttempts.NONE));
     assertEquals("voided", owner(anywhere(id).getFirst()).state());
     assertEquals("order-1", owner(anywhere(id).getFirst()).ref());
   }
@@ -197,7 +182,7 @@ final class OwnershipTest {
     TransactionStatus opened = open(List.of(new Item(BOOKS, 1, true)));
     String id = opened.numbers().getFirst().ids().getFirst();
     assertEquals("open", owner(anywhere(id).getLast()).state());
-    granted(() -> transactions.commit(SHOP, opened.id(), false));
+    granted(() -> transactions.commit(SHOP, opened.id(), false, TransactionAttempts.NONE));
     assertEquals("issued", owner(anywhere(id).getLast()).state());
     granted(() -> transactions.cancel(SHOP, opened.id(), "returned"));
     Owner owner = owner(anywhere(id).getLast());
@@ -218,7 +203,7 @@ final class OwnershipTest {
 
   private String issue(IssueRequest request) {
     IdText text = new IdText();
-    granted(() -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join())
+    granted(() -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join().orThrow())
         .writer()
         .accept(text);
     return text.ids().getFirst();
@@ -238,11 +223,7 @@ final class OwnershipTest {
     return assertInstanceOf(Reading.Owned.class, meant).owner();
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> result = get(later(call));
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 }

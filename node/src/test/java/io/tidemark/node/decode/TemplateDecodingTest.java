@@ -4,7 +4,7 @@ import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.ids;
 import static io.tidemark.node.issue.TestingNode.key;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -19,39 +19,35 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.decode.Reading.Printed;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.Issuer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ScanThread;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
+import io.tidemark.node.mark.MarkService.Raise;
+import io.tidemark.node.mark.MarkService.Raised;
 import io.tidemark.node.mark.TestingMarks;
 import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.NamespaceService.LineStatus;
+import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.NamespaceService.Preview;
 import io.tidemark.node.peer.FakePeers;
-import io.tidemark.node.service.Decoding.Printed;
-import io.tidemark.node.service.Decoding.Reading;
-import io.tidemark.node.service.Marks.Raised;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.LineStatus;
-import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Namespaces.Preview;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
 import io.tidemark.template.PrintedId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Decoding, previewing and raising the mark of template IDs. None of these reserves anything. */
@@ -68,24 +64,14 @@ class TemplateDecodingTest {
 
   private final TestingNode node = new TestingNode();
   private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
-  private final DecodingService service =
-      new DecodingService(state, node.sight, node.log, node.context.printing());
+  private final DecodingService service = new DecodingService(node.state, node.context.printing());
   private final NamespaceService namespaces =
       new NamespaceService(
           new ClientCommands(node.proposer, node.sight),
-          node.log,
           new FakePeers(),
-          state,
+          node.state,
           new ScanThread(),
           node.limits,
-          node.sight,
           node.clock,
           node.context.printing());
 
@@ -98,18 +84,12 @@ class TemplateDecodingTest {
   }
 
   private List<Reading> readings(String id, Optional<NamespaceName> namespace) {
-    return granted(get(later(() -> service.decode(RequestContext.ofNode(), id, namespace))));
+    return get(later(() -> service.decode(RequestContext.ofNode(), id, namespace)));
   }
 
-  private static <T> T granted(Result<T> result) {
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
-  }
-
-  private Result<Preview> preview(Optional<NamespaceRule> rule) {
-    return get(later(() -> namespaces.preview(RequestContext.ofNode(), ORDERS, rule)));
+  private Preview preview(Optional<NamespaceRule> rule) {
+    return get(
+        later(() -> namespaces.preview(RequestContext.ofNode(), ORDERS, rule, false, null, null)));
   }
 
   private Reading.Value reading(String id) {
@@ -149,9 +129,9 @@ class TemplateDecodingTest {
             "",
             "",
             IdQuota.UNLIMITED);
-    Result<List<Reading>> result =
-        get(later(() -> service.decode(new RequestContext(reader, ""), id, Optional.empty())));
-    assertEquals(Problem.Code.ID_INVALID, problem(result).code());
+    Problem refusal =
+        problemOf(() -> service.decode(new RequestContext(reader, ""), id, Optional.empty()));
+    assertEquals(Problem.Code.ID_INVALID, refusal.code());
   }
 
   @Test
@@ -170,8 +150,7 @@ class TemplateDecodingTest {
     node.put("orders", DAILY);
     assertEquals(
         Problem.Code.ID_INVALID,
-        problem(get(later(() -> service.decode(RequestContext.ofNode(), "7", Optional.of(ORDERS)))))
-            .code());
+        problemOf(() -> service.decode(RequestContext.ofNode(), "7", Optional.of(ORDERS))).code());
   }
 
   @Test
@@ -189,21 +168,21 @@ class TemplateDecodingTest {
   @Test
   void aPreviewShowsExactlyWhatIsIssuedNextAndReservesNothing() {
     node.put("orders", OPAQUE);
-    Preview preview = granted(preview(Optional.empty()));
+    Preview preview = preview(Optional.empty());
     assertEquals(10, preview.examples().size());
-    assertEquals(preview, granted(preview(Optional.empty())));
+    assertEquals(preview, preview(Optional.empty()));
     assertEquals(preview.examples(), issued(10));
   }
 
   @Test
   void aRuleCanBePreviewedForANamespaceThatDoesNotExist() {
-    Preview preview = granted(preview(Optional.of(NamespaceRule.of(DAILY))));
+    Preview preview = preview(Optional.of(NamespaceRule.of(DAILY)));
     assertEquals(Optional.of("2026-01-01"), preview.period());
     assertTrue(preview.examples().getFirst().startsWith("ORD-20260101-00000001-"));
-    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(preview(Optional.empty())).code());
-    SequenceRule few = new SequenceRule(DAILY.mode(), 1, 1, 3, 1, 1);
     assertEquals(
-        List.of("1", "2", "3"), granted(preview(Optional.of(NamespaceRule.of(few)))).examples());
+        Problem.Code.NAMESPACE_NOT_FOUND, problemOf(() -> preview(Optional.empty())).code());
+    SequenceRule few = new SequenceRule(DAILY.mode(), 1, 1, 3, 1, 1);
+    assertEquals(List.of("1", "2", "3"), preview(Optional.of(NamespaceRule.of(few))).examples());
   }
 
   @Test
@@ -211,34 +190,33 @@ class TemplateDecodingTest {
     NamespaceRule rule =
         NamespaceRule.of(DAILY.withTemplate(DAILY.template(), Reset.DAILY, "Europe/Atlantis"));
     Problem refused =
-        problem(
-            get(
-                later(
-                    () ->
-                        namespaces.put(
-                            RequestContext.ofNode(), ORDERS, rule, Precondition.none()))));
+        problemOf(
+            () ->
+                namespaces.put(RequestContext.ofNode(), ORDERS, rule, Precondition.none(), false));
     assertEquals("zone", refused.faults().getFirst().field());
-    assertEquals("zone", problem(preview(Optional.of(rule))).faults().getFirst().field());
+    assertEquals("zone", problemOf(() -> preview(Optional.of(rule))).faults().getFirst().field());
   }
 
   @Test
   void theHighWaterMarkOfASinglePeriodCanBeRaised() {
     node.put("orders", DAILY);
-    Raised raised = granted(raise(Optional.of("2026-01-01"), 500));
+    Raised raised = raise(Optional.of("2026-01-01"), 500);
     assertEquals(new Raised(1, 500), raised);
     assertTrue(issued(1).getFirst().startsWith("ORD-20260101-00000500-"));
-    assertEquals("period", problem(raise(Optional.empty(), 500)).faults().getFirst().field());
-    assertEquals("period", problem(raise(Optional.of("2026"), 500)).faults().getFirst().field());
     assertEquals(
-        "period", problem(raise(Optional.of("2026-01-03"), 5)).faults().getFirst().field());
+        "period", problemOf(() -> raise(Optional.empty(), 500)).faults().getFirst().field());
+    assertEquals(
+        "period", problemOf(() -> raise(Optional.of("2026"), 500)).faults().getFirst().field());
+    assertEquals(
+        "period", problemOf(() -> raise(Optional.of("2026-01-03"), 5)).faults().getFirst().field());
   }
 
-  private Result<Raised> raise(Optional<String> period, long to) {
+  private Raised raise(Optional<String> period, long to) {
     return get(
         later(
             () ->
                 TestingMarks.of(node, new FakePeers())
-                    .raise(RequestContext.ofNode(), ORDERS, period, to)));
+                    .raise(RequestContext.ofNode(), ORDERS, new Raise(period, "", to, ""), null)));
   }
 
   @Test
@@ -264,7 +242,7 @@ class TemplateDecodingTest {
     issued(1);
     node.clock.stepMillis(10_000);
     issued(10);
-    granted(raise(Optional.empty(), 1_000));
+    raise(Optional.empty(), 1_000);
     node.clock.stepMillis(10_000);
     issued(10);
     long seconds =
@@ -291,12 +269,7 @@ class TemplateDecodingTest {
 
   private LineStatus status() {
     Listed listed =
-        granted(
-            get(
-                later(
-                    () ->
-                        namespaces.get(
-                            RequestContext.ofNode(), ORDERS, Consistency.LINEARIZABLE))));
+        get(later(() -> namespaces.get(RequestContext.ofNode(), ORDERS, Consistency.LINEARIZABLE)));
     return listed.line().orElseThrow();
   }
 }

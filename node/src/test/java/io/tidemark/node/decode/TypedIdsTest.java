@@ -2,7 +2,7 @@ package io.tidemark.node.decode;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,12 +11,9 @@ import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Decoding.Reading;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
@@ -25,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,17 +37,7 @@ final class TypedIdsTest {
   private static final String UUID = "017f22e2-79b0-7cc3-98c4-dc0c0c07398f";
 
   private final TestingNode node = new TestingNode();
-  private final DecodingService service =
-      new DecodingService(
-          new StateReader() {
-            @Override
-            public <R> R read(Function<? super View, R> query) {
-              return node.log.store().read(query);
-            }
-          },
-          node.sight,
-          node.log,
-          node.context.printing());
+  private final DecodingService service = new DecodingService(node.state, node.context.printing());
 
   @BeforeEach
   void makeNamespaces() {
@@ -71,18 +57,10 @@ final class TypedIdsTest {
     return SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, "UTC");
   }
 
-  private Result<List<Reading>> decode(String id, String namespace) {
+  private List<Reading> decode(String id, String namespace) {
     Optional<NamespaceName> name =
         namespace.isEmpty() ? Optional.empty() : Optional.of(new NamespaceName(namespace));
     return get(later(() -> service.decode(RequestContext.ofNode(), id, name)));
-  }
-
-  private List<Reading> readings(String id, String namespace) {
-    Result<List<Reading>> result = decode(id, namespace);
-    if (result instanceof Result.Success<List<Reading>>(List<Reading> readings)) {
-      return readings;
-    }
-    throw new AssertionError(id + ": " + result);
   }
 
   /** The ID that the decoder interpreted the text as. */
@@ -140,11 +118,11 @@ final class TypedIdsTest {
   void unambiguousInputIsDecodedAndItsInterpretationReported(
       String namespace, String typed, String id) {
     for (String text : List.of(typed, "\u00a0" + typed + "\u00ad ")) {
-      List<Reading> readings = readings(text, namespace);
+      List<Reading> readings = decode(text, namespace);
       assertEquals(1, readings.size());
       assertEquals(id, readAs(readings.getFirst(), text));
     }
-    List<String> anywhere = readings(typed, "").stream().map(read -> readAs(read, typed)).toList();
+    List<String> anywhere = decode(typed, "").stream().map(read -> readAs(read, typed)).toList();
     boolean needsNamespace = namespace.equals("short") || typed.startsWith("01k4");
     assertTrue(needsNamespace || anywhere.contains(id) || anywhere.contains(typed), typed);
   }
@@ -160,7 +138,7 @@ final class TypedIdsTest {
         "V-K7QF2MX0"
       })
   void anExactIdIsNotReinterpreted(String id) {
-    List<Reading> readings = readings(id, "");
+    List<Reading> readings = decode(id, "");
     assertEquals(1, readings.size());
     assertFalse(readings.getFirst() instanceof Reading.Respelled);
   }
@@ -186,7 +164,7 @@ final class TypedIdsTest {
       })
   void invalidOrAmbiguousInputIsRejectedWithTheExpectedFormat(
       String namespace, String typed, String detail) {
-    Problem refused = problem(decode(typed, namespace));
+    Problem refused = problemOf(() -> decode(typed, namespace));
     assertEquals(Problem.Code.ID_INVALID, refused.code());
     assertTrue(refused.detail().contains(detail), refused::detail);
   }
@@ -195,8 +173,11 @@ final class TypedIdsTest {
   void withoutANamespaceANumberMayHaveBeenAlteredByASpreadsheet() {
     assertEquals(
         List.of("1", "1", "1", "00000001"),
-        readings("1", "").stream().map(reading -> readAs(reading, "1")).toList());
-    assertTrue(problem(decode("no id", "")).detail().contains("name the namespace that issued it"));
+        decode("1", "").stream().map(reading -> readAs(reading, "1")).toList());
+    assertTrue(
+        problemOf(() -> decode("no id", ""))
+            .detail()
+            .contains("name the namespace that issued it"));
   }
 
   /** No input crashes a node, and any interpretation is an ID in its canonical form. */
@@ -213,11 +194,12 @@ final class TypedIdsTest {
       }
       String typed = text.toString();
       String namespace = namespaces.get(random.nextInt(namespaces.size()));
-      if (decode(typed, namespace) instanceof Result.Success<List<Reading>>(var readings)) {
+      if (Result.attempt(() -> decode(typed, namespace))
+          instanceof Result.Success<List<Reading>>(var readings)) {
         String id = readAs(readings.getFirst(), typed);
-        assertEquals(id, readAs(readings(id, namespace).getFirst(), id), typed);
+        assertEquals(id, readAs(decode(id, namespace).getFirst(), id), typed);
       }
-      decode(typed, "");
+      Result.attempt(() -> decode(typed, ""));
     }
   }
 }

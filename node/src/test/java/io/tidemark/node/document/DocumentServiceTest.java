@@ -2,7 +2,7 @@ package io.tidemark.node.document;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,32 +23,29 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.registry.Position;
 import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.document.DocumentService.Document;
+import io.tidemark.node.document.DocumentService.Filter;
+import io.tidemark.node.document.DocumentService.Page;
+import io.tidemark.node.document.DocumentService.State;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Documents.Document;
-import io.tidemark.node.service.Documents.Filter;
-import io.tidemark.node.service.Documents.Page;
-import io.tidemark.node.service.Documents.State;
-import io.tidemark.node.service.Gaps.Gap;
-import io.tidemark.node.service.Gaps.Report;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.GapService;
+import io.tidemark.node.transaction.GapService.Gap;
+import io.tidemark.node.transaction.GapService.Report;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService;
 import io.tidemark.period.Period;
 import io.tidemark.period.Reset;
@@ -59,7 +56,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -77,34 +73,21 @@ final class DocumentServiceTest {
   /** Its clock starts at midnight UTC on 1 January 2026. */
   private final TestingNode node = new TestingNode();
 
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
-  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
   private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
   private final DocumentService service =
-      new DocumentService(commands, state, quorumRead, node.sight, node.context.printing());
-  private final GapService gaps =
-      new GapService(state, quorumRead, node.sight, node.context.printing());
+      new DocumentService(commands, node.state, node.context.printing());
+  private final GapService gaps = new GapService(node.state, node.context.printing());
 
   DocumentServiceTest() {
     node.setFeatureLevel(FeatureLevel.REGISTRY);
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> result = get(later(call));
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 
-  private static <T> Code refused(Supplier<Result<T>> call) {
-    return problem(get(later(call))).code();
+  private static <T> Code refused(Supplier<T> call) {
+    return problemOf(call::get).code();
   }
 
   private void apply(Command command) {
@@ -149,7 +132,7 @@ final class DocumentServiceTest {
     return list(filter).stream().map(Document::id).toList();
   }
 
-  private Result<Report> report(Optional<String> series) {
+  private Report report(Optional<String> series) {
     return gaps.report(CONTEXT, NAME, Optional.empty(), series, 10, Optional.empty());
   }
 
@@ -166,9 +149,7 @@ final class DocumentServiceTest {
     TransactionService transactions =
         new TransactionService(
             commands,
-            state,
-            quorumRead,
-            node.sight,
+            node.state,
             node.context.shares(),
             node.context.disk(),
             node.context.printing(),
@@ -183,7 +164,7 @@ final class DocumentServiceTest {
             List.of());
     granted(() -> transactions.reserve(CONTEXT, request));
     assertEquals(List.of("001"), ids(Filter.ALL));
-    granted(() -> transactions.commit(CONTEXT, "t", false));
+    granted(() -> transactions.commit(CONTEXT, "t", false, TransactionAttempts.NONE));
     record(namespace, "", 6, "", "");
     assertEquals(List.of("001", "002", "003", "004", "005", "006"), ids(Filter.ALL));
     Document numbered = list(Filter.ALL).get(3);
@@ -287,7 +268,7 @@ final class DocumentServiceTest {
         List.of("019b76da-a800-7000-8000-000000000002", "019b76da-a800-7000-8000-000000000001");
     apply(new IdempotentCommand.BindId("a", NAME, ids.get(0)));
     apply(new IdempotentCommand.BindId("b", NAME, ids.get(1)));
-    granted(() -> service.erase(CONTEXT, NAME, "a"));
+    service.erase(CONTEXT, NAME, "a");
     Document cancelled = granted(() -> service.cancel(CONTEXT, NAME, "a", ""));
     assertEquals(List.of("a", ids.getFirst()), List.of(cancelled.ref(), cancelled.id()));
     assertTrue(cancelled.value().isEmpty());
@@ -328,7 +309,7 @@ final class DocumentServiceTest {
   void cancellingByIdSaysThatTheRefIsNeeded() {
     record(node.put("invoices", PLAIN), "", 1, "", "");
 
-    String detail = problem(get(later(() -> service.cancel(CONTEXT, NAME, "1", "")))).detail();
+    String detail = problemOf(() -> service.cancel(CONTEXT, NAME, "1", "")).detail();
 
     assertTrue(detail.contains("no document with the ref '1'; give the ref"), detail);
   }

@@ -1,6 +1,7 @@
 package io.tidemark.node.encryption;
 
 import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static io.tidemark.node.peer.FakePeers.N1;
 import static io.tidemark.node.peer.FakePeers.N2;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,18 +15,16 @@ import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.encryption.EncryptionService.KeyKind;
+import io.tidemark.node.encryption.EncryptionService.Status;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.KeyReport;
-import io.tidemark.node.service.Encryption;
-import io.tidemark.node.service.Encryption.KeyKind;
-import io.tidemark.node.service.Encryption.Status;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** The service runs on n1. Members follow a change only when the test says so. */
 final class EncryptionServiceTest {
@@ -83,7 +83,7 @@ final class EncryptionServiceTest {
 
   @Test
   void enablingIsCompleteOnlyWhenEveryMemberHasFollowed() {
-    Status enabled = value(service().enable(CONTEXT));
+    Status enabled = service().enable(CONTEXT);
     assertEquals(OLD.id(), key().masterKeyId());
     assertFalse(enabled.isComplete());
     n1.follow(key());
@@ -100,7 +100,7 @@ final class EncryptionServiceTest {
   void enablingAgainChangesNothingEvenIfAMemberIsDown() {
     WrappedKey key = encrypted();
     n2.down = true;
-    assertEquals(key, value(service().enable(CONTEXT)).key());
+    assertEquals(key, service().enable(CONTEXT).key());
     assertEquals(1, changes());
   }
 
@@ -138,7 +138,8 @@ final class EncryptionServiceTest {
 
   @Test
   void aClusterThatIsNotEncryptedHasNothingToRotate() {
-    assertRefused(rotate(KeyKind.DATA), Code.ENCRYPTION_CONFLICT, "tidemark encryption enable");
+    assertRefused(
+        () -> rotate(KeyKind.DATA), Code.ENCRYPTION_CONFLICT, "tidemark encryption enable");
   }
 
   @Test
@@ -146,17 +147,17 @@ final class EncryptionServiceTest {
     WrappedKey before = encrypted();
     giveNewKey();
     n2.usableBytes = 0;
-    value(rotate(KeyKind.MASTER));
+    rotate(KeyKind.MASTER);
     assertEquals(NEW.id(), key().masterKeyId());
     assertEquals(before.dataKeyId(), key().dataKeyId());
-    assertRefused(rotate(KeyKind.MASTER), Code.ENCRYPTION_CONFLICT, "put a new key first");
+    assertRefused(() -> rotate(KeyKind.MASTER), Code.ENCRYPTION_CONFLICT, "put a new key first");
   }
 
   @Test
   void aFormerMasterKeyCanBeDestroyedOnlyWhenEveryMemberIsKnownToBeDone() {
     encrypted();
     giveNewKey();
-    value(rotate(KeyKind.MASTER));
+    rotate(KeyKind.MASTER);
     n1.follow(key());
     assertEquals(List.of(), status().destroyableMasterKeys());
     n2.follow(key());
@@ -172,7 +173,7 @@ final class EncryptionServiceTest {
   void aNewDataKeyKeepsTheMasterKeyAndTheNextOneIsNotDestroyable() {
     WrappedKey before = encrypted();
     giveNewKey();
-    value(rotate(KeyKind.DATA));
+    rotate(KeyKind.DATA);
     assertEquals(OLD.id(), key().masterKeyId());
     assertNotEquals(before.dataKeyId(), key().dataKeyId());
     n1.follow(key());
@@ -185,9 +186,11 @@ final class EncryptionServiceTest {
     encrypted();
     giveNewKey();
     n2.file = List.of(OLD, NEW);
-    assertRefused(rotate(KeyKind.MASTER), Code.MEMBER_UNFIT, "put the new key first on every node");
+    assertRefused(
+        () -> rotate(KeyKind.MASTER), Code.MEMBER_UNFIT, "put the new key first on every node");
     n2.file = List.of(NEW);
-    assertRefused(rotate(KeyKind.MASTER), Code.MEMBER_UNFIT, "n2 lacks master key " + OLD.id());
+    assertRefused(
+        () -> rotate(KeyKind.MASTER), Code.MEMBER_UNFIT, "n2 lacks master key " + OLD.id());
     assertEquals(1, changes());
   }
 
@@ -195,9 +198,11 @@ final class EncryptionServiceTest {
   void neitherALostReplyNorARetryRotatesTwice() {
     String replaced = encrypted().dataKeyId();
     node.log().next(Fate.LOSE_REPLY);
-    value(service().rotate(CONTEXT, KeyKind.DATA, replaced));
+    service().rotate(CONTEXT, KeyKind.DATA, replaced);
     assertRefused(
-        service().rotate(CONTEXT, KeyKind.DATA, replaced), Code.PRECONDITION_FAILED, "a retry");
+        () -> service().rotate(CONTEXT, KeyKind.DATA, replaced),
+        Code.PRECONDITION_FAILED,
+        "a retry");
     assertEquals(2, record().generation());
   }
 
@@ -215,13 +220,13 @@ final class EncryptionServiceTest {
               node.ticker().advanceMillis(NodeLimits.DEFAULT.changeMillisMax());
               return Fate.LOSE_ENTRY;
             });
-    Problem problem = problem(service().rotate(CONTEXT, KeyKind.DATA, replaces));
+    Problem problem = problemOf(() -> service().rotate(CONTEXT, KeyKind.DATA, replaces));
     assertEquals(Problem.Effect.UNKNOWN, problem.effect());
     return problem;
   }
 
   private WrappedKey encrypted() {
-    value(service().enable(CONTEXT));
+    service().enable(CONTEXT);
     n1.follow(key());
     n2.follow(key());
     return key();
@@ -233,29 +238,22 @@ final class EncryptionServiceTest {
   }
 
   private void assertEnableRefused(Code code, String reason) {
-    assertRefused(service().enable(CONTEXT), code, reason);
+    assertRefused(() -> service().enable(CONTEXT), code, reason);
     assertEquals(0, changes());
   }
 
-  private static void assertRefused(Result<Status> result, Code code, String reason) {
-    Problem problem = problem(result);
+  private static void assertRefused(Executable call, Code code, String reason) {
+    Problem problem = problemOf(call);
     assertEquals(code, problem.code());
     assertTrue(problem.detail().contains(reason), problem::detail);
   }
 
-  private static Status value(Result<Status> result) {
-    return switch (result) {
-      case Result.Success<Status>(Status status) -> status;
-      case Result.Failure<Status>(Problem problem) -> throw new AssertionError(problem.detail());
-    };
-  }
-
-  private Result<Status> rotate(KeyKind kind) {
+  private Status rotate(KeyKind kind) {
     return service().rotate(CONTEXT, kind, null);
   }
 
   private Status status() {
-    return value(service().status(CONTEXT));
+    return service().status();
   }
 
   private int changes() {
@@ -270,15 +268,13 @@ final class EncryptionServiceTest {
     return node.read(view -> Objects.requireNonNull(EncryptionRecord.of(view)));
   }
 
-  private Encryption service() {
+  private EncryptionService service() {
     FakePeers peers = new FakePeers();
     peers.keyReports =
         reload -> new TreeMap<>(Map.of(N1, n1.report(reload), N2, n2.report(reload)));
     return new EncryptionService(
         new ClientCommands(node.proposer(), node.tracker()),
-        node,
-        new QuorumRead(node.log(), node.tracker()),
-        node.tracker(),
+        new ClusterState(node, node.log(), node.tracker()),
         peers,
         () -> n1.loaded,
         diskBytes -> diskBytes / 10);

@@ -2,7 +2,7 @@ package io.tidemark.node.event;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +11,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.EventRecord;
@@ -19,31 +20,24 @@ import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.OneRow;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.event.EventService.Checkpoint;
+import io.tidemark.node.event.EventService.Event;
+import io.tidemark.node.event.EventService.Missing;
+import io.tidemark.node.event.EventService.Page;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.Events;
-import io.tidemark.node.service.Events.Checkpoint;
-import io.tidemark.node.service.Events.Event;
-import io.tidemark.node.service.Events.Missing;
-import io.tidemark.node.service.Events.Page;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -53,20 +47,11 @@ final class EventServiceTest {
   private static final int ALL = 1_000;
 
   private final TestingNode node = new TestingNode();
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
   private final EventService service =
       new EventService(
           new ClientCommands(node.proposer, node.sight),
-          state,
-          new QuorumRead(node.log, node.sight),
-          node.sight,
-          (event, hash, time) -> Result.of(event + " " + hash),
+          node.state,
+          (event, hash, time) -> event + " " + hash,
           System::nanoTime);
 
   EventServiceTest() {
@@ -74,12 +59,8 @@ final class EventServiceTest {
     node.put("invoices", SequenceRule.DEFAULT);
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> result = get(later(call));
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 
   private Page after(String id, int limit) {
@@ -106,13 +87,13 @@ final class EventServiceTest {
   @Test
   void aWaitingReaderReceivesTheNextEvent() {
     String last = all().getLast().id();
-    CompletableFuture<Result<Page>> waiting =
+    CompletableFuture<Page> waiting =
         later(
             () ->
                 service.after(
                     CONTEXT, Optional.of(last), EventFilter.ALL, ALL, Duration.ofSeconds(60)));
     node.put("receipts", SequenceRule.DEFAULT);
-    Page page = ((Result.Success<Page>) get(waiting)).value();
+    Page page = get(waiting);
     assertTrue(page.events().getFirst().line().contains("\"object\":\"receipts\""));
   }
 
@@ -168,7 +149,7 @@ final class EventServiceTest {
   @Test
   void aCheckpointHoldsTheHashOfTheLastLine() {
     Event last = all().getLast();
-    Checkpoint checkpoint = granted(() -> service.checkpoint(CONTEXT, Optional.empty()));
+    Checkpoint checkpoint = granted(() -> service.checkpoint(Optional.empty()));
     assertEquals(last.id(), checkpoint.event());
     assertEquals(EventChain.hash(last.line()), checkpoint.hash());
     assertEquals(checkpoint.event() + " " + checkpoint.hash(), checkpoint.signature());
@@ -179,18 +160,14 @@ final class EventServiceTest {
     RequestContext ann = new RequestContext(TenantId.DEFAULT, "token:corp:ann@example.com", "r-3");
     String name = node.log.store().read(v -> PersonRecord.nameOf(v.cluster(), ann.principal()));
     assertEquals(
-        Problem.Code.PERSON_NOT_FOUND,
-        problem(get(later(() -> service.erase(CONTEXT, name)))).code());
+        Problem.Code.PERSON_NOT_FOUND, problemOf(() -> service.erase(CONTEXT, name)).code());
     granted(
         () ->
             new ClientCommands(node.proposer, node.sight)
-                .proposeWithoutRetry(
-                    ann, new EventCommand.RecordBackup(), (outcome, position) -> outcome));
-    assertEquals(ann.principal(), granted(() -> service.person(CONTEXT, name)));
-    assertTrue(granted(() -> service.erase(CONTEXT, name)));
-    assertEquals(
-        Problem.Code.PERSON_NOT_FOUND,
-        problem(get(later(() -> service.person(CONTEXT, name)))).code());
+                .proposeWithoutRetry(ann, new EventCommand.RecordBackup(), Outcome.class));
+    assertEquals(ann.principal(), granted(() -> service.person(name)));
+    service.erase(CONTEXT, name);
+    assertEquals(Problem.Code.PERSON_NOT_FOUND, problemOf(() -> service.person(name)).code());
   }
 
   @Test
@@ -202,7 +179,7 @@ final class EventServiceTest {
         () -> {
           recorder.downloading(CONTEXT, false);
           recorder.downloading(CONTEXT, false);
-          return Result.of(true);
+          return true;
         });
     assertEquals(before + 1, all().size());
     assertTrue(all().getLast().line().contains("backup.taken"));
@@ -210,7 +187,7 @@ final class EventServiceTest {
     granted(
         () -> {
           recorder.downloading(CONTEXT, true);
-          return Result.of(true);
+          return true;
         });
     assertEquals(before + 2, all().size());
     assertTrue(all().getLast().line().contains("\"format\":\"plaintext\""));
@@ -300,16 +277,16 @@ final class EventServiceTest {
     String name = node.log.store().read(v -> PersonRecord.nameOf(v.cluster(), ann.principal()));
     EventFilter byIdentity = new EventFilter("", "", ann.principal(), "", null, null);
     assertEquals(1, selected(byIdentity).size());
-    granted(() -> service.erase(CONTEXT, name));
+    service.erase(CONTEXT, name);
     assertEquals(List.of(), selected(byIdentity));
     assertEquals(1, selected(new EventFilter("", "", name, "", null, null)).size());
   }
 
   @Test
   void aLongScanStopsWithACursorButATimeSpanIsFoundAtOnce() {
-    Instant start = Instant.ofEpochMilli(append(2 * Events.SCANNED_MAX + 101));
+    Instant start = Instant.ofEpochMilli(append(2 * EventService.SCANNED_MAX + 101));
     EventFilter middle =
-        new EventFilter("", Integer.toString(Events.SCANNED_MAX + 50), "", "", null, null);
+        new EventFilter("", Integer.toString(EventService.SCANNED_MAX + 50), "", "", null, null);
     Page newest = before(Optional.empty(), middle, ALL);
     Page oldest =
         granted(
@@ -325,7 +302,7 @@ final class EventServiceTest {
                     service.after(CONTEXT, Optional.of(oldest.last()), middle, ALL, Duration.ZERO))
             .events());
 
-    Instant time = start.plusMillis(Events.SCANNED_MAX + 50);
+    Instant time = start.plusMillis(EventService.SCANNED_MAX + 50);
     EventFilter span = new EventFilter("", "", "", "", time, time);
     assertEquals(found, selected(span));
     assertFalse(before(Optional.empty(), span, ALL).more());
@@ -337,11 +314,11 @@ final class EventServiceTest {
   void aWaitingReaderReceivesOnlyWhatItsFilterSelects() {
     Optional<String> last = Optional.of(all().getLast().id());
     EventFilter filter = new EventFilter("", "wanted", "", "", null, null);
-    CompletableFuture<Result<Page>> waiting =
+    CompletableFuture<Page> waiting =
         later(() -> service.after(CONTEXT, last, filter, ALL, Duration.ofSeconds(60)));
     node.put("receipts", SequenceRule.DEFAULT);
     node.put("wanted", SequenceRule.DEFAULT);
-    assertEquals(List.of(all().getLast()), ((Result.Success<Page>) get(waiting)).value().events());
+    assertEquals(List.of(all().getLast()), get(waiting).events());
   }
 
   @Test
@@ -353,7 +330,7 @@ final class EventServiceTest {
     Optional<String> future = Optional.of(EventChain.id(FakeLog.CLUSTER_ID, 1_000_000));
     assertEquals(
         Problem.Code.EVENT_NOT_FOUND,
-        problem(get(later(() -> service.before(CONTEXT, future, EventFilter.ALL, ALL)))).code());
+        problemOf(() -> service.before(CONTEXT, future, EventFilter.ALL, ALL)).code());
   }
 
   @Test
@@ -361,16 +338,10 @@ final class EventServiceTest {
     for (String text : List.of("", "17", FakeLog.CLUSTER_ID, FakeLog.CLUSTER_ID + "-x")) {
       assertEquals(
           Problem.Code.PAGE_TOKEN_INVALID,
-          problem(
-                  get(
-                      later(
-                          () ->
-                              service.after(
-                                  CONTEXT,
-                                  Optional.of(text),
-                                  EventFilter.ALL,
-                                  ALL,
-                                  Duration.ZERO))))
+          problemOf(
+                  () ->
+                      service.after(
+                          CONTEXT, Optional.of(text), EventFilter.ALL, ALL, Duration.ZERO))
               .code());
     }
   }

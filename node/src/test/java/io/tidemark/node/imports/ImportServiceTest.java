@@ -2,7 +2,7 @@ package io.tidemark.node.imports;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,23 +28,22 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.imports.ImportService.Imported;
+import io.tidemark.node.imports.ImportService.Place;
+import io.tidemark.node.imports.ImportService.Row;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Imports.Imported;
-import io.tidemark.node.service.Imports.Place;
-import io.tidemark.node.service.Imports.Row;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class ImportServiceTest {
 
@@ -62,9 +61,7 @@ class ImportServiceTest {
   private final ImportService service =
       new ImportService(
           new ClientCommands(node.proposer, node.sight),
-          state,
-          new QuorumRead(node.log, node.sight),
-          node.sight,
+          node.state,
           node.context.shares(),
           node.context.disk(),
           node.context.printing());
@@ -79,17 +76,17 @@ class ImportServiceTest {
     return new Row(id, ref, date, ImportRow.State.UNSTATED, "");
   }
 
-  private Result<Imported> send(boolean dryRun, Row... rows) {
+  private Imported send(boolean dryRun, Row... rows) {
     return get(
         later(() -> service.importDocuments(RequestContext.ofNode(), NAME, List.of(rows), dryRun)));
   }
 
-  private static Result<Imported> imported(int count, Place... places) {
-    return Result.of(new Imported(count, List.of(places)));
+  private static Imported imported(int count, Place... places) {
+    return new Imported(count, List.of(places));
   }
 
-  private static List<String> fields(Result<?> result) {
-    return problem(result).faults().stream().map(FieldFault::field).toList();
+  private static List<String> fields(Executable call) {
+    return problemOf(call).faults().stream().map(FieldFault::field).toList();
   }
 
   @Test
@@ -134,10 +131,10 @@ class ImportServiceTest {
                 Principal.ANONYMOUS, TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED),
             "r-1");
 
-    Result<Imported> refused =
-        get(later(() -> service.importDocuments(restricted, NAME, List.of(row), false)));
+    Problem refusal =
+        problemOf(() -> service.importDocuments(restricted, NAME, List.of(row), false));
 
-    assertEquals(Problem.Code.NOT_ALLOWED, problem(refused).code());
+    assertEquals(Problem.Code.NOT_ALLOWED, refusal.code());
     assertEquals(imported(1, new Place("7", "", 7)), send(false, row));
   }
 
@@ -147,12 +144,13 @@ class ImportServiceTest {
     assertEquals(imported(1, new Place("7", "", 7)), send(false, row("007", "a", "")));
 
     for (boolean dryRun : List.of(true, false)) {
-      Result<Imported> result = send(dryRun, row("8", "b", ""), row("7", "c", ""));
-      assertEquals(Problem.Code.IMPORT_CONFLICT, problem(result).code());
-      assertEquals(List.of("documents[1].ref"), fields(result));
+      Executable conflict = () -> send(dryRun, row("8", "b", ""), row("7", "c", ""));
+      assertEquals(Problem.Code.IMPORT_CONFLICT, problemOf(conflict).code());
+      assertEquals(List.of("documents[1].ref"), fields(conflict));
       assertEquals(
-          List.of("documents[1].ref"), fields(send(dryRun, row("8", "b", ""), row("9", "b", ""))));
-      assertEquals(1, fields(send(dryRun, row("8", "b", ""), row("08", "c", ""))).size());
+          List.of("documents[1].ref"),
+          fields(() -> send(dryRun, row("8", "b", ""), row("9", "b", ""))));
+      assertEquals(1, fields(() -> send(dryRun, row("8", "b", ""), row("08", "c", ""))).size());
     }
     assertEquals(8, node.highWaterMark(namespace));
   }
@@ -161,13 +159,14 @@ class ImportServiceTest {
   void aDateMustAgreeWithTheIdInTheRulesZone() {
     NamespaceRecord namespace = put("{date:yyyy-MM}-{seq:3}", Reset.YEARLY);
 
-    Result<Imported> refused =
-        send(
-            false,
-            row("2025-02-001", "a", "2024-02-01"),
-            row("2025-02-002", "b", "2025-03-01"),
-            row("2025-02-003", "c", "01/02/2025"),
-            row("Total", "d", ""));
+    Executable refused =
+        () ->
+            send(
+                false,
+                row("2025-02-001", "a", "2024-02-01"),
+                row("2025-02-002", "b", "2025-03-01"),
+                row("2025-02-003", "c", "01/02/2025"),
+                row("Total", "d", ""));
     assertEquals(
         List.of("documents[0].date", "documents[1].date", "documents[2].date", "documents[3].id"),
         fields(refused));
@@ -209,7 +208,8 @@ class ImportServiceTest {
   void wrongCheckDigitsAreRefused() {
     put("{seq:4}-{check:luhn}", Reset.NONE);
 
-    assertTrue(problem(send(true, row("0001-0", "a", ""))).detail().contains("check digits"));
+    assertTrue(
+        problemOf(() -> send(true, row("0001-0", "a", ""))).detail().contains("check digits"));
   }
 
   @Test
@@ -220,7 +220,7 @@ class ImportServiceTest {
     node.diskFull = full;
 
     assertEquals(imported(0, new Place("1", "", 1)), send(false, row("1", "a", "")));
-    assertEquals(full, problem(send(false, row("2", "b", ""))));
+    assertEquals(full, problemOf(() -> send(false, row("2", "b", ""))));
   }
 
   @Test
@@ -230,13 +230,13 @@ class ImportServiceTest {
     assertEquals(
         "documents can be imported only into a gapless sequence, and namespace %s is not one; keep these IDs in your own records, and don't send their refs, which would get new IDs"
             .formatted(NAME),
-        problem(send(true, row("1", "a", ""))).detail());
+        problemOf(() -> send(true, row("1", "a", ""))).detail());
   }
 
   @Test
   void onlyAGaplessSequenceTakesImports() {
     node.put(NAME.value(), SequenceRule.DEFAULT);
 
-    assertEquals(Problem.Code.WRONG_KIND, problem(send(true, row("1", "a", ""))).code());
+    assertEquals(Problem.Code.WRONG_KIND, problemOf(() -> send(true, row("1", "a", ""))).code());
   }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.node.issue;
 
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.later;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,31 +13,29 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.Numbers;
-import io.tidemark.node.service.Transactions.OpenRequest;
-import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.node.transaction.TransactionStatus;
+import io.tidemark.node.transaction.TransactionStatus.Numbers;
 import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,7 +45,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,19 +63,12 @@ final class DocumentIssuingTest {
   private final TransactionService transactions =
       new TransactionService(
           new ClientCommands(node.proposer, node.sight),
-          new StateReader() {
-            @Override
-            public <R> R read(Function<? super View, R> query) {
-              return node.log.store().read(query);
-            }
-          },
-          new QuorumRead(node.log, node.sight),
-          node.sight,
+          node.state,
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
           new SplitMixBits(1),
-          this::issue);
+          request -> issue(request).orThrow());
 
   DocumentIssuingTest() {
     issuing.open(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
@@ -221,11 +213,13 @@ final class DocumentIssuingTest {
     assertEquals(opened.id(), open(new Name.ByKey("k")).id());
     assertEquals(
         TransactionState.COMMITTED,
-        success(() -> transactions.commit(CONTEXT, opened.id(), false)).state());
+        get(later(() -> transactions.commit(CONTEXT, opened.id(), false, TransactionAttempts.NONE)))
+            .state());
     String other = open(new Name.Generated()).id();
     assertEquals(
         TransactionState.VOIDED,
-        success(() -> transactions.annul(CONTEXT, other, "declined")).state());
+        get(later(() -> transactions.annul(CONTEXT, other, "declined", TransactionAttempts.NONE)))
+            .state());
   }
 
   @Test
@@ -237,7 +231,9 @@ final class DocumentIssuingTest {
     Item atCommit = new Item(new NamespaceName("payments"), 2, false);
     TransactionStatus opened = open(new Name.Given("t"), invoice, early, atCommit);
 
-    List<Numbers> numbers = success(() -> transactions.commit(CONTEXT, "t", false)).numbers();
+    List<Numbers> numbers =
+        get(later(() -> transactions.commit(CONTEXT, "t", false, TransactionAttempts.NONE)))
+            .numbers();
 
     assertEquals(List.of("b/2021/1"), numbers.get(0).ids());
     assertEquals(opened.numbers().get(1), numbers.get(1));
@@ -249,7 +245,7 @@ final class DocumentIssuingTest {
   private TransactionStatus open(Name name, Item... items) {
     OpenRequest opening =
         new OpenRequest(name, List.of(items), "", Duration.ofMinutes(1), List.of());
-    return success(() -> transactions.reserve(CONTEXT, opening));
+    return get(later(() -> transactions.reserve(CONTEXT, opening)));
   }
 
   private static IssueRequest plain() {

@@ -1,5 +1,7 @@
 package io.tidemark.node.issue;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -33,6 +35,7 @@ import io.tidemark.node.issue.support.FailedReservations;
 import io.tidemark.node.issue.support.Issuer;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposal;
@@ -43,18 +46,21 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.function.Executable;
 
 /** The issuing part of a registered node, over a {@link FakeLog}. */
 public final class TestingNode {
@@ -75,6 +81,7 @@ public final class TestingNode {
   public final CountedMetrics metrics = new CountedMetrics();
   public final NodeLimits limits = NodeLimits.DEFAULT;
   public final LeaderTracker sight;
+  public final ClusterState state;
   public final Proposer proposer;
   public final IssuingContext context;
 
@@ -106,6 +113,7 @@ public final class TestingNode {
     this.ticker = ticker;
     this.clock = clock;
     this.sight = new LeaderTracker(log, limits, ticker);
+    this.state = new ClusterState(log.store()::read, log, sight);
     this.proposer = new Proposer(log, new NodeName(name), clock, limits, faults, 1_000);
     Outcome outcome =
         outcomeOf(
@@ -314,7 +322,11 @@ public final class TestingNode {
 
   /** Waits for the result of another thread. */
   public static <T extends @Nullable Object> T get(CompletableFuture<T> later) {
-    return later.orTimeout(WAIT_SECONDS_MAX, TimeUnit.SECONDS).join();
+    try {
+      return later.orTimeout(WAIT_SECONDS_MAX, TimeUnit.SECONDS).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof ProblemException refusal ? refusal : e;
+    }
   }
 
   /** Returns the IDs of a successful result. */
@@ -340,5 +352,10 @@ public final class TestingNode {
       return problem;
     }
     throw new AssertionError("expected a failure: " + result);
+  }
+
+  /** Returns the problem that a call of a service throws. */
+  public static Problem problemOf(Executable call) {
+    return get(later(() -> assertThrows(ProblemException.class, call))).problem();
   }
 }

@@ -2,32 +2,27 @@ package io.tidemark.node.lease;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.lease.PoolRecord;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -37,19 +32,10 @@ final class LeaseServiceTest {
   private static final Duration LIFE = Duration.ofMinutes(1);
 
   private final TestingNode node = new TestingNode();
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
   private final LeaseService service =
       new LeaseService(
           new ClientCommands(node.proposer, node.sight),
-          state,
-          new QuorumRead(node.log, node.sight),
-          node.sight,
+          node.state,
           node.context.shares(),
           new VoterClocks(new NodeName("n1"), _ -> Map.of(), node.clock, node.ticker),
           new TestingTicker());
@@ -72,20 +58,17 @@ final class LeaseServiceTest {
             });
   }
 
-  private Result<?> claim(TenantId tenant, String pool) {
+  private Object claim(TenantId tenant, String pool) {
     return requested(
-        () -> service.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE));
+        () -> service.claimNumber(context(tenant), new NamespaceName(pool), "me", 10, LIFE, null));
   }
 
-  private static <T> Result<T> requested(Supplier<Result<T>> call) {
+  private static <T> T requested(Supplier<T> call) {
     return get(later(call));
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    return switch (requested(call)) {
-      case Result.Success<T>(T value) -> value;
-      case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem.detail());
-    };
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 
   private static RequestContext context(TenantId tenant) {
@@ -95,9 +78,9 @@ final class LeaseServiceTest {
   @Test
   void aTenantWithAsManyWorkerPoolsAsRemainFreeGetsNoMore() {
     fillPools();
-    assertEquals(Problem.Code.LIMIT_REACHED, problem(claim(ACME, "new")).code());
-    assertInstanceOf(Result.Success.class, claim(ACME, "known-7"));
-    assertInstanceOf(Result.Success.class, claim(TenantId.DEFAULT, "new"));
+    assertEquals(Problem.Code.LIMIT_REACHED, problemOf(() -> claim(ACME, "new")).code());
+    assertDoesNotThrow(() -> claim(ACME, "known-7"));
+    assertDoesNotThrow(() -> claim(TenantId.DEFAULT, "new"));
   }
 
   @Test

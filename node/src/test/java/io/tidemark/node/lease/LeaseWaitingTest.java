@@ -1,6 +1,6 @@
 package io.tidemark.node.lease;
 
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,13 +10,12 @@ import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.lease.LeaseService.Held;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.process.IdleCluster;
-import io.tidemark.node.service.Leases.Held;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -33,27 +32,18 @@ final class LeaseWaitingTest {
   private final LeaseService leases =
       new LeaseService(
           new ClientCommands(cluster.proposer, node.sight),
-          cluster,
-          new QuorumRead(node.log, node.sight),
-          node.sight,
+          new ClusterState(cluster, node.log, node.sight),
           node.context.shares(),
           cluster.clocks,
           cluster.ticker);
 
-  private static <T> T granted(Result<T> result) {
-    return switch (result) {
-      case Result.Success<T>(T value) -> value;
-      case Result.Failure<T>(Problem problem) -> throw new AssertionError(problem.detail());
-    };
-  }
-
   private Optional<Held> visibleLease() {
-    return granted(leases.holder(CONTEXT, JOB));
+    return leases.holder(CONTEXT, JOB);
   }
 
   @Test
   void aLeaseThatIsShownAsFreeCanBeTakenOnAnyNode() {
-    granted(leases.acquire(CONTEXT, JOB, "a", TTL));
+    leases.acquire(CONTEXT, JOB, "a", TTL);
     cluster.passMillis(TTL.toMillis());
 
     assertEquals(Optional.empty(), visibleLease());
@@ -66,28 +56,29 @@ final class LeaseWaitingTest {
 
   @Test
   void waitingForTheRemainingTimeIsEnough() {
-    granted(leases.acquire(CONTEXT, JOB, "a", TTL));
+    leases.acquire(CONTEXT, JOB, "a", TTL);
     long index = cluster.index();
     cluster.passMillis(2_950);
     assertEquals(Duration.ofMillis(50), visibleLease().orElseThrow().left());
     assertEquals(index, cluster.index(), "reading a held lease writes nothing");
 
     cluster.passMillis(49);
-    assertEquals(Problem.Code.LEASE_HELD, problem(leases.acquire(CONTEXT, JOB, "b", TTL)).code());
+    assertEquals(
+        Problem.Code.LEASE_HELD, problemOf(() -> leases.acquire(CONTEXT, JOB, "b", TTL)).code());
     cluster.passMillis(1);
-    assertEquals("b", granted(leases.acquire(CONTEXT, JOB, "b", TTL)).holder());
+    assertEquals("b", leases.acquire(CONTEXT, JOB, "b", TTL).holder());
   }
 
   @Test
   void aNodeWhoseClockIsAheadStillShowsTheHolder() {
-    granted(leases.acquire(CONTEXT, JOB, "a", TTL));
+    leases.acquire(CONTEXT, JOB, "a", TTL);
     node.clock.stepMillis(3_600_000);
     assertEquals(TTL, visibleLease().orElseThrow().left());
   }
 
   @Test
   void aWatchEndsWhenTheLeaseCanBeTaken() {
-    long token = granted(leases.acquire(CONTEXT, JOB, "a", TTL)).token();
+    long token = leases.acquire(CONTEXT, JOB, "a", TTL).token();
     var watch = TestingNode.later(() -> leases.watch(CONTEXT, JOB, token, Duration.ofSeconds(30)));
     // The watch may begin at any moment of this.
     await()
@@ -96,19 +87,19 @@ final class LeaseWaitingTest {
               cluster.passMillis(100);
               return watch.isDone();
             });
-    assertEquals(Optional.empty(), granted(TestingNode.get(watch)));
-    granted(leases.acquire(CONTEXT, JOB, "b", TTL));
+    assertEquals(Optional.empty(), TestingNode.get(watch));
+    leases.acquire(CONTEXT, JOB, "b", TTL);
   }
 
   @Test
   void aFullPoolHasANumberAfterRetryAfter() {
-    granted(leases.claimNumber(CONTEXT, JOB, "a", 1, TTL));
-    granted(leases.claimNumber(CONTEXT, JOB, "b", 1, TTL.multipliedBy(2)));
+    leases.claimNumber(CONTEXT, JOB, "a", 1, TTL, null);
+    leases.claimNumber(CONTEXT, JOB, "b", 1, TTL.multipliedBy(2), null);
 
-    Problem full = problem(leases.claimNumber(CONTEXT, JOB, "c", 1, TTL));
+    Problem full = problemOf(() -> leases.claimNumber(CONTEXT, JOB, "c", 1, TTL, null));
 
     assertEquals(3, full.retryAfterSeconds());
     cluster.passMillis(3_000);
-    granted(leases.claimNumber(CONTEXT, JOB, "c", 1, TTL));
+    leases.claimNumber(CONTEXT, JOB, "c", 1, TTL, null);
   }
 }

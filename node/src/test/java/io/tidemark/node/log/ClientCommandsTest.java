@@ -8,6 +8,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
@@ -15,7 +16,6 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.replica.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.util.ArrayList;
@@ -31,11 +31,14 @@ final class ClientCommandsTest {
           node.sight,
           entry -> node.log.store().read(view -> Trial.apply(view, entry)));
 
-  private Result<Boolean> raise(String namespace, long to) {
+  private long raise(String namespace, long to) {
     Command raise =
         new LineCommand.RaiseHighWaterMark(
             new NamespaceName(namespace), PeriodLabel.NONE, to, TimeWindow.EMPTY);
-    return commands.untilDecided(RequestContext.ofNode(), raise, (_, _) -> true);
+    return commands
+        .untilDecided(RequestContext.ofNode(), raise, LineOutcome.HighWaterMarkRaised.class)
+        .outcome()
+        .to();
   }
 
   private void loseAllMarks() {
@@ -53,7 +56,7 @@ final class ClientCommandsTest {
   void aCommandThatThrowsFailsItsRequestAndNeverReachesTheLog() {
     node.put("broken", SequenceRule.DEFAULT);
     node.put("healthy", SequenceRule.DEFAULT);
-    assertEquals(Result.of(true), raise("broken", 100));
+    assertEquals(100, raise("broken", 100));
     loseAllMarks();
     var before = node.log.store().read(StateHash::of);
 
@@ -61,6 +64,6 @@ final class ClientCommandsTest {
 
     assertInstanceOf(BrokenInvariantException.class, thrown.getCause());
     assertEquals(before, node.log.store().read(StateHash::of));
-    assertEquals(Result.of(true), raise("healthy", 200));
+    assertEquals(200, raise("healthy", 200));
   }
 }

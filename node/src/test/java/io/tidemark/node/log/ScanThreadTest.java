@@ -1,16 +1,17 @@
 package io.tidemark.node.log;
 
+import static io.tidemark.node.issue.TestingNode.get;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +20,13 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 final class ScanThreadTest {
 
   private final Semaphore begun = new Semaphore(0);
   private final CompletableFuture<String> finish = new CompletableFuture<>();
-  private final List<CompletableFuture<Result<String>>> pending = new ArrayList<>();
+  private final List<CompletableFuture<String>> pending = new ArrayList<>();
   private ScanThread scans = new ScanThread(Duration.ofMinutes(5));
 
   @AfterEach
@@ -39,13 +41,15 @@ final class ScanThreadTest {
 
   /** Starts a scan that lasts until {@link #finish}, and returns once it runs or waits. */
   private void start(Caller caller) {
-    CompletableFuture<Result<String>> result = new CompletableFuture<>();
+    CompletableFuture<String> result = new CompletableFuture<>();
     Supplier<String> scan =
         () -> {
           begun.release();
           return finish.join();
         };
-    Thread request = Thread.ofVirtual().start(() -> result.complete(scans.run(caller, scan)));
+    Thread request =
+        Thread.ofVirtual()
+            .start(() -> result.completeAsync(() -> scans.run(caller, scan), Runnable::run));
     if (pending.isEmpty()) {
       begun.acquireUninterruptibly();
     } else {
@@ -57,23 +61,23 @@ final class ScanThreadTest {
     pending.add(result);
   }
 
-  private static void assertRefused(Problem.Code code, String cause, Result<?> result) {
-    Result.Failure<?> failure = assertInstanceOf(Result.Failure.class, result);
-    assertEquals(code, failure.problem().code());
-    assertTrue(failure.problem().detail().contains(cause), failure::toString);
+  private static void assertRefused(Problem.Code code, String cause, Executable call) {
+    Problem problem = problemOf(call);
+    assertEquals(code, problem.code());
+    assertTrue(problem.detail().contains(cause), problem::toString);
   }
 
   private void assertOverloaded(String cause, Caller caller) {
-    assertRefused(Problem.Code.OVERLOADED, cause, scans.run(caller, () -> "ran"));
+    assertRefused(Problem.Code.OVERLOADED, cause, () -> scans.run(caller, () -> "ran"));
   }
 
   @Test
   void scansShareOnePlatformThreadThatSurvivesTheirExceptions() {
-    Result<Thread> first = scans.run(Caller.ANYONE, Thread::currentThread);
+    Thread first = scans.run(Caller.ANYONE, Thread::currentThread);
     assertThrows(
         NumberFormatException.class, () -> scans.run(Caller.ANYONE, () -> Long.parseLong("x")));
     assertEquals(first, scans.runOwn(Thread::currentThread));
-    assertEquals(Result.of(false), scans.runOwn(() -> Thread.currentThread().isVirtual()));
+    assertEquals(false, scans.runOwn(() -> Thread.currentThread().isVirtual()));
   }
 
   @Test
@@ -92,8 +96,8 @@ final class ScanThreadTest {
     assertOverloaded("there are already", caller("outlet", "eve"));
 
     finish.complete("done");
-    pending.forEach(result -> assertEquals(Result.of("done"), result.join()));
-    assertEquals(Result.of("ran"), scans.run(caller("shop", "ann"), () -> "ran"));
+    pending.forEach(result -> assertEquals("done", result.join()));
+    assertEquals("ran", scans.run(caller("shop", "ann"), () -> "ran"));
   }
 
   @Test
@@ -109,7 +113,16 @@ final class ScanThreadTest {
     start(Caller.ANYONE);
     scans.close();
     finish.complete("done");
-    assertEquals(Result.of("done"), pending.getFirst().join());
-    assertRefused(Problem.Code.DRAINING, "stopping", pending.getLast().join());
+    assertEquals("done", pending.getFirst().join());
+    assertRefused(Problem.Code.DRAINING, "stopping", () -> get(pending.getLast()));
+  }
+
+  @Test
+  void aScanCanRefuseItsRequest() {
+    Supplier<String> scan =
+        () -> {
+          throw ProblemException.invalidPageToken("x");
+        };
+    assertRefused(Problem.Code.PAGE_TOKEN_INVALID, "'x'", () -> scans.run(Caller.ANYONE, scan));
   }
 }

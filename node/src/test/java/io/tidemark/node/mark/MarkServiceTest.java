@@ -1,6 +1,7 @@
 package io.tidemark.node.mark;
 
 import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -24,16 +25,16 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.mark.MarkService.Hold;
+import io.tidemark.node.mark.MarkService.LineEnd;
+import io.tidemark.node.mark.MarkService.Moved;
+import io.tidemark.node.mark.MarkService.Raise;
+import io.tidemark.node.mark.MarkService.Raised;
 import io.tidemark.node.peer.FakePeers;
-import io.tidemark.node.service.Marks.Hold;
-import io.tidemark.node.service.Marks.LineEnd;
-import io.tidemark.node.service.Marks.Moved;
-import io.tidemark.node.service.Marks.Raise;
-import io.tidemark.node.service.Marks.Raised;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.HybridStore;
@@ -45,6 +46,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,29 +79,22 @@ final class MarkServiceTest {
                     .put(OneRow.KEY, new RestoreHistory(EpochFloor.NONE, List.of(restore))));
   }
 
-  private static <T> T value(Result<T> result) {
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
-  }
-
-  private Result<Moved> continueAfter(String id) {
+  private Moved continueAfter(String id) {
     return marks.continueAfter(CONTEXT, NAME, id, "");
   }
 
   private Hold page(int limit, Optional<String> token) {
-    return value(marks.hold(CONTEXT, NAME, limit, token));
+    return marks.hold(CONTEXT, NAME, limit, token);
   }
 
   @Test
   void continuingIsRepeatableAndAcceptsStrippedZeros() {
     put("{date:yyyy}-{seq:4}", Reset.YEARLY);
     LineEnd line = new LineEnd(null, year, year + "-0347", 348);
-    assertEquals(new Moved(1, line), value(continueAfter(year + "-347")));
-    assertEquals(new Moved(348, line), value(continueAfter(year + "-0347")));
-    assertEquals(Code.MARK_NOT_RAISED, problem(continueAfter(year + "-0300")).code());
-    String detail = problem(continueAfter(year + "-0300")).detail();
+    assertEquals(new Moved(1, line), continueAfter(year + "-347"));
+    assertEquals(new Moved(348, line), continueAfter(year + "-0347"));
+    assertEquals(Code.MARK_NOT_RAISED, problemOf(() -> continueAfter(year + "-0300")).code());
+    String detail = problemOf(() -> continueAfter(year + "-0300")).detail();
     assertTrue(detail.contains("already past that ID"), detail);
   }
 
@@ -108,26 +103,25 @@ final class MarkServiceTest {
     TestingNode older = TestingNode.atLevel(FeatureLevel.REGISTRY);
     older.put("invoices", new SequenceRule(SequenceMode.GAPLESS, 348, 1, 9_999, 100, 100));
     MarkService service = TestingMarks.of(older, new FakePeers());
-    String detail = problem(service.continueAfter(CONTEXT, NAME, "347", "")).detail();
+    String detail = problemOf(() -> service.continueAfter(CONTEXT, NAME, "347", "")).detail();
     assertTrue(detail.contains("remove start"), detail);
     assertEquals(
         new Moved(348, new LineEnd(null, null, "348", 349)),
-        value(service.continueAfter(CONTEXT, NAME, "348", "")));
+        service.continueAfter(CONTEXT, NAME, "348", ""));
   }
 
   @Test
   void continuingMovesOnlyTheSeriesOfTheId() {
     put("INV/{series}/{seq:3}", Reset.NONE);
-    assertEquals(
-        new Moved(1, new LineEnd("a", null, "INV/a/050", 51)), value(continueAfter("INV/a/050")));
-    assertEquals(1, value(continueAfter("INV/A/007")).from());
+    assertEquals(new Moved(1, new LineEnd("a", null, "INV/a/050", 51)), continueAfter("INV/a/050"));
+    assertEquals(1, continueAfter("INV/A/007").from());
   }
 
   @Test
   void aSequenceWithoutATemplateContinuesAfterANumber() {
     node.put("invoices", SequenceRule.DEFAULT);
-    assertEquals(new LineEnd(null, null, "48211", 48_212), value(continueAfter("048211")).line());
-    assertEquals(Code.RULE_INVALID, problem(continueAfter("-4")).code());
+    assertEquals(new LineEnd(null, null, "48211", 48_212), continueAfter("048211").line());
+    assertEquals(Code.RULE_INVALID, problemOf(() -> continueAfter("-4")).code());
   }
 
   @ParameterizedTest
@@ -139,7 +133,7 @@ final class MarkServiceTest {
   })
   void anIdThatNamesNoValueIsRefused(String template, String id, String why) {
     put(template, Reset.NONE);
-    Problem problem = problem(continueAfter(id));
+    Problem problem = problemOf(() -> continueAfter(id));
     assertEquals("after", problem.faults().getFirst().field());
     assertTrue(problem.detail().contains(why), problem.detail());
   }
@@ -147,7 +141,7 @@ final class MarkServiceTest {
   @Test
   void aPlainRaiseStaysTheCommandThatOlderMembersKnow() {
     put("INV-{seq:4}", Reset.NONE);
-    value(marks.raise(CONTEXT, NAME, Optional.empty(), 5));
+    marks.raise(CONTEXT, NAME, new MarkService.Raise(Optional.empty(), "", 5, ""), null);
     assertEquals(
         LineCommand.RaiseHighWaterMark.class,
         node.log.submitted().getLast().envelopes().getFirst().command().getClass());
@@ -157,14 +151,20 @@ final class MarkServiceTest {
   void aRaiseWithAReasonIsReplayedEvenIfTheRuleHasChanged() {
     put("INV/{series}/{seq:3}", Reset.NONE);
     Raise raise = new Raise(Optional.empty(), "a", 40, "printed forms");
-    assertEquals(new Raised(1, 40, false), value(marks.raise(CONTEXT, NAME, raise, "k")));
+    assertEquals(new Raised(1, 40, false), marks.raise(CONTEXT, NAME, raise, "k"));
     put("INV/{series}/{seq:3+}", Reset.NONE);
-    assertEquals(new Raised(1, 40, true), value(marks.raise(CONTEXT, NAME, raise, "k")));
+    assertEquals(new Raised(1, 40, true), marks.raise(CONTEXT, NAME, raise, "k"));
     Raise other = new Raise(Optional.empty(), "b", 40, "printed forms");
     assertEquals(
-        Code.IDEMPOTENCY_KEY_REUSED, problem(marks.raise(CONTEXT, NAME, other, "k")).code());
+        Code.IDEMPOTENCY_KEY_REUSED,
+        problemOf(() -> marks.raise(CONTEXT, NAME, other, "k")).code());
     assertEquals(
-        Code.SERIES_INVALID, problem(marks.raise(CONTEXT, NAME, Optional.empty(), 50)).code());
+        Code.SERIES_INVALID,
+        problemOf(
+                () ->
+                    marks.raise(
+                        CONTEXT, NAME, new MarkService.Raise(Optional.empty(), "", 50, ""), null))
+            .code());
   }
 
   @Test
@@ -174,7 +174,7 @@ final class MarkServiceTest {
     for (String series : List.of("a", "b", "c")) {
       for (int period : List.of(Integer.parseInt(year) - 1, Integer.parseInt(year))) {
         ids.add("%s/%d/%03d".formatted(series, period, ids.size() + 1));
-        value(continueAfter(ids.getLast()));
+        continueAfter(ids.getLast());
       }
     }
     assertEquals(new Hold(false, List.of(), Optional.empty()), page(100, Optional.empty()));
@@ -190,14 +190,15 @@ final class MarkServiceTest {
       assertEquals(ids, listed.stream().sorted().toList(), "limit " + limit);
     }
     assertEquals(
-        Code.PAGE_TOKEN_INVALID, problem(marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
+        Code.PAGE_TOKEN_INVALID,
+        problemOf(() -> marks.hold(CONTEXT, NAME, 1, Optional.of("x"))).code());
   }
 
   @Test
   void anEncryptedStoreListsEveryLineAndRefusesTokensOfAnotherOrder(@TempDir Path directory) {
     put("{series}/{seq:3}", Reset.NONE);
     List<String> ids = IntStream.range(10, 30).mapToObj(i -> "s" + i + "/007").toList();
-    ids.forEach(id -> value(continueAfter(id)));
+    ids.forEach(id -> continueAfter(id));
     Store clear = node.log.store();
     try (Store encrypted = encryptedCopy(directory.resolve("one"));
         Store rotated = encryptedCopy(directory.resolve("two"))) {
@@ -216,7 +217,7 @@ final class MarkServiceTest {
         Optional<String> former = page(change.getFirst(), Optional.empty()).nextPageToken();
         String refusal =
             String.valueOf(
-                assertThrows(RefusedException.class, () -> page(change.getLast(), former))
+                assertThrows(ProblemException.class, () -> page(change.getLast(), former))
                     .getMessage());
         assertTrue(refusal.contains("from the first page"), refusal);
       }
@@ -246,27 +247,28 @@ final class MarkServiceTest {
   @Test
   void resumingChecksItsIdsAndEndsTheHold() {
     put("INV-{seq:4}", Reset.NONE);
-    value(continueAfter("INV-0008"));
+    continueAfter("INV-0008");
     hold();
     assertEquals(
         Code.MARK_NOT_RAISED,
-        problem(marks.resume(CONTEXT, NAME, List.of("INV-0007"), true)).code());
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0007"), true)).code());
     assertEquals(
         Code.RULE_INVALID,
-        problem(marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false)).code());
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false))
+            .code());
     List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12));
-    assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), true)));
+    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), true));
     assertEquals(
         new Hold(true, List.of(new LineEnd(null, null, "INV-0008", 9)), Optional.empty()),
         page(100, Optional.empty()));
 
-    assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), false)));
+    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false));
     assertFalse(page(100, Optional.empty()).held());
-    assertEquals(lines, value(marks.resume(CONTEXT, NAME, List.of("INV-11"), false)));
+    assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false));
     assertEquals(
         Code.MARK_NOT_RAISED,
-        problem(marks.resume(CONTEXT, NAME, List.of("INV-15"), false)).code());
-    assertEquals(12, value(continueAfter("INV-0020")).from());
+        problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-15"), false)).code());
+    assertEquals(12, continueAfter("INV-0020").from());
   }
 
   @Test
@@ -280,9 +282,8 @@ final class MarkServiceTest {
     hold();
     String id = "a/%s-02/007".formatted(year);
     assertEquals(
-        List.of(new LineEnd(null, year, id, 8)),
-        value(marks.resume(CONTEXT, NAME, List.of(id), false)));
-    assertEquals(8, value(continueAfter("b/%s-03/009".formatted(year))).from());
+        List.of(new LineEnd(null, year, id, 8)), marks.resume(CONTEXT, NAME, List.of(id), false));
+    assertEquals(8, continueAfter("b/%s-03/009".formatted(year)).from());
   }
 
   @Test
@@ -292,12 +293,12 @@ final class MarkServiceTest {
     early.put("invoices", SequenceRule.DEFAULT);
     MarkService service = TestingMarks.of(early, new FakePeers());
     int proposed = early.log.submitted().size();
-    for (Result<?> result :
-        List.of(
-            service.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 5, "why"), null),
-            service.continueAfter(CONTEXT, NAME, "5", ""),
-            service.resume(CONTEXT, NAME, List.of(), false))) {
-      assertEquals(Code.UNKNOWN_FEATURE, problem(result).code());
+    for (Executable call :
+        List.<Executable>of(
+            () -> service.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 5, "why"), null),
+            () -> service.continueAfter(CONTEXT, NAME, "5", ""),
+            () -> service.resume(CONTEXT, NAME, List.of(), false))) {
+      assertEquals(Code.UNKNOWN_FEATURE, problemOf(call).code());
     }
     assertEquals(proposed, early.log.submitted().size());
   }

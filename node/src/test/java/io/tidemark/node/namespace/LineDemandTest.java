@@ -1,8 +1,8 @@
 package io.tidemark.node.namespace;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.command.Command;
@@ -17,6 +17,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -24,13 +25,11 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.service.Namespaces.LineStatus;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
+import io.tidemark.node.namespace.NamespaceService.LineStatus;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService;
 import io.tidemark.period.Reset;
 import java.time.Duration;
@@ -151,9 +150,7 @@ final class LineDemandTest {
     TransactionService transactions =
         new TransactionService(
             new ClientCommands(node.proposer, node.sight),
-            node.log.store()::read,
-            new QuorumRead(node.log, node.sight),
-            node.sight,
+            node.state,
             node.context.shares(),
             node.context.disk(),
             node.context.printing(),
@@ -168,10 +165,9 @@ final class LineDemandTest {
               "",
               Duration.ofMinutes(1),
               List.of());
-      assertInstanceOf(
-          Result.Success.class, transactions.reserve(RequestContext.ofNode(), request));
-      assertInstanceOf(
-          Result.Success.class, transactions.commit(RequestContext.ofNode(), id, false));
+      assertDoesNotThrow(() -> transactions.reserve(RequestContext.ofNode(), request));
+      assertDoesNotThrow(
+          () -> transactions.commit(RequestContext.ofNode(), id, false, TransactionAttempts.NONE));
       pass(10);
     }
     assertRate(0.5);

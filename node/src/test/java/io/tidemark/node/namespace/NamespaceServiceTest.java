@@ -3,10 +3,10 @@ package io.tidemark.node.namespace;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -28,7 +28,6 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
@@ -42,23 +41,21 @@ import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.ScanThread;
-import io.tidemark.node.log.StateReader;
 import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.mark.MarkService.Raised;
 import io.tidemark.node.mark.TestingMarks;
+import io.tidemark.node.namespace.NamespaceService.Change;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.NamespaceService.Page;
+import io.tidemark.node.namespace.NamespaceService.Preview;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.node.service.Marks.Raised;
-import io.tidemark.node.service.Namespaces.Change;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
-import io.tidemark.node.service.Namespaces.Page;
-import io.tidemark.node.service.Namespaces.Preview;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +63,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -91,46 +87,33 @@ final class NamespaceServiceTest {
   private final MarkService marks = TestingMarks.of(node, peers);
 
   private NamespaceService service(Proposer proposer) {
-    StateReader state =
-        new StateReader() {
-          @Override
-          public <R> R read(Function<? super View, R> query) {
-            return node.log.store().read(query);
-          }
-        };
     return new NamespaceService(
         new ClientCommands(proposer, node.sight),
-        node.log,
         peers,
-        state,
+        node.state,
         scans,
         node.limits,
-        node.sight,
         node.clock,
         node.context.printing());
   }
 
-  private static <T> T granted(Result<T> result) {
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
-  }
-
-  private static <T> Result<T> run(Supplier<Result<T>> call) {
+  private static <T> T run(Supplier<T> call) {
     return get(later(call));
   }
 
-  private Result<Change> put(NamespaceRule rule, Precondition precondition) {
-    return run(() -> service.put(CONTEXT, ORDERS, rule, precondition));
+  private Change put(NamespaceRule rule, Precondition precondition) {
+    return run(() -> service.put(CONTEXT, ORDERS, rule, precondition, false));
   }
 
-  private Result<Change> delete(Precondition precondition) {
+  private Change delete(Precondition precondition) {
     return run(() -> service.delete(CONTEXT, ORDERS, precondition));
   }
 
-  private Result<Raised> raise(long to) {
-    return run(() -> marks.raise(CONTEXT, ORDERS, Optional.empty(), to));
+  private Raised raise(long to) {
+    return run(
+        () ->
+            marks.raise(
+                CONTEXT, ORDERS, new MarkService.Raise(Optional.empty(), "", to, ""), null));
   }
 
   private List<Long> noncesOf(Class<? extends Command> kind) {
@@ -144,15 +127,15 @@ final class NamespaceServiceTest {
   @Test
   void aRuleThatAnOlderMemberCouldNotReadIsRefusedBeforeItReachesTheLog() {
     node.setFeatureLevel(1);
-    Result<Change> result = put(NamespaceRule.of(Kind.KSUID), Precondition.none());
-    assertEquals(Problem.Code.UNKNOWN_FEATURE, problem(result).code());
+    Problem refusal = problemOf(() -> put(NamespaceRule.of(Kind.KSUID), Precondition.none()));
+    assertEquals(Problem.Code.UNKNOWN_FEATURE, refusal.code());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
-    granted(put(NamespaceRule.of(Kind.ULID), Precondition.none()));
+    put(NamespaceRule.of(Kind.ULID), Precondition.none());
   }
 
   @Test
   void aChangeIsProposedOnBehalfOfItsCallerAndReportsWhereItIsInForce() {
-    Change change = granted(put(RULE, Precondition.none()));
+    Change change = put(RULE, Precondition.none());
     assertTrue(change.created());
     assertEquals(1, change.namespace().generation());
     assertEquals(List.of(FakePeers.N1, FakePeers.N2, FakePeers.N3), change.inForceOn());
@@ -165,9 +148,9 @@ final class NamespaceServiceTest {
 
   @Test
   void membersThatDidNotApplyAChangeMayUseOldRangesUntilTheyExpire() {
-    granted(put(RULE, Precondition.none()));
+    put(RULE, Precondition.none());
     peers.upToDate(FakePeers.N1);
-    Change change = granted(delete(Precondition.none()));
+    Change change = delete(Precondition.none());
     assertEquals(List.of(FakePeers.N1), change.inForceOn());
     assertEquals(List.of(FakePeers.N2, FakePeers.N3), change.stillHolding());
     assertEquals(node.clock.millis() + node.limits.holdMillisMax(), change.heldUntilMillis());
@@ -176,49 +159,53 @@ final class NamespaceServiceTest {
   @Test
   void conditionsAreHonoured() {
     assertEquals(
-        Problem.Code.PRECONDITION_FAILED, problem(put(RULE, new Precondition.Present())).code());
-    granted(put(RULE, new Precondition.Absent()));
+        Problem.Code.PRECONDITION_FAILED,
+        problemOf(() -> put(RULE, new Precondition.Present())).code());
+    put(RULE, new Precondition.Absent());
     assertEquals(
-        Problem.Code.PRECONDITION_FAILED, problem(put(RULE, new Precondition.Absent())).code());
+        Problem.Code.PRECONDITION_FAILED,
+        problemOf(() -> put(RULE, new Precondition.Absent())).code());
     assertEquals(
-        Problem.Code.PRECONDITION_FAILED, problem(delete(new Precondition.AtGeneration(7))).code());
-    granted(delete(new Precondition.AtGeneration(1)));
-    assertEquals(Problem.Code.NAMESPACE_NOT_FOUND, problem(delete(Precondition.none())).code());
+        Problem.Code.PRECONDITION_FAILED,
+        problemOf(() -> delete(new Precondition.AtGeneration(7))).code());
+    delete(new Precondition.AtGeneration(1));
+    assertEquals(
+        Problem.Code.NAMESPACE_NOT_FOUND, problemOf(() -> delete(Precondition.none())).code());
   }
 
   @Test
   void validationErrorsNameTheFields() {
     NamespaceRule contradicting =
         NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 10, 0, 5, 1, 1));
-    Problem invalid = problem(put(contradicting, Precondition.none()));
+    Problem invalid = problemOf(() -> put(contradicting, Precondition.none()));
     assertEquals(Problem.Code.RULE_INVALID, invalid.code());
     assertEquals(List.of("step", "max"), invalid.faults().stream().map(FieldFault::field).toList());
 
-    granted(put(NamespaceRule.of(Kind.ULID), Precondition.none()));
-    Problem frozen = problem(put(RULE, Precondition.none()));
+    put(NamespaceRule.of(Kind.ULID), Precondition.none());
+    Problem frozen = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Code.RULE_FROZEN, frozen.code());
     assertEquals(List.of("kind"), frozen.faults().stream().map(FieldFault::field).toList());
   }
 
   @Test
   void aHighWaterMarkCanOnlyBeRaised() {
-    granted(put(RULE, Precondition.none()));
-    assertEquals(new Raised(1, 5_000), granted(raise(5_000)));
-    assertEquals(Problem.Code.MARK_NOT_RAISED, problem(raise(5_000)).code());
-    Listed listed = granted(run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL)));
+    put(RULE, Precondition.none());
+    assertEquals(new Raised(1, 5_000), raise(5_000));
+    assertEquals(Problem.Code.MARK_NOT_RAISED, problemOf(() -> raise(5_000)).code());
+    Listed listed = run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL));
     assertEquals(OptionalLong.of(5_000), listed.highWaterMark());
   }
 
   @Test
   void aChangeWhoseResponseWasLostIsRetriedWithItsNonceAndAppliedOnce() {
     node.log.next(Fate.LOSE_REPLY);
-    Change change = granted(put(RULE, new Precondition.Absent()));
+    Change change = put(RULE, new Precondition.Absent());
     assertTrue(change.created());
     assertEquals(1, change.namespace().generation());
     node.log.next(Fate.LOSE_REPLY);
-    assertEquals(5_000, granted(raise(5_000)).to());
+    assertEquals(5_000, raise(5_000).to());
     node.log.next(Fate.LOSE_REPLY);
-    assertEquals(2, granted(delete(Precondition.none())).namespace().generation());
+    assertEquals(2, delete(Precondition.none()).namespace().generation());
     for (Class<? extends Command> kind :
         List.of(
             NamespaceCommand.PutNamespace.class,
@@ -232,7 +219,7 @@ final class NamespaceServiceTest {
 
   @Test
   void theOutcomeIsUnknownIfTheFirstAttemptMayHaveCausedTheRetryToBeRefused() {
-    granted(put(RULE, Precondition.none()));
+    put(RULE, Precondition.none());
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.LOSE_REPLY);
     node.log.onApplied(
@@ -245,14 +232,14 @@ final class NamespaceServiceTest {
                     new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
           }
         });
-    Problem problem = problem(raise(5_000));
+    Problem problem = problemOf(() -> raise(5_000));
     assertEquals(Problem.Effect.UNKNOWN, problem.effect());
   }
 
   @ParameterizedTest
   @MethodSource
   void aRetriedChangeDoesNotUndoAnotherOperatorsChange(Precondition condition) {
-    granted(put(RULE, Precondition.none()));
+    put(RULE, Precondition.none());
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.LOSE_REPLY);
     node.log.onApplied(
@@ -266,7 +253,7 @@ final class NamespaceServiceTest {
                         ORDERS, described("theirs"), Precondition.none()));
           }
         });
-    Problem problem = problem(put(described("mine"), condition));
+    Problem problem = problemOf(() -> put(described("mine"), condition));
     assertEquals(Problem.Effect.UNKNOWN, problem.effect());
     assertEquals(described("theirs"), stored().rule());
   }
@@ -277,23 +264,23 @@ final class NamespaceServiceTest {
 
   @Test
   void aConditionThatRequiresExistenceFailsForAMissingNamespace() {
-    Problem problem = problem(put(RULE, new Precondition.Present()));
+    Problem problem = problemOf(() -> put(RULE, new Precondition.Present()));
     assertEquals(Problem.Code.PRECONDITION_FAILED, problem.code());
   }
 
   @Test
   void anUnconditionalChangeIsAppliedOnTopOfAConcurrentOne() {
-    granted(put(RULE, Precondition.none()));
+    put(RULE, Precondition.none());
     TestingNode other = node.sibling("n2");
     node.log.next(Fate.HOLD);
-    CompletableFuture<Result<Change>> mine =
-        later(() -> service.put(CONTEXT, ORDERS, described("mine"), Precondition.none()));
+    CompletableFuture<Change> mine =
+        later(() -> service.put(CONTEXT, ORDERS, described("mine"), Precondition.none(), false));
     await().until(() -> node.log.held() == 1);
     var _ =
         other.outcomeOf(
             new NamespaceCommand.PutNamespace(ORDERS, described("theirs"), Precondition.none()));
     node.log.release(0);
-    assertEquals(3, granted(get(mine)).namespace().generation());
+    assertEquals(3, get(mine).namespace().generation());
     assertEquals(described("mine"), stored().rule());
   }
 
@@ -323,7 +310,7 @@ final class NamespaceServiceTest {
           node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
           return Fate.LOSE_ENTRY;
         });
-    Problem unknown = problem(put(RULE, Precondition.none()));
+    Problem unknown = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Effect.UNKNOWN, unknown.effect());
     assertEquals(3, noncesOf(NamespaceCommand.PutNamespace.class).size());
     assertEquals(1, noncesOf(NamespaceCommand.PutNamespace.class).stream().distinct().count());
@@ -333,7 +320,7 @@ final class NamespaceServiceTest {
           node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
           return Fate.REFUSE;
         });
-    Problem refused = problem(put(RULE, Precondition.none()));
+    Problem refused = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Effect.REFUSED, refused.effect());
     assertEquals(Problem.Code.NO_QUORUM, refused.code());
   }
@@ -348,7 +335,7 @@ final class NamespaceServiceTest {
               ? Fate.LOSE_ENTRY
               : Fate.COMMIT;
         });
-    assertTrue(granted(put(RULE, Precondition.none())).created());
+    assertTrue(put(RULE, Precondition.none()).created());
   }
 
   @Test
@@ -359,7 +346,7 @@ final class NamespaceServiceTest {
           node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
           return Fate.REFUSE;
         });
-    assertEquals(Problem.Effect.UNKNOWN, problem(put(RULE, Precondition.none())).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> put(RULE, Precondition.none())).effect());
   }
 
   @Test
@@ -367,7 +354,7 @@ final class NamespaceServiceTest {
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
     int submitted = node.log.submitted().size();
-    Problem problem = problem(put(RULE, Precondition.none()));
+    Problem problem = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
     assertEquals(Problem.Effect.REFUSED, problem.effect());
     assertEquals(submitted, node.log.submitted().size());
@@ -379,8 +366,8 @@ final class NamespaceServiceTest {
         new Proposer(node.log, FakePeers.N1, node.clock, node.limits, node.faults, 7);
     assertEquals(IncarnationNumber.NONE, unregistered.incarnation());
     NamespaceService early = service(unregistered);
-    Result<Change> result = run(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none()));
-    assertEquals(Problem.Code.NOT_READY, problem(result).code());
+    Problem refusal = problemOf(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none(), false));
+    assertEquals(Problem.Code.NOT_READY, refusal.code());
   }
 
   @Test
@@ -400,7 +387,7 @@ final class NamespaceServiceTest {
     int pages = 0;
     do {
       Optional<String> from = token;
-      Page page = granted(run(() -> service.list(CONTEXT, 10, from, Consistency.LINEARIZABLE)));
+      Page page = run(() -> service.list(CONTEXT, 10, from, Consistency.LINEARIZABLE, ""));
       page.namespaces().forEach(each -> listed.add(each.namespace().name().value()));
       assertTrue(page.namespaces().size() <= 10);
       token = page.nextPageToken();
@@ -413,7 +400,7 @@ final class NamespaceServiceTest {
   @Test
   void aPageThatEndsWithTheLastNamespaceIsTheLast() {
     node.put("orders", SequenceRule.DEFAULT);
-    Page page = granted(run(() -> service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL)));
+    Page page = run(() -> service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, ""));
     assertEquals(2, page.namespaces().size());
     assertEquals(Optional.empty(), page.nextPageToken());
     assertFalse(page.namespaces().getFirst().highWaterMark().isPresent(), "uuid7 has no line");
@@ -437,9 +424,8 @@ final class NamespaceServiceTest {
             "",
             IdQuota.UNLIMITED);
     RequestContext context = new RequestContext(reader, "request-1");
-    Page first = granted(run(() -> service.list(context, 2, Optional.empty(), Consistency.LOCAL)));
-    Page last =
-        granted(run(() -> service.list(context, 2, first.nextPageToken(), Consistency.LOCAL)));
+    Page first = run(() -> service.list(context, 2, Optional.empty(), Consistency.LOCAL, ""));
+    Page last = run(() -> service.list(context, 2, first.nextPageToken(), Consistency.LOCAL, ""));
     assertEquals(
         List.of("orders-a", "orders-b", "orders-c"),
         Stream.concat(first.namespaces().stream(), last.namespaces().stream())
@@ -450,9 +436,9 @@ final class NamespaceServiceTest {
 
   @Test
   void aForeignPageTokenIsRefused() {
-    Result<Page> result =
-        run(() -> service.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL));
-    assertEquals(Problem.Code.PAGE_TOKEN_INVALID, problem(result).code());
+    Problem refusal =
+        problemOf(() -> service.list(CONTEXT, 10, Optional.of("No Name!"), Consistency.LOCAL, ""));
+    assertEquals(Problem.Code.PAGE_TOKEN_INVALID, refusal.code());
   }
 
   @Test
@@ -463,9 +449,9 @@ final class NamespaceServiceTest {
           node.ticker.advanceMillis(1_000);
           return new ReadPoint.Unreachable("no majority");
         });
-    Result<Listed> linearizable = run(() -> service.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
-    assertEquals(Problem.Code.NO_QUORUM, problem(linearizable).code());
-    Listed local = granted(run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL)));
+    Problem refusal = problemOf(() -> service.get(CONTEXT, ORDERS, Consistency.LINEARIZABLE));
+    assertEquals(Problem.Code.NO_QUORUM, refusal.code());
+    Listed local = run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL));
     assertEquals(ORDERS, local.namespace().name());
   }
 
@@ -475,7 +461,7 @@ final class NamespaceServiceTest {
   }
 
   private Preview preview(NamespaceRule rule, boolean neverIssued) {
-    return granted(run(() -> service.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued)));
+    return run(() -> service.preview(CONTEXT, ORDERS, Optional.of(rule), neverIssued, null, null));
   }
 
   static List<Arguments> aPreviewWarnsOfCollisionsInCaseInsensitiveColumns() {
@@ -503,8 +489,8 @@ final class NamespaceServiceTest {
   }
 
   private List<String> warningsOfPut(String name, NamespaceRule rule) {
-    return granted(
-            run(() -> service.put(CONTEXT, new NamespaceName(name), rule, Precondition.none())))
+    return run(() ->
+            service.put(CONTEXT, new NamespaceName(name), rule, Precondition.none(), false))
         .warnings();
   }
 
@@ -524,7 +510,10 @@ final class NamespaceServiceTest {
     String warning = warningsOfPut("orders", late).getFirst();
     assertTrue(warning.startsWith("late opens periods"), warning);
     String oldest = warning.replaceAll(".*back to ([0-9]{4}).*", "$1");
-    granted(run(() -> marks.raise(CONTEXT, ORDERS, Optional.of(oldest), 348)));
+    run(
+        () ->
+            marks.raise(
+                CONTEXT, ORDERS, new MarkService.Raise(Optional.of(oldest), "", 348, ""), null));
     assertEquals(List.of(), warningsOfPut("orders", late));
   }
 
@@ -535,8 +524,8 @@ final class NamespaceServiceTest {
     assertEquals(List.of(), warningsOfPut("credits", templated("CN-{seq:4}")));
     assertEquals(List.of(), warningsOfPut("users", RULE));
     assertEquals(List.of(), warningsOfPut("posts", RULE));
-    granted(raise(10));
-    granted(delete(Precondition.none()));
+    raise(10);
+    delete(Precondition.none());
     String warning = warningsOfPut("wide", templated("INV-{seq:4+}")).getFirst();
     assertTrue(warning.startsWith("deleted namespace orders can print the same"), warning);
     assertTrue(warning.contains("tidemark namespace continue wide --after"), warning);
@@ -548,20 +537,20 @@ final class NamespaceServiceTest {
         NamespaceRule.of(
             new SequenceRule(SequenceMode.GAPLESS, 1, 1, SequenceRule.VALUE_MAX, 1, 1)
                 .withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC"));
-    granted(put(rule, Precondition.none()));
+    put(rule, Precondition.none());
     DocumentDate date = DocumentDate.parse("2031-04-05").orElseThrow();
     Preview preview =
-        granted(run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "acme", date)));
+        run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "acme", date));
     assertEquals("acme/2031-04/001", preview.examples().getFirst());
     assertEquals(Optional.of("2031"), preview.period());
     assertTrue(preview(rule, false).examples().getFirst().startsWith("EXAMPLE/"));
     assertEquals(
         Problem.Code.SERIES_INVALID,
-        problem(run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "a b", null)))
+        problemOf(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, "a b", null))
             .code());
     assertEquals(
         OptionalLong.empty(),
-        granted(run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL))).highWaterMark());
+        run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL)).highWaterMark());
   }
 
   @Test
@@ -622,17 +611,18 @@ final class NamespaceServiceTest {
     assertTrue(before.warnings().getFirst().contains("never_issued"), before.toString());
     assertEquals("V0001", preview(vouchers, true).examples().getFirst());
 
-    granted(put(vouchers, Precondition.none()));
+    put(vouchers, Precondition.none());
     IssueRequest request =
         new IssueRequest(CONTEXT, new IssueRequest.Source.OfNamespace(ORDERS), 1);
     Problem ended = Problem.refused(Problem.Code.SEQUENCE_EXHAUSTED, "0 values left");
-    String refusal = problem(service.explained(request, Result.failure(ended))).detail();
+    String refusal = service.explained(request, ended).detail();
     assertTrue(refusal.startsWith("0 values left; 1000000 values were passed over"), refusal);
     assertTrue(refusal.contains("never_issued"), refusal);
 
-    granted(run(() -> service.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true)));
-    assertEquals(ended, problem(service.explained(request, Result.failure(ended))));
-    Preview after = granted(run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false)));
+    run(() -> service.put(CONTEXT, ORDERS, vouchers, Precondition.none(), true));
+    assertEquals(ended, service.explained(request, ended));
+    Preview after =
+        run(() -> service.preview(CONTEXT, ORDERS, Optional.empty(), false, null, null));
     assertEquals("V0001", after.examples().getFirst());
     assertEquals(List.of(), after.warnings());
   }
@@ -641,14 +631,14 @@ final class NamespaceServiceTest {
   void aClusterRestoredByAnEarlierVersionRejectsTheNeverIssuedFlag() {
     restore(new EpochFloor(1_000_000, node.clock.millis(), false));
     Problem refused =
-        problem(run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
+        problemOf(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true));
     assertEquals("never_issued", refused.faults().getFirst().field());
     assertEquals(List.of(), noncesOf(NamespaceCommand.PutNamespace.class));
   }
 
   @Test
   void theNeverIssuedFlagIsNotProposedInAClusterThatWasNeverRestored() {
-    granted(run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true)));
+    run(() -> service.put(CONTEXT, ORDERS, RULE, Precondition.none(), true));
     assertFalse(node.log.submitted(NamespaceCommand.PutNamespace.class).getFirst().neverIssued());
   }
 
@@ -658,9 +648,8 @@ final class NamespaceServiceTest {
       node.put(name, SequenceRule.DEFAULT);
     }
 
-    Page first = granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ORDer"));
-    Page last =
-        granted(service.list(CONTEXT, 2, first.nextPageToken(), Consistency.LOCAL, "ORDer"));
+    Page first = service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ORDer");
+    Page last = service.list(CONTEXT, 2, first.nextPageToken(), Consistency.LOCAL, "ORDer");
 
     assertEquals(
         List.of("eu-orders", "orders", "us-orders-old"),
@@ -670,7 +659,7 @@ final class NamespaceServiceTest {
     assertEquals(Optional.empty(), last.nextPageToken());
     assertEquals(
         List.of(),
-        granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "<b>")).namespaces());
+        service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "<b>").namespaces());
   }
 
   @Test
@@ -679,22 +668,19 @@ final class NamespaceServiceTest {
       node.put("n" + i, SequenceRule.DEFAULT);
     }
     node.put("orders", SequenceRule.DEFAULT);
-    Page found = granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord"));
+    Page found = service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord");
     assertEquals(
         List.of(ORDERS), found.namespaces().stream().map(each -> each.namespace().name()).toList());
 
     scans.close();
-    assertInstanceOf(
-        Result.Failure.class, service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord"));
     assertEquals(
-        2,
-        granted(service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "n1"))
-            .namespaces()
-            .size());
+        Problem.Code.DRAINING,
+        problemOf(() -> service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "ord"))
+            .code());
+    assertEquals(
+        2, service.list(CONTEXT, 2, Optional.empty(), Consistency.LOCAL, "n1").namespaces().size());
     assertEquals(
         1_000,
-        granted(service.list(CONTEXT, 1_000, Optional.empty(), Consistency.LOCAL, ""))
-            .namespaces()
-            .size());
+        service.list(CONTEXT, 1_000, Optional.empty(), Consistency.LOCAL, "").namespaces().size());
   }
 }

@@ -2,37 +2,33 @@ package io.tidemark.node.operate;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
+import io.tidemark.node.operate.OperationsService.Commit;
+import io.tidemark.node.operate.OperationsService.DrainChange;
+import io.tidemark.node.operate.OperationsService.Snapshot;
+import io.tidemark.node.operate.OperationsService.Transfer;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.SnapshotResult;
-import io.tidemark.node.service.ClusterOperations.Commit;
-import io.tidemark.node.service.ClusterOperations.DrainChange;
-import io.tidemark.node.service.ClusterOperations.Snapshot;
-import io.tidemark.node.service.ClusterOperations.Transfer;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 final class OperationsServiceTest {
@@ -49,25 +45,14 @@ final class OperationsServiceTest {
           peers,
           node.sight,
           node.ticker,
-          9_000,
-          new UpgradeService(
-              new ClientCommands(node.proposer, node.sight),
-              new StateReader() {
-                @Override
-                public <R> R read(Function<? super View, R> query) {
-                  return node.log.store().read(query);
-                }
-              },
-              new QuorumRead(node.log, node.sight),
-              peers,
-              node.sight));
+          9_000);
 
-  private Result<Commit> commit() {
+  private Commit commit() {
     return get(later(() -> service.commit(CONTEXT)));
   }
 
-  private Result<Transfer> transfer(Optional<NodeName> to) {
-    return get(later(() -> service.transferLeadership(CONTEXT, to)));
+  private Transfer transfer(Optional<NodeName> to) {
+    return get(later(() -> service.transferLeadership(to)));
   }
 
   private static MemberStatus member(
@@ -83,9 +68,7 @@ final class OperationsServiceTest {
     await().until(() -> node.log.held() == 1);
     node.ticker.advanceMillis(7);
     node.log.release(0);
-    if (!(get(committing) instanceof Result.Success<Commit>(Commit commit))) {
-      throw new AssertionError("not committed");
-    }
+    Commit commit = get(committing);
     assertEquals(7_000_000, commit.nanos());
     assertTrue(commit.position().index() > 0);
   }
@@ -93,29 +76,27 @@ final class OperationsServiceTest {
   @Test
   void anUncommittedEntryIsReportedAsRefusedOrUnknown() {
     node.log.next(Fate.REFUSE);
-    assertEquals(Problem.Effect.REFUSED, problem(commit()).effect());
+    assertEquals(Problem.Effect.REFUSED, problemOf(() -> commit()).effect());
     node.log.next(Fate.LOSE_ENTRY);
-    assertEquals(Problem.Effect.UNKNOWN, problem(commit()).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> commit()).effect());
   }
 
   @Test
   void withoutALeaderNothingIsTried() {
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
-    assertEquals(Problem.Code.NO_QUORUM, problem(commit()).code());
-    assertEquals(Problem.Code.NO_QUORUM, problem(transfer(Optional.empty())).code());
+    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> commit()).code());
+    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> transfer(Optional.empty())).code());
     assertEquals(List.of(), peers.drainRequests);
   }
 
   @Test
   void aLeadershipTransferSucceedsOrReportsWhyNot() {
-    Problem failed = problem(transfer(Optional.empty()));
+    Problem failed = problemOf(() -> transfer(Optional.empty()));
     assertTrue(failed.detail().contains("nobody leads"), failed.detail());
     assertEquals(Problem.Effect.UNKNOWN, failed.effect());
     peers.handover = new LeadershipTransfer.Done(FakePeers.N3);
-    if (!(transfer(Optional.empty()) instanceof Result.Success<Transfer>(Transfer done))) {
-      throw new AssertionError("leadership was not transferred");
-    }
+    Transfer done = transfer(Optional.empty());
     assertEquals(FakePeers.N3, done.leader());
   }
 
@@ -125,24 +106,24 @@ final class OperationsServiceTest {
         List.of(
             member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
             member(FakePeers.N3, MemberStatus.Role.VOTER, MemberStatus.State.DOWN));
-    assertTrue(drain(FakePeers.N2) instanceof Result.Success<DrainChange>);
+    assertDoesNotThrow(() -> drain(FakePeers.N2));
     assertEquals(List.of("n2 off if fit"), peers.drains);
-    assertEquals(Problem.Code.MEMBER_UNFIT, problem(drain(FakePeers.N3)).code());
-    Problem unknown = problem(drain(new NodeName("n9")));
+    assertEquals(Problem.Code.MEMBER_UNFIT, problemOf(() -> drain(FakePeers.N3)).code());
+    Problem unknown = problemOf(() -> drain(new NodeName("n9")));
     assertEquals(Problem.Code.MEMBER_NOT_FOUND, unknown.code());
     assertTrue(unknown.detail().contains("[n1, n2, n3]"), unknown.detail());
     assertEquals(1, peers.drains.size());
 
     peers.drainResult = completed(DrainControl.Verdict.LAST_SERVING);
-    assertEquals(Problem.Code.LAST_SERVING_MEMBER, problem(drain(FakePeers.N2)).code());
+    assertEquals(Problem.Code.LAST_SERVING_MEMBER, problemOf(() -> drain(FakePeers.N2)).code());
     peers.drainResult = completed(DrainControl.Verdict.NOT_SERVING);
-    assertEquals(Problem.Code.MEMBER_UNFIT, problem(drain(FakePeers.N2)).code());
+    assertEquals(Problem.Code.MEMBER_UNFIT, problemOf(() -> drain(FakePeers.N2)).code());
     peers.drainResult = CompletableFuture.failedFuture(new TimeoutException("no answer"));
-    assertEquals(Problem.Effect.UNKNOWN, problem(drain(FakePeers.N2)).effect());
+    assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> drain(FakePeers.N2)).effect());
   }
 
-  private Result<DrainChange> drain(NodeName member) {
-    return service.drain(CONTEXT, member, true, false);
+  private DrainChange drain(NodeName member) {
+    return service.drain(member, true, false);
   }
 
   private static CompletableFuture<DrainControl.DrainResult> completed(
@@ -160,27 +141,28 @@ final class OperationsServiceTest {
         CompletableFuture.completedFuture(
             new SnapshotResult(SnapshotResult.Verdict.UNCHANGED, 3, 77, 649, 12, ""));
     assertEquals(
-        Result.of(new Snapshot(FakePeers.N2, false, new LogPosition(3, 77), 649, 12)),
+        new Snapshot(FakePeers.N2, false, new LogPosition(3, 77), 649, 12),
         takeSnapshot(FakePeers.N2));
-    assertEquals(Problem.Code.MEMBER_UNFIT, problem(takeSnapshot(FakePeers.N3)).code());
-    assertEquals(Problem.Code.MEMBER_NOT_FOUND, problem(takeSnapshot(new NodeName("n9"))).code());
+    assertEquals(Problem.Code.MEMBER_UNFIT, problemOf(() -> takeSnapshot(FakePeers.N3)).code());
+    assertEquals(
+        Problem.Code.MEMBER_NOT_FOUND, problemOf(() -> takeSnapshot(new NodeName("n9"))).code());
     assertEquals(Problem.Code.SNAPSHOT_RUNNING, afterSnapshot(SnapshotResult.Verdict.BUSY).code());
     assertEquals(Problem.Code.SNAPSHOT_FAILED, afterSnapshot(SnapshotResult.Verdict.FAILED).code());
     assertEquals(
         Problem.Code.MEMBER_UNFIT, afterSnapshot(SnapshotResult.Verdict.NOT_SERVING).code());
     peers.snapshot = CompletableFuture.failedFuture(new TimeoutException("no answer"));
-    Problem late = problem(takeSnapshot(FakePeers.N2));
+    Problem late = problemOf(() -> takeSnapshot(FakePeers.N2));
     assertEquals(Problem.Code.SNAPSHOT_RUNNING, late.code());
     assertEquals(Problem.Effect.UNKNOWN, late.effect());
   }
 
   private Problem afterSnapshot(SnapshotResult.Verdict verdict) {
     peers.snapshot = CompletableFuture.completedFuture(SnapshotResult.notTaken(verdict, "because"));
-    return problem(takeSnapshot(FakePeers.N2));
+    return problemOf(() -> takeSnapshot(FakePeers.N2));
   }
 
-  private Result<Snapshot> takeSnapshot(NodeName member) {
-    return service.takeSnapshot(CONTEXT, member);
+  private Snapshot takeSnapshot(NodeName member) {
+    return service.takeSnapshot(member);
   }
 
   @Test
@@ -191,11 +173,14 @@ final class OperationsServiceTest {
             member(FakePeers.N1, MemberStatus.Role.LISTENER, MemberStatus.State.UP),
             member(FakePeers.N2, MemberStatus.Role.VOTER, MemberStatus.State.UP),
             member(FakePeers.N3, MemberStatus.Role.VOTER, MemberStatus.State.DOWN));
-    assertEquals(Problem.Code.MEMBER_UNFIT, problem(transfer(Optional.of(FakePeers.N1))).code());
-    assertEquals(Problem.Code.MEMBER_UNFIT, problem(transfer(Optional.of(FakePeers.N3))).code());
     assertEquals(
-        Problem.Code.MEMBER_NOT_FOUND, problem(transfer(Optional.of(new NodeName("n9")))).code());
+        Problem.Code.MEMBER_UNFIT, problemOf(() -> transfer(Optional.of(FakePeers.N1))).code());
+    assertEquals(
+        Problem.Code.MEMBER_UNFIT, problemOf(() -> transfer(Optional.of(FakePeers.N3))).code());
+    assertEquals(
+        Problem.Code.MEMBER_NOT_FOUND,
+        problemOf(() -> transfer(Optional.of(new NodeName("n9")))).code());
     assertEquals(List.of(), peers.drainRequests);
-    assertTrue(transfer(Optional.of(FakePeers.N2)) instanceof Result.Success<Transfer>);
+    assertDoesNotThrow(() -> transfer(Optional.of(FakePeers.N2)));
   }
 }

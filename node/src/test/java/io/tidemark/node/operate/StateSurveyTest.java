@@ -14,7 +14,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.namespace.SequenceForecast;
-import io.tidemark.node.service.StateReport.Cause;
+import io.tidemark.node.operate.StateReport.Cause;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;

@@ -1,6 +1,7 @@
 package io.tidemark.node.operate;
 
 import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static io.tidemark.node.peer.FakePeers.N1;
 import static io.tidemark.node.peer.FakePeers.N2;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,10 +17,10 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
@@ -32,10 +33,8 @@ import io.tidemark.node.process.HeldLevel;
 import io.tidemark.node.process.LevelAnnouncement;
 import io.tidemark.node.process.Registration;
 import io.tidemark.node.schedule.TestingScheduler;
-import io.tidemark.node.service.Upgrades;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalInt;
@@ -76,9 +75,9 @@ final class UpgradeServiceTest {
   @Test
   void restartsHoldTheLevelBeforeTheFinishAndKeepItAfterwards() {
     upgraded();
-    Upgrades service = start(manual);
+    UpgradeService service = start(manual);
     assertEquals(5, level());
-    assertEquals(Result.of(new Upgrades.Finished(5, FeatureLevel.LATEST)), service.finish(CONTEXT));
+    assertEquals(new UpgradeService.Finished(5, FeatureLevel.LATEST), service.finish(CONTEXT));
     start(manual);
     assertEquals(FeatureLevel.LATEST, level());
   }
@@ -92,32 +91,32 @@ final class UpgradeServiceTest {
 
   @Test
   void aMemberThatIsDownPreventsTheFinish() {
-    Upgrades service = upgraded();
+    UpgradeService service = upgraded();
     listener(MemberStatus.State.DOWN, null);
     assertRefused(service, "n2 is not reachable");
   }
 
   @Test
   void aListenerOfThePreviousReleasePreventsTheFinish() {
-    Upgrades service = upgraded();
+    UpgradeService service = upgraded();
     listener(MemberStatus.State.UP, null);
     assertRefused(service, "n2 supports only feature level 5");
   }
 
   @Test
   void aMemberOfALaterReleasePreventsAFinishAtALowerLevel() {
-    Upgrades service = upgraded();
+    UpgradeService service = upgraded();
     listener(MemberStatus.State.UP, new UpgradeState(FeatureLevel.LATEST + 1, true, false));
     assertRefused(service, "n1 supports only feature level " + FeatureLevel.LATEST);
   }
 
   @Test
   void aRepeatedFinishSucceedsWithoutAnEntryEvenIfAMemberIsDown() {
-    Upgrades service = upgraded();
-    assertEquals(Result.of(new Upgrades.Finished(5, FeatureLevel.LATEST)), service.finish(CONTEXT));
+    UpgradeService service = upgraded();
+    assertEquals(new UpgradeService.Finished(5, FeatureLevel.LATEST), service.finish(CONTEXT));
     listener(MemberStatus.State.DOWN, null);
     assertEquals(
-        Result.of(new Upgrades.Finished(FeatureLevel.LATEST, FeatureLevel.LATEST)),
+        new UpgradeService.Finished(FeatureLevel.LATEST, FeatureLevel.LATEST),
         service.finish(CONTEXT));
     assertEquals(1, log.submitted(IncarnationCommand.FinishUpgrade.class).size());
   }
@@ -135,25 +134,25 @@ final class UpgradeServiceTest {
     assertEquals(5, level());
   }
 
-  private void assertRefused(Upgrades service, String reason) {
-    Problem problem = problem(service.finish(CONTEXT));
+  private void assertRefused(UpgradeService service, String reason) {
+    Problem problem = problemOf(() -> service.finish(CONTEXT));
     assertEquals(Problem.Code.MEMBER_UNFIT, problem.code());
     assertTrue(problem.detail().contains(reason), problem::detail);
     assertEquals(List.of(), log.submitted(IncarnationCommand.FinishUpgrade.class));
   }
 
   /** Forms the cluster with the previous release, and restarts the voter with this one. */
-  private Upgrades upgraded() {
+  private UpgradeService upgraded() {
     start(() -> CompletableFuture.completedFuture(OptionalInt.of(5)));
     listener(MemberStatus.State.UP, UPGRADED);
     return start(manual);
   }
 
-  private Upgrades start(LevelAnnouncement announcement) {
+  private UpgradeService start(LevelAnnouncement announcement) {
     Proposer proposer = proposer();
     assertTrue(registration(proposer, announcement).start().isDone());
     return new UpgradeService(
-        new ClientCommands(proposer, tracker), state, new QuorumRead(log, tracker), peers, tracker);
+        new ClientCommands(proposer, tracker), new ClusterState(state, log, tracker), peers);
   }
 
   private Proposer proposer() {

@@ -13,8 +13,8 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.WorkerRange;
-import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.Leases;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.lease.LeaseService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ final class AdminSteps {
         dice.percent(30) ? Optional.of(Duration.ofMinutes(1)) : Optional.empty();
     boolean revokes = dice.percent(40);
     return client -> {
-      AccessControl access = client.node().access;
+      AccessControlService access = client.node().access;
       client
           .send(
               tenant,
@@ -95,7 +95,7 @@ final class AdminSteps {
         return;
       }
       KeyRecord key = keys.get(choice % keys.size());
-      AccessControl access = client.node().access;
+      AccessControlService access = client.node().access;
       switch (action) {
         case 0 ->
             client.send(
@@ -123,7 +123,7 @@ final class AdminSteps {
 
   static Step resetRootKey() {
     return client -> {
-      AccessControl access = client.node().access;
+      AccessControlService access = client.node().access;
       client.send(
           TenantId.DEFAULT,
           "reset the root key",
@@ -136,7 +136,7 @@ final class AdminSteps {
     return client -> {
       String name =
           PersonRecord.nameOf(client.cluster().log().read(View::cluster), Client.PERSON.text());
-      client.send(tenant, "erase " + name, context -> client.node().events.erase(context, name));
+      client.run(tenant, "erase " + name, context -> client.node().events.erase(context, name));
     };
   }
 
@@ -145,7 +145,7 @@ final class AdminSteps {
     String holder = dice.pick("a", "b");
     boolean releases = dice.percent(40);
     return client -> {
-      Leases leases = client.node().leases;
+      LeaseService leases = client.node().leases;
       client
           .send(
               tenant,

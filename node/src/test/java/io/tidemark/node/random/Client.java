@@ -9,18 +9,20 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.log.Proposal;
-import io.tidemark.node.service.Imports;
 import io.tidemark.node.service.IssuedIds;
-import io.tidemark.node.service.Transactions;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.TransactionStatus;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -61,14 +63,14 @@ record Client(Cluster cluster, NodeName nodeName, String prefix) {
    *
    * @return empty if the request failed
    */
-  <T> Optional<T> send(TenantId tenant, String text, Function<RequestContext, Result<T>> request) {
+  <T> Optional<T> send(TenantId tenant, String text, Function<RequestContext, T> request) {
     if (cluster.log().read(view -> TenantRecord.of(view, tenant) == null)) {
       return Optional.empty();
     }
     String answer = "threw";
     try {
       cluster.clock.requestBegins();
-      Result<T> result = request.apply(context(tenant));
+      Result<T> result = Result.attempt(() -> request.apply(context(tenant)));
       cluster.log().settle();
       answer = describe(result);
       return result instanceof Result.Success<T>(T value) ? Optional.of(value) : Optional.empty();
@@ -78,20 +80,32 @@ record Client(Cluster cluster, NodeName nodeName, String prefix) {
     }
   }
 
+  /** Like {@link #send}, for a request without a result. */
+  void run(TenantId tenant, String text, Consumer<RequestContext> request) {
+    send(
+        tenant,
+        text,
+        context -> {
+          request.accept(context);
+          return true;
+        });
+  }
+
   /** Proposes one of the commands that a node proposes by itself. */
   void propose(Command command) {
     propose(RequestContext.ofNode(), command);
   }
 
   void propose(RequestContext context, Command command) {
-    send(
+    run(
         context.tenant(),
         command.toString(),
-        _ ->
-            node().proposer.propose(command, context).join()
-                    instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)
-                ? Result.failure(Problem.of(rejected))
-                : Result.of(true));
+        _ -> {
+          if (node().proposer.propose(command, context).join()
+              instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)) {
+            throw ProblemException.of(rejected);
+          }
+        });
   }
 
   void note(String line) {
@@ -102,9 +116,11 @@ record Client(Cluster cluster, NodeName nodeName, String prefix) {
     return switch (result) {
       case Result.Failure<?>(Problem problem) -> problem.code().name().toLowerCase(Locale.ROOT);
       case Result.Success<?>(IssuedIds ids) -> ids.ids() + (ids.replayed() ? " again" : "");
-      case Result.Success<?>(Transactions.TransactionStatus status) ->
-          status.state() + " " + status.numbers().stream().map(Transactions.Numbers::ids).toList();
-      case Result.Success<?>(Imports.Imported imported) -> imported.imported() + " new";
+      case Result.Success<?>(TransactionStatus status) ->
+          status.state()
+              + " "
+              + status.numbers().stream().map(TransactionStatus.Numbers::ids).toList();
+      case Result.Success<?>(ImportService.Imported imported) -> imported.imported() + " new";
       case Result.Success<?> _ -> "ok";
     };
   }

@@ -5,6 +5,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /** Steps that request IDs, and cancel or erase their documents. */
@@ -47,7 +48,7 @@ final class IssueSteps {
     NamespaceKey key = dice.namespace();
     String ref = dice.ref();
     return client ->
-        client.send(
+        client.run(
             key.tenant(),
             "erase %s ref=%s".formatted(key.name(), ref),
             context -> client.node().documents.erase(context, key.name(), ref));
@@ -80,7 +81,12 @@ final class IssueSteps {
                         particulars.dateIn(cluster, key),
                         idempotency,
                         particulars.seriesIn(cluster, key));
-                return client.node().namespaces.explained(request, client.node().issue(request));
+                try {
+                  return client.node().issue(request).orThrow();
+                } catch (ProblemException e) {
+                  throw new ProblemException(
+                      client.node().namespaces.explained(request, e.problem()));
+                }
               })
           .ifPresent(issued -> record(cluster, key, issued, owner, beforeMillis));
     };

@@ -4,9 +4,9 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.registry.ImportRow;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.imports.ImportService;
+import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.Imports;
-import io.tidemark.node.service.Marks;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Period;
@@ -35,7 +35,8 @@ final class MarkSteps {
       Cluster cluster = client.cluster();
       Optional<String> period =
           cluster.sequence(key).map(rule -> particulars.period(cluster, rule)).map(Period::label);
-      Marks.Raise raise = new Marks.Raise(period, particulars.seriesIn(cluster, key), to, reason);
+      MarkService.Raise raise =
+          new MarkService.Raise(period, particulars.seriesIn(cluster, key), to, reason);
       client.send(
           key.tenant(),
           "raise %s %s key=%s".formatted(key.name(), raise, idempotencyKey),
@@ -72,7 +73,7 @@ final class MarkSteps {
   /** Imports made-up documents. */
   static Step importNew(Dice dice) {
     NamespaceKey key = dice.namespace();
-    List<BiFunction<Client, SequenceRule, Imports.Row>> rows = new ArrayList<>();
+    List<BiFunction<Client, SequenceRule, ImportService.Row>> rows = new ArrayList<>();
     for (int count = dice.pick(1, 1, 1, 2, 3); count > 0; count--) {
       Particulars particulars = Particulars.of(dice);
       long value = value(dice);
@@ -83,7 +84,7 @@ final class MarkSteps {
           (client, rule) -> {
             DocumentDate date = particulars.dateIn(client.cluster(), key);
             String id = particulars.print(client, key, rule, rule.alignUp(value));
-            return new Imports.Row(id, ref, Objects.toString(date, ""), state, transaction);
+            return new ImportService.Row(id, ref, Objects.toString(date, ""), state, transaction);
           });
     }
     boolean dryRun = dice.percent(5);
@@ -109,8 +110,8 @@ final class MarkSteps {
       if (!claims.isEmpty()) {
         Ledger.Claim claim = claims.get(choice % claims.size());
         String ref = Objects.requireNonNullElse(otherRef, claim.owner().ref());
-        Imports.Row row =
-            new Imports.Row(
+        ImportService.Row row =
+            new ImportService.Row(
                 claim.id(), ref, "", ImportRow.State.UNSTATED, claim.owner().transaction());
         send(client, key, List.of(row), false);
       }
@@ -118,9 +119,9 @@ final class MarkSteps {
   }
 
   private static void send(
-      Client client, NamespaceKey key, List<Imports.Row> rows, boolean dryRun) {
+      Client client, NamespaceKey key, List<ImportService.Row> rows, boolean dryRun) {
     long beforeMillis = client.cluster().replicatedMillis();
-    Imports.Imported result =
+    ImportService.Imported result =
         client
             .send(
                 key.tenant(),
@@ -132,7 +133,7 @@ final class MarkSteps {
     }
     NamespaceRecord namespace = client.cluster().namespace(key).orElseThrow();
     for (int i = 0; i < rows.size(); i++) {
-      Imports.Row row = rows.get(i);
+      ImportService.Row row = rows.get(i);
       String id = result.places().get(i).id();
       // The response only counts the unchanged rows. They are those whose IDs have an owner.
       if (result.imported() < rows.size() && client.ledger().acknowledged(key, id).isPresent()) {
@@ -153,11 +154,14 @@ final class MarkSteps {
       if (namespace == null || !namespace.isGapless()) {
         return;
       }
-      Marks marks = client.node().marks;
+      MarkService marks = client.node().marks;
       List<String> after = new ArrayList<>(lastLostIds(client.ledger(), namespace));
       after.removeIf(
           id ->
-              marks.resume(client.context(key.tenant()), key.name(), List.of(id), true)
+              Result.attempt(
+                          () ->
+                              marks.resume(
+                                  client.context(key.tenant()), key.name(), List.of(id), true))
                       instanceof Result.Failure<?>(Problem problem)
                   && problem.code() == Problem.Code.MARK_NOT_RAISED);
       client

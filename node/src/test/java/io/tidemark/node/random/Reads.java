@@ -7,18 +7,17 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Decoding;
-import io.tidemark.node.service.Documents;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.Gaps;
-import io.tidemark.node.service.Marks;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Transactions;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.decode.Reading;
+import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.event.EventFilter;
+import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.GapService;
+import io.tidemark.node.transaction.TransactionService;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,12 +35,11 @@ record Reads(Client client) {
   private static final int PAGES_MAX = 500;
 
   void check() {
-    RequestContext root = client.context(TenantId.DEFAULT);
     ServedNode node = client.node();
-    expect("limits", () -> node.limits.get(root));
-    expect("access", () -> node.access.access(root));
+    expect("limits", () -> node.limits.get());
+    expect("access", () -> node.access.access());
     node.survey.report();
-    for (TenantRecord tenant : expect("tenants", () -> node.access.tenants(root))) {
+    for (TenantRecord tenant : expect("tenants", () -> node.access.tenants())) {
       checkTenant(client.context(tenant.name()));
     }
     List<Ledger.Claim> claims = client.ledger().claims(Ledger.Status.ACKNOWLEDGED);
@@ -64,15 +62,16 @@ record Reads(Client client) {
     pages(
         "transactions",
         token -> node.transactions.list(context, null, null, PAGE, token),
-        Transactions.Page::nextPageToken);
+        TransactionService.Page::nextPageToken);
     pages(
         "compensations",
         token -> node.compensations.list(context, null, null, PAGE, token),
-        Compensations.Page::nextPageToken);
+        CompensationService.Page::nextPageToken);
     pages(
             "namespaces",
-            token -> node.namespaces.list(context, PAGE, token, Namespaces.Consistency.LOCAL),
-            Namespaces.Page::nextPageToken)
+            token ->
+                node.namespaces.list(context, PAGE, token, NamespaceService.Consistency.LOCAL, ""),
+            NamespaceService.Page::nextPageToken)
         .stream()
         .flatMap(page -> page.namespaces().stream())
         .forEach(listed -> checkNamespace(context, listed.namespace()));
@@ -81,18 +80,23 @@ record Reads(Client client) {
   private void checkNamespace(RequestContext context, NamespaceRecord namespace) {
     ServedNode node = client.node();
     NamespaceName name = namespace.name();
-    expect("namespace", () -> node.namespaces.get(context, name, Namespaces.Consistency.LOCAL));
-    attempt(() -> node.namespaces.preview(context, name, Optional.empty()));
-    pages("hold", token -> node.marks.hold(context, name, PAGE, token), Marks.Hold::nextPageToken);
-    List<Documents.Document> documents =
+    expect(
+        "namespace", () -> node.namespaces.get(context, name, NamespaceService.Consistency.LOCAL));
+    attempt(() -> node.namespaces.preview(context, name, Optional.empty(), false, null, null));
+    pages(
+        "hold",
+        token -> node.marks.hold(context, name, PAGE, token),
+        MarkService.Hold::nextPageToken);
+    List<DocumentService.Document> documents =
         pages(
                 "documents",
-                token -> node.documents.list(context, name, Documents.Filter.ALL, PAGE, token),
-                Documents.Page::nextPageToken)
+                token ->
+                    node.documents.list(context, name, DocumentService.Filter.ALL, PAGE, token),
+                DocumentService.Page::nextPageToken)
             .stream()
             .flatMap(page -> page.documents().stream())
             .toList();
-    checkDistinct("a text has one document", documents.stream().map(Documents.Document::id));
+    checkDistinct("a text has one document", documents.stream().map(DocumentService.Document::id));
     SequenceRule rule = namespace.rule().sequence();
     if (rule != null) {
       checkGaps(context, name, rule, documents);
@@ -103,12 +107,12 @@ record Reads(Client client) {
       RequestContext context,
       NamespaceName name,
       SequenceRule rule,
-      List<Documents.Document> documents) {
+      List<DocumentService.Document> documents) {
     Set<String> periods = new TreeSet<>(Set.of(""));
     documents.forEach(document -> periods.add(document.period()));
     for (String period : periods) {
       for (String series : rule.hasSeries() ? Dice.SERIES : List.of("")) {
-        Gaps.Report report =
+        GapService.Report report =
             pages(
                     "gaps",
                     token ->
@@ -116,11 +120,11 @@ record Reads(Client client) {
                             .node()
                             .gaps
                             .report(context, name, ifAny(period), ifAny(series), PAGE, token),
-                    Gaps.Report::nextPageToken)
+                    GapService.Report::nextPageToken)
                 .getFirst();
         long listed =
             documents.stream()
-                .filter(document -> document.state() == Documents.State.ISSUED)
+                .filter(document -> document.state() == DocumentService.State.ISSUED)
                 .filter(document -> document.period().equals(report.period().orElse("")))
                 .filter(document -> !rule.hasSeriesLines() || document.series().equals(series))
                 .count();
@@ -142,13 +146,13 @@ record Reads(Client client) {
                 own ->
                     !own.equals(NamespaceName.DEFAULT)
                         || !claim.rule().equals(NamespaceRule.of(Kind.UUID7)));
-    Result<List<Decoding.Reading>> result =
+    Result<List<Reading>> result =
         attempt(() -> client.node().decoding.decode(context, claim.id(), name));
-    if (!(result instanceof Result.Success<List<Decoding.Reading>>(List<Decoding.Reading> readings))
-        || readings.getFirst() instanceof Decoding.Reading.Respelled) {
+    if (!(result instanceof Result.Success<List<Reading>>(List<Reading> readings))
+        || readings.getFirst() instanceof Reading.Respelled) {
       throw new Violation("every acknowledged ID decodes", claim.id() + " gives " + result);
     }
-    if (readings.getFirst() instanceof Decoding.Reading.Owned(Decoding.Owner owner, _)
+    if (readings.getFirst() instanceof Reading.Owned(Reading.Owner owner, _)
         && owner.transaction().isEmpty()
         && !owner.ref().isEmpty()
         && !owner.ref().equals(claim.owner().ref())) {
@@ -169,11 +173,13 @@ record Reads(Client client) {
 
   private void checkRef(Ledger.Ref ref, Ledger.Binding binding) {
     RequestContext context = client.context(ref.namespace().tenant());
-    Result<Documents.Document> result =
+    Result<DocumentService.Document> result =
         attempt(() -> client.node().documents.find(context, ref.namespace().name(), ref.name()));
     boolean isDeleted = client.cluster().namespace(ref.namespace()).orElseThrow().deleted();
     boolean isKept =
-        result instanceof Result.Success<Documents.Document>(Documents.Document document)
+        result
+                instanceof
+                Result.Success<DocumentService.Document>(DocumentService.Document document)
             && document.id().equals(binding.id());
     if (!isKept && !isDeleted && !binding.mayHaveExpired()) {
       throw new Violation(
@@ -189,7 +195,7 @@ record Reads(Client client) {
   }
 
   private <P> List<P> pages(
-      String what, Function<Optional<String>, Result<P>> read, Function<P, Optional<String>> next) {
+      String what, Function<Optional<String>, P> read, Function<P, Optional<String>> next) {
     List<P> pages = new ArrayList<>();
     do {
       if (pages.size() == PAGES_MAX) {
@@ -201,7 +207,7 @@ record Reads(Client client) {
     return pages;
   }
 
-  private <T> T expect(String what, Supplier<Result<T>> read) {
+  private <T> T expect(String what, Supplier<T> read) {
     return switch (attempt(read)) {
       case Result.Success<T>(T value) -> value;
       case Result.Failure<T>(Problem problem) ->
@@ -210,9 +216,9 @@ record Reads(Client client) {
     };
   }
 
-  private <T> Result<T> attempt(Supplier<Result<T>> read) {
+  private <T> Result<T> attempt(Supplier<T> read) {
     client.cluster().clock.requestBegins();
-    return read.get();
+    return Result.attempt(read);
   }
 
   private static Optional<String> ifAny(String text) {

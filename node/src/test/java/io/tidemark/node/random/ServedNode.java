@@ -42,6 +42,7 @@ import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.DiskGuard;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
@@ -124,6 +125,7 @@ final class ServedNode {
     register(process, level, log);
 
     leader = new LeaderTracker(log, LIMITS, nanos);
+    ClusterState state = new ClusterState(log, log, leader);
     QuorumRead read = new QuorumRead(log, leader);
     ClientCommands commands =
         new ClientCommands(proposer, leader, entry -> log.read(view -> Trial.apply(view, entry)));
@@ -161,24 +163,22 @@ final class ServedNode {
     issuing = new IssuingService(LIMITS, leader, log);
     issuing.open(issuers);
 
-    namespaces =
-        new NamespaceService(
-            commands, log, peers, log, on.scans(), LIMITS, leader, clock, printing);
-    marks = new MarkService(commands, peers, log, read, leader, clock, printing);
-    decoding = new DecodingService(log, leader, log, printing);
-    documents = new DocumentService(commands, log, read, leader, printing);
-    imports = new ImportService(commands, log, read, leader, shares, disk, printing);
+    namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing);
+    marks = new MarkService(commands, peers, state, clock, printing);
+    decoding = new DecodingService(state, printing);
+    documents = new DocumentService(commands, state, printing);
+    imports = new ImportService(commands, state, shares, disk, printing);
     transactions =
         new TransactionService(
-            commands, log, read, leader, shares, disk, printing, bits, this::issue);
-    gaps = new GapService(log, read, leader, printing);
-    compensations = new CompensationService(commands, log, read, leader);
-    destinations = new DestinationService(commands, log, read, leader, random);
+            commands, state, shares, disk, printing, bits, request -> issue(request).orThrow());
+    gaps = new GapService(state, printing);
+    compensations = new CompensationService(commands, state);
+    destinations = new DestinationService(commands, state, random);
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, clock, nanos);
-    leases = new LeaseService(commands, log, read, leader, shares, clocks, nanos);
-    events = new EventService(commands, log, read, leader, (_, _, _) -> Result.of(""), nanos);
-    search = new SearchService(log, on.scans(), read, leader, decoding, printing);
-    limits = new LimitService(commands, log, read, leader);
+    leases = new LeaseService(commands, state, shares, clocks, nanos);
+    events = new EventService(commands, state, (_, _, _) -> "", nanos);
+    search = new SearchService(state, on.scans(), decoding, printing);
+    limits = new LimitService(commands, state);
     survey = new StateSurvey(log, on.scans(), new SequenceForecast(printing, clock), clock, nanos);
 
     Supplier<@Nullable Problem> confirm = () -> read.confirm(leader.deadlineNanos());
@@ -188,7 +188,7 @@ final class ServedNode {
             new StoredTokens(log),
             confirm,
             new FakeAccessState(),
-            _ -> (_, wanted) -> Result.of(new DailyQuota.Share(0, wanted)),
+            _ -> (_, wanted) -> new DailyQuota.Share(0, wanted),
             nanos,
             clock);
     access =
@@ -196,8 +196,7 @@ final class ServedNode {
             name,
             commands,
             peers,
-            log,
-            confirm,
+            state,
             authorizer,
             on.proof(),
             random,

@@ -9,10 +9,10 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Transactions;
+import io.tidemark.node.compensation.CompensationService;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.TransactionStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +28,8 @@ final class TransactionSteps {
   private static final String URL = "https://shop.invalid/undo";
 
   private record Wish(NamespaceKey key, int count, boolean early, Particulars particulars) {
-    Transactions.Item item(Cluster cluster) {
-      return new Transactions.Item(
+    OpenRequest.Item item(Cluster cluster) {
+      return new OpenRequest.Item(
           key.name(),
           count,
           early,
@@ -67,23 +67,23 @@ final class TransactionSteps {
               dice.percent(earlyPercent),
               Particulars.of(dice)));
     }
-    Transactions.Name name =
+    OpenRequest.Name name =
         dice.percent(93)
-            ? new Transactions.Name.Given(id)
-            : dice.pick(new Transactions.Name.ByKey(id), new Transactions.Name.Generated());
+            ? new OpenRequest.Name.Given(id)
+            : dice.pick(new OpenRequest.Name.ByKey(id), new OpenRequest.Name.Generated());
     String ref = dice.percent(30) ? dice.ref() : "";
     Duration life = dice.pick(Duration.ofSeconds(20), Duration.ofMinutes(2), Duration.ofDays(30));
     List<Compensation> undo = dice.percent(15) ? List.of(new Compensation(URL, "1")) : List.of();
     return client -> {
       Cluster cluster = client.cluster();
-      List<Transactions.Item> items = wishes.stream().map(wish -> wish.item(cluster)).toList();
-      Transactions.OpenRequest request = new Transactions.OpenRequest(name, items, ref, life, undo);
+      List<OpenRequest.Item> items = wishes.stream().map(wish -> wish.item(cluster)).toList();
+      OpenRequest request = new OpenRequest(name, items, ref, life, undo);
       send(
           client,
           tenant,
           "open %s %s for %s%s%s"
               .formatted(
-                  name instanceof Transactions.Name.Given ? id : name,
+                  name instanceof OpenRequest.Name.Given ? id : name,
                   wishes.stream().map(wish -> wish.describe(cluster)).toList(),
                   life,
                   ref.isEmpty() ? "" : " ref=" + ref,
@@ -101,7 +101,11 @@ final class TransactionSteps {
             client,
             tenant,
             "commit " + id,
-            context -> client.node().transactions.commit(context, id, afterRestore));
+            context ->
+                client
+                    .node()
+                    .transactions
+                    .commit(context, id, afterRestore, TransactionAttempts.NONE));
   }
 
   static Step annul(Dice dice) {
@@ -115,7 +119,11 @@ final class TransactionSteps {
             client,
             tenant,
             "void " + id,
-            context -> client.node().transactions.annul(context, id, "declined"));
+            context ->
+                client
+                    .node()
+                    .transactions
+                    .annul(context, id, "declined", TransactionAttempts.NONE));
   }
 
   static Step cancel(Dice dice) {
@@ -147,7 +155,7 @@ final class TransactionSteps {
                 "rotate destination",
                 context -> client.node().destinations.rotate(context, DESTINATION))
         : client ->
-            client.send(
+            client.run(
                 tenant,
                 "delete destination",
                 context -> client.node().destinations.delete(context, DESTINATION));
@@ -205,7 +213,7 @@ final class TransactionSteps {
                   .keySet());
       if (!all.isEmpty()) {
         CompensationKey key = all.get(choice % all.size());
-        Compensations service = client.node().compensations;
+        CompensationService service = client.node().compensations;
         client.send(
             key.tenant(),
             (retries ? "retry " : "dismiss ") + key.id(),
@@ -221,14 +229,13 @@ final class TransactionSteps {
       Client client,
       TenantId tenant,
       String text,
-      Function<RequestContext, Result<Transactions.TransactionStatus>> request) {
+      Function<RequestContext, TransactionStatus> request) {
     client.send(tenant, text, request).ifPresent(status -> record(client, tenant, status));
   }
 
-  private static void record(
-      Client client, TenantId tenant, Transactions.TransactionStatus status) {
+  private static void record(Client client, TenantId tenant, TransactionStatus status) {
     int place = 0;
-    for (Transactions.Numbers numbers : status.numbers()) {
+    for (TransactionStatus.Numbers numbers : status.numbers()) {
       for (String id : numbers.ids()) {
         client
             .ledger()

@@ -2,7 +2,7 @@ package io.tidemark.node.search;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -23,37 +23,35 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.decode.Reading;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.Decoding;
+import io.tidemark.node.search.SearchService.Found;
+import io.tidemark.node.search.SearchService.Match;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssueRequest.Source;
-import io.tidemark.node.service.Search;
-import io.tidemark.node.service.Search.Found;
-import io.tidemark.node.service.Search.Match;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
-import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.node.transaction.TransactionStatus;
 import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.util.List;
@@ -83,27 +81,22 @@ final class SearchServiceTest {
       };
   private final IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
   private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
-  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
   private final DocumentService documents =
-      new DocumentService(commands, state, quorumRead, node.sight, node.context.printing());
+      new DocumentService(commands, node.state, node.context.printing());
   private final TransactionService transactions =
       new TransactionService(
           commands,
-          state,
-          quorumRead,
-          node.sight,
+          node.state,
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
           () -> 1,
-          request -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join());
+          request -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join().orThrow());
   private final SearchService search =
       new SearchService(
-          state,
+          node.state,
           scans,
-          quorumRead,
-          node.sight,
-          new DecodingService(state, node.sight, node.log, node.context.printing()),
+          new DecodingService(node.state, node.context.printing()),
           node.context.printing());
 
   SearchServiceTest() {
@@ -171,7 +164,7 @@ final class SearchServiceTest {
     Match.OfId foreign =
         assertInstanceOf(
             Match.OfId.class, only(find(SHOP, "7c9e6679-7425-40de-944b-e07fc1f90ae7")));
-    assertEquals(new Match.OfId(null, new Decoding.Reading.Random(Kind.UUID4)), foreign);
+    assertEquals(new Match.OfId(null, new Reading.Random(Kind.UUID4)), foreign);
     assertEquals(new Found(List.of(), List.of(), true), find(SHOP, "no such thing"));
   }
 
@@ -193,7 +186,7 @@ final class SearchServiceTest {
   @Test
   void anErasedRefFindsNothingAndIsNotShown() {
     String id = issue("books", "ann@example.com");
-    granted(() -> documents.erase(SHOP, BOOKS, "ann@example.com"));
+    documents.erase(SHOP, BOOKS, "ann@example.com");
     assertEquals(new Found(List.of(), List.of(), true), find(SHOP, "ann@example.com"));
     Found found = find(SHOP, id);
     assertEquals(List.of("ref.erased"), actions(found));
@@ -218,7 +211,7 @@ final class SearchServiceTest {
     TransactionStatus opened = open();
     String number = opened.numbers().getFirst().ids().getLast();
     assertInstanceOf(Match.OfId.class, only(find(SHOP, number)));
-    granted(() -> transactions.commit(SHOP, opened.id(), false));
+    granted(() -> transactions.commit(SHOP, opened.id(), false, TransactionAttempts.NONE));
     for (String text : List.of(opened.id(), opened.id().toUpperCase(Locale.ROOT), "basket 7")) {
       assertEquals(
           opened.id(),
@@ -285,11 +278,11 @@ final class SearchServiceTest {
 
   @Test
   void tooManyMatchesMakeTheResultIncompleteUntilANamespaceNarrowsIt() {
-    for (int i = 0; i <= Search.MATCHES_MAX; i++) {
+    for (int i = 0; i <= SearchService.MATCHES_MAX; i++) {
       node.put("n" + i, GAPLESS);
       issue("n" + i, "a");
     }
-    assertEquals(Search.MATCHES_MAX, find(SHOP, "a").matches().size());
+    assertEquals(SearchService.MATCHES_MAX, find(SHOP, "a").matches().size());
     assertFalse(find(SHOP, "a").complete());
     Found narrowed = granted(() -> search.find(SHOP, "a", Optional.of(new NamespaceName("n9"))));
     assertEquals(new NamespaceName("n9"), document(narrowed).namespace());
@@ -319,7 +312,7 @@ final class SearchServiceTest {
   void aSearchNeedsAQuorum() {
     node.log.loseLeader();
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
-    assertTrue(problem(get(later(() -> search.find(SHOP, "a", Optional.empty())))).retryable());
+    assertTrue(problemOf(() -> search.find(SHOP, "a", Optional.empty())).retryable());
   }
 
   /** Lets a minute pass, and makes the cluster write its summaries. */
@@ -357,7 +350,7 @@ final class SearchServiceTest {
 
   private String issue(IssueRequest request) {
     IdText text = new IdText();
-    granted(() -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join())
+    granted(() -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join().orThrow())
         .writer()
         .accept(text);
     return text.ids().getFirst();
@@ -382,19 +375,14 @@ final class SearchServiceTest {
         .toList();
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> result = get(later(call));
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 
   @Test
   void aStoppingNodeBeginsNoSearch() {
     scans.close();
-    Result.Failure<?> refused =
-        assertInstanceOf(Result.Failure.class, search.find(SHOP, "order-1", Optional.empty()));
-    assertEquals(Problem.Code.DRAINING, refused.problem().code());
+    Problem refused = problemOf(() -> search.find(SHOP, "order-1", Optional.empty()));
+    assertEquals(Problem.Code.DRAINING, refused.code());
   }
 }

@@ -22,17 +22,17 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.event.EventFilter;
 import io.tidemark.node.event.EventSelection;
+import io.tidemark.node.event.EventService;
 import io.tidemark.node.issue.Issuers;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
-import io.tidemark.node.service.EventFilter;
-import io.tidemark.node.service.Events;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
@@ -88,11 +88,10 @@ final class SearchSpeed {
       StateReader state = store::read;
       SearchService search =
           new SearchService(
-              state,
+              new ClusterState(state, node.log, node.sight),
               new ScanThread(),
-              new QuorumRead(node.log, node.sight),
-              node.sight,
-              new DecodingService(state, node.sight, node.log, node.context.printing()),
+              new DecodingService(
+                  new ClusterState(state, node.log, node.sight), node.context.printing()),
               node.context.printing());
       for (String text : List.of("INV-000001", "order-1", "1", "84f9bb11c929014a-1")) {
         report(text, () -> search.find(SHOP, text, Optional.empty()));
@@ -107,7 +106,7 @@ final class SearchSpeed {
               store.read(
                   view ->
                       new EventSelection(view, SHOP.caller(), filter)
-                          .backwards(Long.MAX_VALUE, 50, Events.SCANNED_MAX)));
+                          .backwards(Long.MAX_VALUE, 50, EventService.SCANNED_MAX)));
     }
   }
 

@@ -2,7 +2,7 @@ package io.tidemark.node.transaction;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -17,7 +17,6 @@ import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionState;
@@ -28,20 +27,14 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.compensation.CompensationService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
-import io.tidemark.node.log.QuorumRead;
-import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
-import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,23 +49,12 @@ final class ScopeCheckTest {
   private static final Compensation CALL = new Compensation("https://a.example/undo", "");
 
   private final TestingNode node = new TestingNode();
-  private final StateReader state =
-      new StateReader() {
-        @Override
-        public <R> R read(Function<? super View, R> query) {
-          return node.log.store().read(query);
-        }
-      };
-  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
   private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
-  private final CompensationService compensations =
-      new CompensationService(commands, state, quorumRead, node.sight);
+  private final CompensationService compensations = new CompensationService(commands, node.state);
   private final TransactionService transactions =
       new TransactionService(
           commands,
-          state,
-          quorumRead,
-          node.sight,
+          node.state,
           node.context.shares(),
           node.context.disk(),
           node.context.printing(),
@@ -91,13 +73,12 @@ final class ScopeCheckTest {
         "r-2");
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> result = get(later(call));
-    return result instanceof Result.Success<T>(T value) ? value : fail("request failed: " + result);
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 
-  private static <T> void assertRefused(Problem.Code code, Supplier<Result<T>> call) {
-    assertEquals(code, problem(get(later(call))).code());
+  private static <T> void assertRefused(Problem.Code code, Supplier<T> call) {
+    assertEquals(code, problemOf(call::get).code());
   }
 
   private TransactionStatus open() {
@@ -115,16 +96,22 @@ final class ScopeCheckTest {
   void onlyACallerOfItsNamespacesChangesATransaction(int level) {
     node.setFeatureLevel(level);
     open();
-    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.commit(TICKETS, "a", false));
-    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.annul(TICKETS, "a", ""));
+    assertRefused(
+        Problem.Code.NOT_ALLOWED,
+        () -> transactions.commit(TICKETS, "a", false, TransactionAttempts.NONE));
+    assertRefused(
+        Problem.Code.NOT_ALLOWED,
+        () -> transactions.annul(TICKETS, "a", "", TransactionAttempts.NONE));
     assertRefused(
         Problem.Code.NOT_ALLOWED,
         () -> compensations.register(TICKETS, "a", CALL, TransactionAttempts.NONE));
     assertEquals(
         TransactionState.COMMITTED,
-        granted(() -> transactions.commit(INVOICES, "a", false)).state());
+        granted(() -> transactions.commit(INVOICES, "a", false, TransactionAttempts.NONE)).state());
 
-    assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.commit(TICKETS, "a", false));
+    assertRefused(
+        Problem.Code.NOT_ALLOWED,
+        () -> transactions.commit(TICKETS, "a", false, TransactionAttempts.NONE));
     assertRefused(Problem.Code.NOT_ALLOWED, () -> transactions.cancel(TICKETS, "a", ""));
     assertEquals(
         TransactionState.CANCELLED, granted(() -> transactions.cancel(INVOICES, "a", "")).state());
@@ -136,11 +123,13 @@ final class ScopeCheckTest {
     assertRefused(
         Problem.Code.TRANSACTION_NOT_FOUND,
         () -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE));
-    granted(() -> transactions.annul(TICKETS, "a", ""));
-    assertRefused(Problem.Code.TRANSACTION_ENDED, () -> transactions.commit(TICKETS, "a", false));
+    granted(() -> transactions.annul(TICKETS, "a", "", TransactionAttempts.NONE));
+    assertRefused(
+        Problem.Code.TRANSACTION_ENDED,
+        () -> transactions.commit(TICKETS, "a", false, TransactionAttempts.NONE));
     long attempt = open().attempt();
     assertRefused(Problem.Code.TRANSACTION_ENDED, () -> transactions.cancel(INVOICES, "a", ""));
-    granted(() -> transactions.commit(INVOICES, "a", false));
+    granted(() -> transactions.commit(INVOICES, "a", false, TransactionAttempts.NONE));
 
     assertEquals(List.of(), node.log.submitted(CompensationCommand.Register.class));
     assertEquals(List.of(), node.log.submitted(TransactionCommand.Cancel.class));
@@ -167,7 +156,7 @@ final class ScopeCheckTest {
     open();
     String id =
         granted(() -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE)).id();
-    granted(() -> transactions.annul(OWNER, "a", ""));
+    granted(() -> transactions.annul(OWNER, "a", "", TransactionAttempts.NONE));
 
     assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.get(TICKETS, id));
     assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.retry(TICKETS, id));

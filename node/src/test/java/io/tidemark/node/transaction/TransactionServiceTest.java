@@ -2,7 +2,7 @@ package io.tidemark.node.transaction;
 
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
-import static io.tidemark.node.issue.TestingNode.problem;
+import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,20 +20,17 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog.Fate;
-import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.StateReader;
-import io.tidemark.node.service.Gaps.Gap;
-import io.tidemark.node.service.Gaps.Report;
-import io.tidemark.node.service.Transactions.Item;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.OpenRequest;
-import io.tidemark.node.service.Transactions.Page;
-import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.GapService.Gap;
+import io.tidemark.node.transaction.GapService.Report;
+import io.tidemark.node.transaction.OpenRequest.Item;
+import io.tidemark.node.transaction.OpenRequest.Name;
+import io.tidemark.node.transaction.TransactionService.Page;
 import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.util.List;
@@ -64,10 +61,8 @@ final class TransactionServiceTest {
           return node.log.store().read(query);
         }
       };
-  private final QuorumRead quorumRead = new QuorumRead(node.log, node.sight);
   private final TransactionService service = serviceThatReads(state);
-  private final GapService gaps =
-      new GapService(state, quorumRead, node.sight, node.context.printing());
+  private final GapService gaps = new GapService(node.state, node.context.printing());
 
   TransactionServiceTest() {
     node.put("invoices", RULE);
@@ -76,9 +71,7 @@ final class TransactionServiceTest {
   private TransactionService serviceThatReads(StateReader applied) {
     return new TransactionService(
         new ClientCommands(node.proposer, node.sight),
-        applied,
-        quorumRead,
-        node.sight,
+        new ClusterState(applied, node.log, node.sight),
         node.context.shares(),
         node.context.disk(),
         node.context.printing(),
@@ -86,16 +79,12 @@ final class TransactionServiceTest {
         _ -> fail("only sequences are used"));
   }
 
-  private static <T> T granted(Supplier<Result<T>> call) {
-    Result<T> result = get(later(call));
-    if (result instanceof Result.Success<T>(T value)) {
-      return value;
-    }
-    throw new AssertionError("request failed: " + result);
+  private static <T> T granted(Supplier<T> call) {
+    return get(later(call));
   }
 
-  private static Problem.Code code(Supplier<Result<TransactionStatus>> call) {
-    return problem(get(later(call))).code();
+  private static Problem.Code code(Supplier<TransactionStatus> call) {
+    return problemOf(call::get).code();
   }
 
   private static OpenRequest opening(Name name, boolean early) {
@@ -112,7 +101,8 @@ final class TransactionServiceTest {
   }
 
   private List<String> committed(String id) {
-    TransactionStatus status = granted(() -> service.commit(CONTEXT, id, false));
+    TransactionStatus status =
+        granted(() -> service.commit(CONTEXT, id, false, TransactionAttempts.NONE));
     assertEquals(TransactionState.COMMITTED, status.state());
     return status.numbers().getFirst().ids();
   }
@@ -205,7 +195,7 @@ final class TransactionServiceTest {
     reserve("b", true);
     committed("b");
     assertFalse(report().complete());
-    granted(() -> service.annul(CONTEXT, "a", "the card was declined"));
+    granted(() -> service.annul(CONTEXT, "a", "the card was declined", TransactionAttempts.NONE));
     Report report = report();
     assertEquals(Optional.of("2026"), report.period());
     assertEquals(1, report.issued());
@@ -222,24 +212,34 @@ final class TransactionServiceTest {
   void endingATransactionThatAlreadyEndedDifferentlyIsAConflict() {
     reserve("a", false);
     committed("a");
-    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "")));
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED,
+        code(() -> service.annul(CONTEXT, "a", "", TransactionAttempts.NONE)));
     assertEquals(
         TransactionState.CANCELLED,
         granted(() -> service.cancel(CONTEXT, "a", "sent back")).state());
-    assertEquals(Problem.Code.TRANSACTION_ENDED, code(() -> service.commit(CONTEXT, "a", false)));
+    assertEquals(
+        Problem.Code.TRANSACTION_ENDED,
+        code(() -> service.commit(CONTEXT, "a", false, TransactionAttempts.NONE)));
   }
 
   @Test
   void anUnknownTransactionIsReportedAsDeletedOrAsNotFound() {
     assertEquals(
-        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.commit(CONTEXT, "never", false)));
+        Problem.Code.TRANSACTION_NOT_FOUND,
+        code(() -> service.commit(CONTEXT, "never", false, TransactionAttempts.NONE)));
     assertEquals(
         Problem.Code.TRANSACTION_FORGOTTEN,
         code(
             () ->
-                service.commit(CONTEXT, "tx_%012x%016x".formatted(1_700_000_000_000L, 7), false)));
+                service.commit(
+                    CONTEXT,
+                    "tx_%012x%016x".formatted(1_700_000_000_000L, 7),
+                    false,
+                    TransactionAttempts.NONE)));
     assertEquals(
-        TransactionState.VOIDED, granted(() -> service.annul(CONTEXT, "never", "")).state());
+        TransactionState.VOIDED,
+        granted(() -> service.annul(CONTEXT, "never", "", TransactionAttempts.NONE)).state());
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("never"), false))));
@@ -273,7 +273,7 @@ final class TransactionServiceTest {
     assertEquals(
         Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.annul(CONTEXT, "b", "", stale)));
     assertEquals(attempt, granted(() -> service.commit(CONTEXT, "a", false, attempt)).attempt());
-    granted(() -> service.annul(CONTEXT, "b", ""));
+    granted(() -> service.annul(CONTEXT, "b", "", TransactionAttempts.NONE));
 
     assertEquals(
         level, node.log.submitted(TransactionCommand.Commit.class).getFirst().featureLevel());
@@ -283,7 +283,13 @@ final class TransactionServiceTest {
 
   @Test
   void aVoidBeforeTheOpeningBindsOtherCallers() {
-    granted(() -> service.annul(new RequestContext(TenantId.DEFAULT, "support", "r-2"), "a", ""));
+    granted(
+        () ->
+            service.annul(
+                new RequestContext(TenantId.DEFAULT, "support", "r-2"),
+                "a",
+                "",
+                TransactionAttempts.NONE));
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("a"), false))));

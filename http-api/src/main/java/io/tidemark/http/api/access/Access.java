@@ -6,8 +6,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
-import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.AccessControl.AccessStatus;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.AccessControlService.AccessStatus;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public record Access(
       long times,
       Instant last) {
 
-    private static Denial of(AccessControl.Denial denial) {
+    private static Denial of(AccessControlService.Denial denial) {
       return new Denial(
           emptyToNull(denial.principal().text()),
           denial.from(),

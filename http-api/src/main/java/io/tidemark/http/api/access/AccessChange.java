@@ -3,7 +3,7 @@ package io.tidemark.http.api.access;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.access.AccessMode;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.service.AccessControl.Changed;
+import io.tidemark.node.access.AccessControlService.Changed;
 import java.util.List;
 
 /**

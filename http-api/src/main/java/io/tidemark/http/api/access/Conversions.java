@@ -3,7 +3,7 @@ package io.tidemark.http.api.access;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.Deleted;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.service.AccessControl.Propagation;
+import io.tidemark.node.access.AccessControlService.Propagation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.access.ClusterRoles;
 import io.tidemark.core.access.KeyRecord;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.service.AccessControl.Issued;
+import io.tidemark.node.access.AccessControlService.Issued;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.tidemark.http.api.access;
 
 import io.tidemark.access.KeyId;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.service.AccessControl.Changed;
+import io.tidemark.node.access.AccessControlService.Changed;
 import java.util.List;
 
 /**

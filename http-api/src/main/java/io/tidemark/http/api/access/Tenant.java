@@ -5,7 +5,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.service.AccessControl.Propagation;
+import io.tidemark.node.access.AccessControlService.Propagation;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

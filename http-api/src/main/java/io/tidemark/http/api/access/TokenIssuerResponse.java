@@ -9,8 +9,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.service.AccessControl.Propagation;
-import io.tidemark.node.service.TokenIssuers;
+import io.tidemark.node.access.AccessControlService.Propagation;
+import io.tidemark.node.access.TokenIssuerService;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public record TokenIssuerResponse(
 
   /** Converts the node's result. The propagation is null for a read. */
   public static TokenIssuerResponse of(
-      TokenIssuers.Entry entry, @Nullable Propagation propagation) {
+      TokenIssuerService.Entry entry, @Nullable Propagation propagation) {
     TokenIssuerRecord stored = entry.issuer();
     TokenIssuer trusted = stored.trusted();
     return new TokenIssuerResponse(

@@ -4,7 +4,7 @@ import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.Validated;
-import io.tidemark.node.service.Tokens;
+import io.tidemark.node.access.TokenService;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +20,9 @@ public record TokenRequest(@DurationString @Nullable String expiresIn) implement
   @Override
   public void validate(FieldErrors errors) {
     // The shortest duration that can be written is 1s.
-    if (lifetime().compareTo(Tokens.LIFE_MAX) > 0) {
-      errors.addError("expires_in", "must be from 1s to %dh".formatted(Tokens.LIFE_MAX.toHours()));
+    if (lifetime().compareTo(TokenService.LIFE_MAX) > 0) {
+      errors.addError(
+          "expires_in", "must be from 1s to %dh".formatted(TokenService.LIFE_MAX.toHours()));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.access;
 
 import io.tidemark.access.Grant;
-import io.tidemark.node.service.AccessControl;
+import io.tidemark.node.access.AccessControlService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record Verdict(boolean allowed, @Nullable RoleGrant by, String detail) {
 
   /** Converts the node's result. */
-  public static Verdict of(AccessControl.Verdict verdict) {
+  public static Verdict of(AccessControlService.Verdict verdict) {
     Grant grant = verdict.grant();
     return new Verdict(
         verdict.allowed(), grant == null ? null : RoleGrant.of(grant), verdict.detail());

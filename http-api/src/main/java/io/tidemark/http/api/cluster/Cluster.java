@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.service.ClusterObservation.Overview;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package io.tidemark.http.api.cluster;
 
-import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.operate.OperationsService;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record CommittedEntry(long term, long index, @Nullable String leader, BigDecimal millis) {
 
   /** Converts the node's result. */
-  public static CommittedEntry of(ClusterOperations.Commit commit) {
+  public static CommittedEntry of(OperationsService.Commit commit) {
     return new CommittedEntry(
         commit.position().term(),
         commit.position().index(),

@@ -2,7 +2,7 @@ package io.tidemark.http.api.cluster;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.operate.OperationsService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +18,7 @@ public record DrainState(
     String node, boolean draining, @Nullable String leader, @Nullable String detail) {
 
   /** Converts the node's result. */
-  public static DrainState of(ClusterOperations.DrainChange change) {
+  public static DrainState of(OperationsService.DrainChange change) {
     return new DrainState(
         change.member().value(),
         change.drained(),

@@ -1,8 +1,8 @@
 package io.tidemark.http.api.cluster;
 
+import io.tidemark.node.encryption.EncryptionService;
+import io.tidemark.node.encryption.EncryptionService.KeyKind;
 import io.tidemark.node.peer.KeyReport;
-import io.tidemark.node.service.Encryption;
-import io.tidemark.node.service.Encryption.KeyKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public record EncryptionNode(
     List<String> masterKeysAvailable,
     @Nullable String pending) {
 
-  static EncryptionNode of(Encryption.Status status, Encryption.MemberKeys member) {
+  static EncryptionNode of(EncryptionService.Status status, EncryptionService.MemberKeys member) {
     String name = member.name().value();
     KeyReport report = member.report();
     return report == null

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.cluster;
 
 import io.tidemark.core.encryption.WrappedKey;
-import io.tidemark.node.service.Encryption;
+import io.tidemark.node.encryption.EncryptionService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public record EncryptionStatus(
     List<EncryptionNode> nodes) {
 
   /** Converts the node's result. */
-  public static EncryptionStatus of(Encryption.Status status) {
+  public static EncryptionStatus of(EncryptionService.Status status) {
     WrappedKey key = status.key();
     return new EncryptionStatus(
         key != null,

@@ -1,6 +1,6 @@
 package io.tidemark.http.api.cluster;
 
-import io.tidemark.node.service.Upgrades;
+import io.tidemark.node.operate.UpgradeService;
 
 /**
  * A finished upgrade.
@@ -12,7 +12,7 @@ import io.tidemark.node.service.Upgrades;
 public record FinishedUpgrade(int previousLevel, int featureLevel) {
 
   /** Converts the node's result. */
-  public static FinishedUpgrade of(Upgrades.Finished finished) {
+  public static FinishedUpgrade of(UpgradeService.Finished finished) {
     return new FinishedUpgrade(finished.from(), finished.to());
   }
 }

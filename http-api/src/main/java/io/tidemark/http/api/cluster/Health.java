@@ -1,7 +1,7 @@
 package io.tidemark.http.api.cluster;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.service.ClusterObservation;
+import io.tidemark.node.operate.ClusterObservation;
 import java.util.List;
 
 /**

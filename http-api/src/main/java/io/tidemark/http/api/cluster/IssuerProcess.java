@@ -1,7 +1,7 @@
 package io.tidemark.http.api.cluster;
 
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.node.service.ClusterObservation.IssuerStatus;
+import io.tidemark.node.operate.ClusterObservation.IssuerStatus;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

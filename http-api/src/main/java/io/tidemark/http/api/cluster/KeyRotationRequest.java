@@ -1,7 +1,7 @@
 package io.tidemark.http.api.cluster;
 
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.tidemark.node.service.Encryption;
+import io.tidemark.node.encryption.EncryptionService;
 import jakarta.validation.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param replaces the id of that key now. With it, a retry can't rotate twice
  */
 public record KeyRotationRequest(
-    @Schema(oneOf = Encryption.KeyKind.class) String key,
+    @Schema(oneOf = EncryptionService.KeyKind.class) String key,
     @Size(min = 16, max = 16) @Nullable String replaces) {}

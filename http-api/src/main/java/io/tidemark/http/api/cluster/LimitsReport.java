@@ -1,7 +1,7 @@
 package io.tidemark.http.api.cluster;
 
 import io.tidemark.core.state.HistoryLimits;
-import io.tidemark.node.service.ClusterLimits;
+import io.tidemark.node.operate.LimitService;
 
 /**
  * The limits of the cluster's history, and their use.
@@ -13,7 +13,7 @@ import io.tidemark.node.service.ClusterLimits;
 public record LimitsReport(LimitUse documents, LimitUse transactions, LimitUse idempotencyRecords) {
 
   /** Converts the node's result. */
-  public static LimitsReport of(ClusterLimits.Status status) {
+  public static LimitsReport of(LimitService.Status status) {
     HistoryLimits limits = status.limits();
     return new LimitsReport(
         new LimitUse(status.documents(), limits.documents()),

@@ -2,7 +2,7 @@ package io.tidemark.http.api.cluster;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.service.ClusterMembership;
+import io.tidemark.node.operate.MembershipService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record MemberChangeResponse(String name, String state, @Nullable Long configurationIndex) {
 
   /** Converts the node's result. */
-  public static MemberChangeResponse of(NodeName name, ClusterMembership.Changed changed) {
+  public static MemberChangeResponse of(NodeName name, MembershipService.Changed changed) {
     return changed.done()
         ? new MemberChangeResponse(name.value(), "done", changed.membersIndex())
         : new MemberChangeResponse(name.value(), "in_progress", null);

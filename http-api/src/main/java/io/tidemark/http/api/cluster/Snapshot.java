@@ -1,6 +1,6 @@
 package io.tidemark.http.api.cluster;
 
-import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.operate.OperationsService;
 
 /**
  * A member's newest local snapshot.
@@ -16,7 +16,7 @@ public record Snapshot(
     String node, boolean taken, long term, long index, long sizeBytes, long millis) {
 
   /** Converts the node's result. */
-  public static Snapshot of(ClusterOperations.Snapshot snapshot) {
+  public static Snapshot of(OperationsService.Snapshot snapshot) {
     return new Snapshot(
         snapshot.member().value(),
         snapshot.taken(),

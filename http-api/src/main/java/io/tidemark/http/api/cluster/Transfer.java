@@ -1,6 +1,6 @@
 package io.tidemark.http.api.cluster;
 
-import io.tidemark.node.service.ClusterOperations;
+import io.tidemark.node.operate.OperationsService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record Transfer(@Nullable String from, String leader) {
 
   /** Converts the node's result. */
-  public static Transfer of(ClusterOperations.Transfer transfer) {
+  public static Transfer of(OperationsService.Transfer transfer) {
     return new Transfer(Unknowns.name(transfer.from()), transfer.leader().value());
   }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.http.api.cluster;
 
-import io.tidemark.node.service.Upgrades;
+import io.tidemark.node.operate.UpgradeService;
 import java.util.List;
 
 /**
@@ -21,7 +21,7 @@ public record Upgrade(
     List<UpgradeMember> members) {
 
   /** Converts the node's result. */
-  public static Upgrade of(Upgrades.Progress progress) {
+  public static Upgrade of(UpgradeService.Progress progress) {
     return new Upgrade(
         progress.level(),
         progress.targetLevel(),

@@ -1,9 +1,9 @@
 package io.tidemark.http.api.cluster;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.UpgradeState;
-import io.tidemark.node.service.Upgrades;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,7 @@ public record UpgradeMember(
     @Nullable String mode,
     @Nullable Boolean migrated) {
 
-  static UpgradeMember of(Upgrades.MemberProgress member) {
+  static UpgradeMember of(UpgradeService.MemberProgress member) {
     MemberStatus status = member.status();
     UpgradeState upgrade = member.upgrade();
     return new UpgradeMember(

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.event;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.tidemark.node.service.Events;
+import io.tidemark.node.event.EventService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +22,7 @@ public record Checkpoint(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String scope) {
 
   /** Converts the node's result. */
-  public static Checkpoint of(Events.Checkpoint signed, String scope) {
+  public static Checkpoint of(EventService.Checkpoint signed, String scope) {
     return new Checkpoint(signed.event(), signed.hash(), signed.time(), signed.signature(), scope);
   }
 }

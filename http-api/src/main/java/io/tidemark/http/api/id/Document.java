@@ -5,7 +5,7 @@ import static io.tidemark.http.json.ApiJson.emptyToNull;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Documents;
+import io.tidemark.node.document.DocumentService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +27,12 @@ public record Document(
     @LongAsString @Nullable Long value,
     @Nullable String period,
     Instant boundAt,
-    @Schema(oneOf = Documents.State.class) String state,
+    @Schema(oneOf = DocumentService.State.class) String state,
     @Nullable String series,
     String date) {
 
   /** Converts the node's result. */
-  public static Document of(Documents.Document found) {
+  public static Document of(DocumentService.Document found) {
     return new Document(
         found.ref(),
         found.id(),

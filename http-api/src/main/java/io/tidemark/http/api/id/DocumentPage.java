@@ -1,7 +1,7 @@
 package io.tidemark.http.api.id;
 
 import io.tidemark.http.api.Page;
-import io.tidemark.node.service.Documents;
+import io.tidemark.node.document.DocumentService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public record DocumentPage(List<ListedDocument> documents, @Nullable String next
     implements Page<ListedDocument> {
 
   /** Converts the node's result. */
-  public static DocumentPage of(Documents.Page page) {
+  public static DocumentPage of(DocumentService.Page page) {
     return new DocumentPage(
         page.documents().stream().map(ListedDocument::of).toList(),
         page.nextPageToken().orElse(null));

@@ -4,7 +4,7 @@ import static io.tidemark.http.json.ApiJson.emptyToNull;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.http.json.ApiNames;
-import io.tidemark.node.service.Documents;
+import io.tidemark.node.document.DocumentService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -28,11 +28,11 @@ public record ListedDocument(
     @Nullable String series,
     @Nullable String period,
     String date,
-    @Schema(oneOf = Documents.State.class) String state,
+    @Schema(oneOf = DocumentService.State.class) String state,
     Instant issuedAt,
     @Nullable String by) {
 
-  static ListedDocument of(Documents.Document document) {
+  static ListedDocument of(DocumentService.Document document) {
     return new ListedDocument(
         document.id(),
         emptyToNull(document.ref()),

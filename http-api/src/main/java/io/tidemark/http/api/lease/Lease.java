@@ -1,7 +1,7 @@
 package io.tidemark.http.api.lease;
 
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Leases;
+import io.tidemark.node.lease.LeaseService;
 
 /**
  * A lease that is held.
@@ -13,7 +13,7 @@ import io.tidemark.node.service.Leases;
 public record Lease(String holder, @LongAsString long token, long ttlRemainingMillis) {
 
   /** Converts the node's result. */
-  public static Lease of(Leases.Held held) {
+  public static Lease of(LeaseService.Held held) {
     return new Lease(held.holder(), held.token(), held.left().toMillis());
   }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.lease;
 
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Leases;
+import io.tidemark.node.lease.LeaseService;
 import java.time.Instant;
 
 /**
@@ -16,7 +16,7 @@ public record WorkerNumber(
     long worker, Instant notBefore, Instant notAfter, @LongAsString long token) {
 
   /** Converts the node's result. */
-  public static WorkerNumber of(Leases.WorkerNumber number) {
+  public static WorkerNumber of(LeaseService.WorkerNumber number) {
     return new WorkerNumber(number.worker(), number.notBefore(), number.notAfter(), number.token());
   }
 }

@@ -4,7 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Marks;
+import io.tidemark.node.mark.MarkService;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +25,8 @@ public record ContinuedLine(
     @LongAsString long from,
     @LongAsString long to) {
 
-  public static ContinuedLine of(String name, Marks.Moved moved) {
-    Marks.LineEnd line = moved.line();
+  public static ContinuedLine of(String name, MarkService.Moved moved) {
+    MarkService.LineEnd line = moved.line();
     return new ContinuedLine(
         name, line.period(), line.series(), line.lastId(), moved.from(), line.highWaterMark());
   }

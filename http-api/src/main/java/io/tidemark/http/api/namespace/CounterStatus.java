@@ -7,7 +7,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.node.namespace.NamespaceService.Listed;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 

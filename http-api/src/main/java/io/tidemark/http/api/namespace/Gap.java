@@ -3,7 +3,7 @@ package io.tidemark.http.api.namespace;
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Gaps;
+import io.tidemark.node.transaction.GapService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ public record Gap(
     @Nullable String transaction) {
 
   /** Converts the node's result. */
-  public static Gap of(Gaps.Gap gap) {
+  public static Gap of(GapService.Gap gap) {
     return new Gap(
         gap.first(),
         gap.last(),

@@ -4,7 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.Page;
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Gaps;
+import io.tidemark.node.transaction.GapService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,8 @@ public record GapReport(
     implements Page<Gap> {
 
   /** Converts the node's result. */
-  public static GapReport of(NamespaceName name, @Nullable String series, Gaps.Report report) {
+  public static GapReport of(
+      NamespaceName name, @Nullable String series, GapService.Report report) {
     return new GapReport(
         name.value(),
         report.period().orElse(null),

@@ -4,8 +4,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.registry.ImportRow.State;
 import io.tidemark.core.registry.RegistryCommand;
 import io.tidemark.http.json.ApiNames;
+import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.Imports;
 import io.tidemark.template.Template;
 import jakarta.validation.constraints.Size;
 import java.util.List;
@@ -41,8 +41,8 @@ public record ImportRequest(
       @Size(min = 1, max = 64) @Nullable String transaction) {
 
     /** Returns the row for the node. */
-    public Imports.Row toRow() {
-      return new Imports.Row(
+    public ImportService.Row toRow() {
+      return new ImportService.Row(
           id,
           Objects.requireNonNullElse(ref, ""),
           Objects.requireNonNullElse(date, ""),

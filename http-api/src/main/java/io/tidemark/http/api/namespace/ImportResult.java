@@ -1,7 +1,7 @@
 package io.tidemark.http.api.namespace;
 
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Imports;
+import io.tidemark.node.imports.ImportService;
 import java.util.List;
 
 /**
@@ -25,7 +25,7 @@ public record ImportResult(
   public record ImportedId(String id, String line, @LongAsString long value) {}
 
   /** Converts the node's result. */
-  public static ImportResult of(Imports.Imported result, boolean dryRun) {
+  public static ImportResult of(ImportService.Imported result, boolean dryRun) {
     return new ImportResult(
         result.imported(),
         result.places().size() - result.imported(),

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.namespace;
 
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.service.Marks;
+import io.tidemark.node.mark.MarkService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public record LineEnd(
     @Nullable String lastId,
     @LongAsString long highWaterMark) {
 
-  public static List<LineEnd> of(List<Marks.LineEnd> lines) {
+  public static List<LineEnd> of(List<MarkService.LineEnd> lines) {
     return lines.stream()
         .map(line -> new LineEnd(line.series(), line.period(), line.lastId(), line.highWaterMark()))
         .toList();

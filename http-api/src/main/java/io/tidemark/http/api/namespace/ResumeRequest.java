@@ -1,6 +1,6 @@
 package io.tidemark.http.api.namespace;
 
-import io.tidemark.node.service.Marks;
+import io.tidemark.node.mark.MarkService;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,4 +13,5 @@ import org.jspecify.annotations.Nullable;
  * @param dryRun whether to only check the request
  */
 public record ResumeRequest(
-    @Size(max = Marks.RESUME_IDS_MAX) @Nullable List<String> after, @Nullable Boolean dryRun) {}
+    @Size(max = MarkService.RESUME_IDS_MAX) @Nullable List<String> after,
+    @Nullable Boolean dryRun) {}

@@ -2,7 +2,7 @@ package io.tidemark.http.api.transaction;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.compensation.WebhookSecret;
-import io.tidemark.node.service.Destinations;
+import io.tidemark.node.compensation.DestinationService;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,8 @@ public record Destination(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String secret) {
 
   /** Converts the node's result. */
-  public static Destination of(Destinations.Destination stored, Optional<WebhookSecret> secret) {
+  public static Destination of(
+      DestinationService.Destination stored, Optional<WebhookSecret> secret) {
     return new Destination(
         stored.name().value(),
         stored.url(),

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.access;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -28,9 +26,8 @@ import io.tidemark.http.api.access.RootKeyRequest;
 import io.tidemark.http.api.access.Verdict;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.json.ApiNames;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.AccessControl;
+import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.Optional;
 
@@ -48,33 +45,33 @@ final class AccessResource {
   /** Get the access mode. */
   @Get
   @RequiresPermission(Permission.ROOT)
-  Access getAccess(Exchange exchange) throws ApiErrorException {
-    return Access.of(valueOrThrow(access().access(exchange.context())));
+  Access getAccess() {
+    return Access.of(access().access());
   }
 
   /** Set the access mode. */
   @Put
   @RequiresPermission(Permission.ROOT)
-  AccessChange setAccess(Exchange exchange, @Body AccessRequest body) throws ApiErrorException {
-    return AccessChange.of(valueOrThrow(access().setMode(exchange.context(), body.toMode())));
+  AccessChange setAccess(Exchange exchange, @Body AccessRequest body) {
+    return AccessChange.of(access().setMode(exchange.context(), body.toMode()));
   }
 
   /** Check whether a key has a permission. */
   @Post("/check")
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
-  Verdict checkAccess(Exchange exchange, @Body AccessCheck body) throws ApiErrorException {
+  Verdict checkAccess(Exchange exchange, @Body AccessCheck body) {
     KeyId key = new KeyId(body.key());
     Permission permission = ApiNames.find(Permission.class, body.permission()).orElseThrow();
     Optional<NamespaceName> namespace =
         Optional.ofNullable(body.namespace()).map(NamespaceName::new);
-    return Verdict.of(valueOrThrow(access().check(exchange.context(), key, permission, namespace)));
+    return Verdict.of(access().check(exchange.context(), key, permission, namespace));
   }
 
   /** Get the path of the file that proves ownership of the node. */
   @Get("/proof")
   @PublicRoute
-  Proof getProof() throws ApiErrorException {
+  Proof getProof() {
     return new Proof(access().proofFile().toString());
   }
 
@@ -83,13 +80,12 @@ final class AccessResource {
   @PublicRoute
   @Status(HttpStatus.CREATED)
   @Errors(Code.CREDENTIALS_INVALID)
-  HttpResponse<Key> resetRootKey(Exchange exchange, @Body RootKeyRequest body)
-      throws ApiErrorException {
+  HttpResponse<Key> resetRootKey(Exchange exchange, @Body RootKeyRequest body) {
     return HttpResponse.created(
-        Key.withSecret(valueOrThrow(access().resetRootKey(exchange.context(), body.proof()))));
+        Key.withSecret(access().resetRootKey(exchange.context(), body.proof())));
   }
 
-  private AccessControl access() throws ApiErrorException {
+  private AccessControlService access() {
     return services.open().access();
   }
 }

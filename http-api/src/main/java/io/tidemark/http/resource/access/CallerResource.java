@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.access;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -14,13 +12,11 @@ import io.tidemark.http.api.access.CallerIdentity;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
 
 /** {@code GET /v1/caller}: the identity and the permissions behind a credential. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -43,22 +39,20 @@ final class CallerResource {
   @PerTenant
   @SecurityRequirement(name = "bearer")
   @Errors({Code.CREDENTIALS_REQUIRED, Code.CREDENTIALS_INVALID})
-  CallerIdentity getCaller(Exchange exchange) throws ApiErrorException {
+  CallerIdentity getCaller(Exchange exchange) {
     var _ = services.open(); // A starting node doesn't know any credential yet.
-    Caller caller = valueOrThrow(admission.authenticate(contexts.credential(exchange)));
+    Caller caller = admission.authenticate(contexts.credential(exchange)).orThrow();
     if (!caller.fault().isEmpty()) {
-      throw ApiError.of(Problem.refused(Code.CREDENTIALS_INVALID, caller.fault())).asException();
+      throw ProblemException.refused(Code.CREDENTIALS_INVALID, caller.fault());
     }
     if (caller.isAnonymous() && !caller.open()) {
-      throw ApiError.of(
-              Problem.refused(
-                  Code.CREDENTIALS_REQUIRED,
-                  "this needs a key or a token, sent as Authorization: Bearer tmk_..."))
-          .asException();
+      throw ProblemException.refused(
+          Code.CREDENTIALS_REQUIRED,
+          "this needs a key or a token, sent as Authorization: Bearer tmk_...");
     }
     String tenant = exchange.parameter("tenant").orElse(null);
     if (tenant != null) {
-      caller = valueOrThrow(admission.switchTenant(caller, Requests.tenant("tenant", tenant)));
+      caller = admission.switchTenant(caller, Requests.tenant("tenant", tenant)).orThrow();
     }
     return CallerIdentity.of(caller, admission.mode());
   }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.access;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -26,13 +24,11 @@ import io.tidemark.http.api.access.RevokedKey;
 import io.tidemark.http.api.access.RotateRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.json.DurationText;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.AccessControl.Issued;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.AccessControlService.Issued;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.Result;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
@@ -62,10 +58,9 @@ final class KeysResource {
   KeyPage listKeys(
       Exchange exchange,
       @QueryValue(defaultValue = "100") @Min(1) @Max(1_000) int limit,
-      @QueryValue("page_token") @Nullable String pageToken)
-      throws ApiErrorException {
+      @QueryValue("page_token") @Nullable String pageToken) {
     KeyId after = pageToken == null ? null : id(pageToken);
-    List<KeyRecord> keys = valueOrThrow(access().keys(exchange.context(), after, limit + 1));
+    List<KeyRecord> keys = access().keys(exchange.context(), after, limit + 1);
     return new KeyPage(
         keys.stream().limit(limit).map(Key::of).toList(),
         keys.size() > limit ? keys.get(limit - 1).id().value() : null);
@@ -76,8 +71,8 @@ final class KeysResource {
   @RequiresPermission(Permission.KEYS)
   @Status(HttpStatus.CREATED)
   @Errors(Code.TENANT_NOT_FOUND)
-  HttpResponse<Key> createKey(Exchange exchange, @Body KeyRequest body) throws ApiErrorException {
-    Result<Issued> issued =
+  HttpResponse<Key> createKey(Exchange exchange, @Body KeyRequest body) {
+    Issued issued =
         access()
             .createKey(
                 services.forTenant(exchange, body.toTenant()),
@@ -86,46 +81,44 @@ final class KeysResource {
                 body.toNetworks(),
                 body.toIdsPerSecond(),
                 DurationText.duration(body.expiresIn()));
-    return HttpResponse.created(Key.withSecret(valueOrThrow(issued)));
+    return HttpResponse.created(Key.withSecret(issued));
   }
 
   /** Get an API key's metadata. */
   @Get("/{id}")
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
-  Key getKey(Exchange exchange, @PathVariable String id) throws ApiErrorException {
-    return Key.of(valueOrThrow(access().key(exchange.context(), id(id))));
+  Key getKey(Exchange exchange, @PathVariable String id) {
+    return Key.of(access().key(exchange.context(), id(id)));
   }
 
   /** Revoke an API key. */
   @Delete("/{id}")
   @RequiresPermission(Permission.KEYS)
   @Errors({Code.KEY_NOT_FOUND, Code.LAST_ROOT_KEY})
-  RevokedKey revokeKey(Exchange exchange, @PathVariable String id) throws ApiErrorException {
-    return RevokedKey.of(valueOrThrow(access().revokeKey(exchange.context(), id(id))));
+  RevokedKey revokeKey(Exchange exchange, @PathVariable String id) {
+    return RevokedKey.of(access().revokeKey(exchange.context(), id(id)));
   }
 
   /** Rotate an API key's secret. */
   @Post("/{id}/rotate")
   @RequiresPermission(Permission.KEYS)
   @Errors(Code.KEY_NOT_FOUND)
-  Key rotateKey(Exchange exchange, @PathVariable String id, @Body RotateRequest body)
-      throws ApiErrorException {
+  Key rotateKey(Exchange exchange, @PathVariable String id, @Body RotateRequest body) {
     Duration overlap = DurationText.duration(body.overlap()).orElse(Duration.ZERO);
-    return Key.withSecret(valueOrThrow(access().rotateKey(exchange.context(), id(id), overlap)));
+    return Key.withSecret(access().rotateKey(exchange.context(), id(id), overlap));
   }
 
-  private AccessControl access() throws ApiErrorException {
+  private AccessControlService access() {
     return services.open().access();
   }
 
-  private static KeyId id(String text) throws ApiErrorException {
+  private static KeyId id(String text) {
     if (!KeyId.isValid(text)) {
-      throw ApiError.invalid(
-              "id",
-              "is not the id of a key: %d characters of a-z and 0-9, the ones between tmk_ and _"
-                  .formatted(KeyId.LENGTH))
-          .asException();
+      throw HttpProblems.invalid(
+          "id",
+          "is not the id of a key: %d characters of a-z and 0-9, the ones between tmk_ and _"
+              .formatted(KeyId.LENGTH));
     }
     return new KeyId(text);
   }

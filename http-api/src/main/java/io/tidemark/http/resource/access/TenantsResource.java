@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.access;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -27,11 +25,10 @@ import io.tidemark.http.api.access.TenantList;
 import io.tidemark.http.api.access.TenantRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.AccessControl;
-import io.tidemark.node.service.AccessControl.Changed;
-import io.tidemark.node.service.AccessControl.TenantChange;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.AccessControlService.Changed;
+import io.tidemark.node.access.AccessControlService.TenantChange;
 import io.tidemark.node.service.request.Problem.Code;
 
 /** {@code /v1/tenants}: the owners of namespaces and keys, and their quotas. */
@@ -48,19 +45,17 @@ final class TenantsResource {
   /** List tenants. */
   @Get
   @RequiresPermission(Permission.ROOT)
-  TenantList listTenants(Exchange exchange) throws ApiErrorException {
+  TenantList listTenants() {
     return new TenantList(
-        valueOrThrow(access().tenants(exchange.context())).stream()
-            .map(stored -> Tenant.of(stored, null))
-            .toList());
+        access().tenants().stream().map(stored -> Tenant.of(stored, null)).toList());
   }
 
   /** Get a tenant. */
   @Get("/{tenant}")
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TENANT_NOT_FOUND)
-  Tenant getTenant(Exchange exchange, @PathVariable String tenant) throws ApiErrorException {
-    return Tenant.of(valueOrThrow(access().tenant(exchange.context(), name(tenant))), null);
+  Tenant getTenant(@PathVariable String tenant) {
+    return Tenant.of(access().tenant(name(tenant)), null);
   }
 
   /** Create a tenant or change its quotas. */
@@ -68,12 +63,11 @@ final class TenantsResource {
   @RequiresPermission(Permission.ROOT)
   @MayCreate
   @RequestBody(content = @Content(schema = @Schema(implementation = TenantRequest.class)))
-  HttpResponse<Tenant> putTenant(Exchange exchange, @PathVariable String tenant, @Body byte[] body)
-      throws ApiErrorException {
+  HttpResponse<Tenant> putTenant(
+      Exchange exchange, @PathVariable String tenant, @Body byte[] body) {
     TenantId name = name(tenant); // An invalid name is reported before an invalid body.
     TenantRequest request = Requests.bind(Requests.fields(body), TenantRequest.class);
-    TenantChange change =
-        valueOrThrow(access().putTenant(exchange.context(), name, request.toLimits()));
+    TenantChange change = access().putTenant(exchange.context(), name, request.toLimits());
     return HttpResponse.status(change.created() ? HttpStatus.CREATED : HttpStatus.OK)
         .body(Tenant.of(change.tenant(), change.inForce()));
   }
@@ -82,17 +76,16 @@ final class TenantsResource {
   @Delete("/{tenant}")
   @RequiresPermission(Permission.ROOT)
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
-  Deleted deleteTenant(Exchange exchange, @PathVariable String tenant) throws ApiErrorException {
-    Changed<TenantId> deleted =
-        valueOrThrow(access().deleteTenant(exchange.context(), name(tenant)));
+  Deleted deleteTenant(Exchange exchange, @PathVariable String tenant) {
+    Changed<TenantId> deleted = access().deleteTenant(exchange.context(), name(tenant));
     return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 
-  private AccessControl access() throws ApiErrorException {
+  private AccessControlService access() {
     return services.open().access();
   }
 
-  private static TenantId name(String text) throws ApiErrorException {
+  private static TenantId name(String text) {
     return Requests.tenant("tenant", text);
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.access;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -26,13 +24,11 @@ import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.RecordBinder;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.AccessControl.Changed;
-import io.tidemark.node.service.TokenIssuers;
-import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.access.AccessControlService.Changed;
+import io.tidemark.node.access.TokenIssuerService;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
 
 /** {@code /v1/token-issuers}: the external issuers whose tokens the cluster accepts. */
@@ -49,27 +45,24 @@ final class TokenIssuersResource {
   /** List trusted token issuers. */
   @Get
   @RequiresPermission(Permission.ROOT)
-  TokenIssuerList listTokenIssuers(Exchange exchange) throws ApiErrorException {
+  TokenIssuerList listTokenIssuers() {
     return new TokenIssuerList(
-        valueOrThrow(issuers().all(exchange.context())).stream()
-            .map(entry -> TokenIssuerResponse.of(entry, null))
-            .toList());
+        issuers().all().stream().map(entry -> TokenIssuerResponse.of(entry, null)).toList());
   }
 
   /** Get a token issuer. */
   @Get("/{issuer}")
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
-  TokenIssuerResponse getTokenIssuer(Exchange exchange, @PathVariable String issuer)
-      throws ApiErrorException {
+  TokenIssuerResponse getTokenIssuer(@PathVariable String issuer) {
     IssuerName name = name(issuer);
-    for (TokenIssuers.Entry entry : valueOrThrow(issuers().all(exchange.context()))) {
+    for (TokenIssuerService.Entry entry : issuers().all()) {
       if (entry.issuer().name().equals(name)) {
         return TokenIssuerResponse.of(entry, null);
       }
     }
     String detail = "issuer %s is not trusted".formatted(name);
-    throw ApiError.of(Problem.refused(Code.TOKEN_ISSUER_NOT_FOUND, detail)).asException();
+    throw ProblemException.refused(Code.TOKEN_ISSUER_NOT_FOUND, detail);
   }
 
   /** Trust an external token issuer. */
@@ -78,7 +71,7 @@ final class TokenIssuersResource {
   @Errors({Code.ISSUER_KEYS_MISSING, Code.RULE_INVALID, Code.TENANT_NOT_FOUND})
   @RequestBody(content = @Content(schema = @Schema(implementation = TokenIssuerRequest.class)))
   TokenIssuerResponse putTokenIssuer(
-      Exchange exchange, @PathVariable String issuer, @Body byte[] body) throws ApiErrorException {
+      Exchange exchange, @PathVariable String issuer, @Body byte[] body) {
     IssuerName name = name(issuer);
     JsonFields fields = Requests.fields(body);
     Optional<String> keys = fields.object("jwks").map(KeySetParser::parse);
@@ -87,14 +80,13 @@ final class TokenIssuersResource {
       fields.addError("jwks_uri", "or jwks is required, and not both");
     }
     Requests.check(fields);
-    Changed<TokenIssuers.Entry> changed =
-        valueOrThrow(
-            issuers()
-                .put(
-                    services.forTenant(exchange, request.toTenant()),
-                    name,
-                    request.toIssuer(),
-                    keys.orElse("")));
+    Changed<TokenIssuerService.Entry> changed =
+        issuers()
+            .put(
+                services.forTenant(exchange, request.toTenant()),
+                name,
+                request.toIssuer(),
+                keys.orElse(""));
     return TokenIssuerResponse.of(changed.value(), changed.inForce());
   }
 
@@ -102,18 +94,17 @@ final class TokenIssuersResource {
   @Delete("/{issuer}")
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
-  Deleted deleteTokenIssuer(Exchange exchange, @PathVariable String issuer)
-      throws ApiErrorException {
-    Changed<IssuerName> deleted = valueOrThrow(issuers().delete(exchange.context(), name(issuer)));
+  Deleted deleteTokenIssuer(Exchange exchange, @PathVariable String issuer) {
+    Changed<IssuerName> deleted = issuers().delete(exchange.context(), name(issuer));
     return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 
-  private TokenIssuers issuers() throws ApiErrorException {
+  private TokenIssuerService issuers() {
     return services.open().tokenIssuers();
   }
 
   /** Parses an issuer name, which has the same syntax as a tenant name. */
-  private static IssuerName name(String text) throws ApiErrorException {
+  private static IssuerName name(String text) {
     return new IssuerName(Requests.tenant("issuer", text).value());
   }
 }

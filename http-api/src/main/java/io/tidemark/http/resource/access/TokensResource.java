@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.access;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -19,10 +17,9 @@ import io.tidemark.http.api.access.Token;
 import io.tidemark.http.api.access.TokenRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RequestContexts;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Tokens;
+import io.tidemark.node.access.TokenService;
 import io.tidemark.node.service.request.Problem.Code;
 
 /**
@@ -48,17 +45,14 @@ final class TokensResource {
   @SecurityRequirement(name = "bearer")
   @Status(HttpStatus.CREATED)
   @Errors({Code.CREDENTIALS_REQUIRED, Code.CREDENTIALS_INVALID})
-  HttpResponse<Token> createToken(Exchange exchange, @Body TokenRequest body)
-      throws ApiErrorException {
-    Tokens.Token token =
-        valueOrThrow(
-            services.open().tokens().create(contexts.credential(exchange), body.lifetime()));
+  HttpResponse<Token> createToken(Exchange exchange, @Body TokenRequest body) {
+    TokenService.Token token =
+        services.open().tokens().create(contexts.credential(exchange), body.lifetime());
     String tenant = token.tenant().value();
     if (!exchange.parameter("tenant").orElse(tenant).equals(tenant)) {
-      throw ApiError.invalid(
-              "tenant",
-              "must be %s, the tenant of this key; use a key of the other tenant".formatted(tenant))
-          .asException();
+      throw HttpProblems.invalid(
+          "tenant",
+          "must be %s, the tenant of this key; use a key of the other tenant".formatted(tenant));
     }
     return HttpResponse.created(new Token(token.text(), token.end()));
   }
@@ -66,7 +60,7 @@ final class TokensResource {
   /** Get the public keys that verify tokens. */
   @Get("/.well-known/jwks.json")
   @PublicRoute
-  KeySet getPublicKeys() throws ApiErrorException {
+  KeySet getPublicKeys() {
     return KeySet.of(services.open().tokens().publicKeys());
   }
 }

@@ -13,12 +13,10 @@ import io.tidemark.http.api.cluster.Traffic;
 import io.tidemark.http.check.Diagnosis;
 import io.tidemark.http.check.HttpsCertificate;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.node.service.Encryption;
-import io.tidemark.node.service.NodeServices;
-import io.tidemark.node.service.ServingNode;
-import io.tidemark.node.service.StateReport;
+import io.tidemark.node.NodeServices;
+import io.tidemark.node.operate.StateReport;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -40,8 +38,8 @@ final class ClusterResource {
   /** Get the status of the cluster and its members. */
   @Get("/v1/cluster")
   @RequiresPermission(Permission.MONITOR)
-  Cluster getCluster(Exchange exchange) {
-    return Cluster.of(node.overview(exchange.context()));
+  Cluster getCluster() {
+    return Cluster.of(node.overview());
   }
 
   /** Get what is wrong with the cluster and what to do about it. Needs no quorum. */
@@ -50,15 +48,15 @@ final class ClusterResource {
   Findings getFindings(Exchange exchange) {
     RequestContext context = exchange.context();
     Diagnosis diagnosis =
-        new Diagnosis(Cluster.of(node.overview(context)), https.end().orElse(null), wall.instant());
-    Optional<StateReport> state = node.stateReport(context);
+        new Diagnosis(Cluster.of(node.overview()), https.end().orElse(null), wall.instant());
+    Optional<StateReport> state = node.stateReport();
     state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
-    if (state.filter(StateReport::encrypted).isPresent()
-        && diagnosis.hasQuorum()
-        && node.serving() instanceof Result.Success<ServingNode>(ServingNode open)
-        && open.encryption().status(context)
-            instanceof Result.Success<Encryption.Status>(var status)) {
-      diagnosis.checkEncryption(EncryptionStatus.of(status));
+    if (state.filter(StateReport::encrypted).isPresent() && diagnosis.hasQuorum()) {
+      try {
+        diagnosis.checkEncryption(EncryptionStatus.of(node.serving().encryption().status()));
+      } catch (ProblemException _) {
+        // The quorum was just lost, or the node is stopping. The other findings still hold.
+      }
     }
     return diagnosis.findings();
   }
@@ -66,7 +64,7 @@ final class ClusterResource {
   /** Get each node's counters of issued IDs and their latency. Needs no quorum. */
   @Get("/v1/cluster/traffic")
   @RequiresPermission(Permission.MONITOR)
-  Traffic getTraffic(Exchange exchange) {
-    return Traffic.of(wall.instant(), node.traffic(exchange.context()));
+  Traffic getTraffic() {
+    return Traffic.of(wall.instant(), node.traffic());
   }
 }

@@ -13,7 +13,6 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.Configuration;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiErrorException;
 import java.util.List;
 
 /** {@code GET /v1/cluster/debug/...}: troubleshooting information about this process. */
@@ -44,7 +43,7 @@ final class DebugResource {
   @ApiResponse(
       responseCode = "200",
       content = @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string")))
-  HttpResponse<?> getThreads(Exchange exchange) throws ApiErrorException {
+  HttpResponse<?> getThreads(Exchange exchange) {
     responses.negotiate(exchange, List.of(ResponseFactory.PLAIN));
     return responses.text(exchange, TEXT, diagnostics.threads());
   }
@@ -55,7 +54,7 @@ final class DebugResource {
   @ApiResponse(
       responseCode = "200",
       content = @Content(mediaType = ResponseFactory.PLAIN, schema = @Schema(type = "string")))
-  HttpResponse<?> getLog(Exchange exchange) throws ApiErrorException {
+  HttpResponse<?> getLog(Exchange exchange) {
     responses.negotiate(exchange, List.of(ResponseFactory.PLAIN));
     return responses.text(exchange, TEXT, diagnostics.log());
   }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.cluster;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -15,9 +13,7 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.DrainRequest;
 import io.tidemark.http.api.cluster.DrainState;
 import io.tidemark.http.edge.EmptyBody;
-import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.request.Problem.Code;
 
@@ -39,9 +35,8 @@ final class DrainResource {
   @Post("/drain")
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.MEMBER_NOT_FOUND, Code.LAST_SERVING_MEMBER})
-  DrainState drainMember(Exchange exchange, @PathVariable String name, @Body DrainRequest body)
-      throws ApiErrorException {
-    return change(exchange, Requests.member(name), true, Boolean.TRUE.equals(body.force()));
+  DrainState drainMember(@PathVariable String name, @Body DrainRequest body) {
+    return change(Requests.member(name), true, Boolean.TRUE.equals(body.force()));
   }
 
   /** Return a drained member to service. */
@@ -49,14 +44,11 @@ final class DrainResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors(Code.MEMBER_NOT_FOUND)
-  DrainState undrainMember(Exchange exchange, @PathVariable String name) throws ApiErrorException {
-    return change(exchange, Requests.member(name), false, false);
+  DrainState undrainMember(@PathVariable String name) {
+    return change(Requests.member(name), false, false);
   }
 
-  private DrainState change(Exchange exchange, NodeName member, boolean drained, boolean force)
-      throws ApiErrorException {
-    return DrainState.of(
-        valueOrThrow(
-            services.open().operations().drain(exchange.context(), member, drained, force)));
+  private DrainState change(NodeName member, boolean drained, boolean force) {
+    return DrainState.of(services.open().operations().drain(member, drained, force));
   }
 }

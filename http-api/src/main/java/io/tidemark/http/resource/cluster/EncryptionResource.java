@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.cluster;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -15,9 +13,8 @@ import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.KeyRotationRequest;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Encryption.KeyKind;
+import io.tidemark.node.encryption.EncryptionService.KeyKind;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.Locale;
 
@@ -35,9 +32,8 @@ final class EncryptionResource {
   /** Show the encryption keys, and how far each member's files use them. */
   @Get
   @RequiresPermission(Permission.MONITOR)
-  EncryptionStatus getEncryption(Exchange exchange) throws ApiErrorException {
-    return EncryptionStatus.of(
-        valueOrThrow(services.open().encryption().status(exchange.context())));
+  EncryptionStatus getEncryption() {
+    return EncryptionStatus.of(services.open().encryption().status());
   }
 
   /** Enable encryption at rest. The members then encrypt their files in the background. */
@@ -45,9 +41,8 @@ final class EncryptionResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors({Code.UNKNOWN_FEATURE, Code.MEMBER_NOT_READY, Code.MEMBER_UNFIT})
-  EncryptionStatus enableEncryption(Exchange exchange) throws ApiErrorException {
-    return EncryptionStatus.of(
-        valueOrThrow(services.open().encryption().enable(exchange.context())));
+  EncryptionStatus enableEncryption(Exchange exchange) {
+    return EncryptionStatus.of(services.open().encryption().enable(exchange.context()));
   }
 
   /** Rotate the master key or the data key. The members then replace files in the background. */
@@ -60,11 +55,9 @@ final class EncryptionResource {
     Code.ENCRYPTION_CONFLICT,
     Code.PRECONDITION_FAILED
   })
-  EncryptionStatus rotateEncryptionKey(Exchange exchange, @Body KeyRotationRequest request)
-      throws ApiErrorException {
+  EncryptionStatus rotateEncryptionKey(Exchange exchange, @Body KeyRotationRequest request) {
     KeyKind kind = KeyKind.valueOf(request.key().toUpperCase(Locale.ROOT));
     return EncryptionStatus.of(
-        valueOrThrow(
-            services.open().encryption().rotate(exchange.context(), kind, request.replaces())));
+        services.open().encryption().rotate(exchange.context(), kind, request.replaces()));
   }
 }

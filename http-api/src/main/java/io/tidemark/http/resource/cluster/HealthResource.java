@@ -12,8 +12,8 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.api.cluster.Health;
-import io.tidemark.node.service.ClusterObservation;
-import io.tidemark.node.service.NodeServices;
+import io.tidemark.node.NodeServices;
+import io.tidemark.node.operate.ClusterObservation;
 import java.util.function.Predicate;
 
 /**

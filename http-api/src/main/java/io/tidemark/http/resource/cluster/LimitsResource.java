@@ -1,7 +1,6 @@
 package io.tidemark.http.resource.cluster;
 
 import static io.tidemark.core.limit.LimitCommand.SetLimits.UNCHANGED;
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
 import static java.util.Objects.requireNonNullElse;
 
 import io.micronaut.http.MediaType;
@@ -17,7 +16,6 @@ import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.LimitsRequest;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.request.Problem.Code;
 
@@ -35,20 +33,20 @@ final class LimitsResource {
   /** Get the limits of documents, transactions and idempotency records, and their use. */
   @Get
   @RequiresPermission(Permission.MONITOR)
-  LimitsReport getLimits(Exchange exchange) throws ApiErrorException {
-    return LimitsReport.of(valueOrThrow(services.open().limits().get(exchange.context())));
+  LimitsReport getLimits() {
+    return LimitsReport.of(services.open().limits().get());
   }
 
   /** Change the limits of documents, transactions or idempotency records. */
   @Patch
   @RequiresPermission(Permission.OPERATE)
   @Errors(Code.UNKNOWN_FEATURE)
-  LimitsReport setLimits(Exchange exchange, @Body LimitsRequest body) throws ApiErrorException {
+  LimitsReport setLimits(Exchange exchange, @Body LimitsRequest body) {
     LimitCommand.SetLimits change =
         new LimitCommand.SetLimits(
             requireNonNullElse(body.documents(), UNCHANGED),
             requireNonNullElse(body.transactions(), UNCHANGED),
             requireNonNullElse(body.idempotencyRecords(), UNCHANGED));
-    return LimitsReport.of(valueOrThrow(services.open().limits().set(exchange.context(), change)));
+    return LimitsReport.of(services.open().limits().set(exchange.context(), change));
   }
 }

@@ -18,8 +18,7 @@ import io.tidemark.http.edge.RecentRequests.Request;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.DurationText;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.nio.charset.StandardCharsets;
@@ -92,8 +91,7 @@ final class LogsResource {
       @QueryValue @Nullable String path,
       @QueryValue @Nullable String status,
       @QueryValue @Nullable String since,
-      @QueryValue(defaultValue = "1000") @Min(1) @Max(9_999) int limit)
-      throws ApiErrorException {
+      @QueryValue(defaultValue = "1000") @Min(1) @Max(9_999) int limit) {
     boolean page = responses.negotiate(exchange, List.of(LINES, PAGE)).equals(PAGE);
     Predicate<Request> filter =
         filter(orEmpty(requestId), orEmpty(path), orEmpty(status), orEmpty(since));
@@ -108,10 +106,9 @@ final class LogsResource {
     return text == null ? "" : text;
   }
 
-  private static Predicate<Request> filter(String id, String path, String status, String start)
-      throws ApiErrorException {
+  private static Predicate<Request> filter(String id, String path, String status, String start) {
     if (!status.matches("([1-5][0-9]{2}|[1-5]xx)?")) {
-      throw ApiError.invalid("status", "must be a status such as 503, or 5xx").asException();
+      throw HttpProblems.invalid("status", "must be a status such as 503, or 5xx");
     }
     Instant since = since(start);
     return request ->
@@ -122,7 +119,7 @@ final class LogsResource {
   }
 
   /** Parses a timestamp, or a duration before now. */
-  private static Instant since(String text) throws ApiErrorException {
+  private static Instant since(String text) {
     OptionalLong ago = DurationText.parse(text);
     if (text.isEmpty() || ago.isPresent()) {
       return text.isEmpty() ? Instant.EPOCH : Instant.now().minusMillis(ago.getAsLong());
@@ -130,8 +127,7 @@ final class LogsResource {
     try {
       return Instant.parse(text);
     } catch (DateTimeException e) {
-      throw ApiError.invalid("since", "must be a time such as 2026-12-22T10:00:00Z, or 15m")
-          .asException();
+      throw HttpProblems.invalid("since", "must be a time such as 2026-12-22T10:00:00Z, or 15m");
     }
   }
 

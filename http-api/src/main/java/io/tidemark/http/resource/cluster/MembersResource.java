@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.cluster;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -24,15 +22,13 @@ import io.tidemark.http.api.cluster.AddRequest;
 import io.tidemark.http.api.cluster.MemberChangeResponse;
 import io.tidemark.http.api.cluster.ReplaceRequest;
 import io.tidemark.http.edge.EmptyBody;
-import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.operate.MembershipService.Changed;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberChange.Action;
-import io.tidemark.node.service.ClusterMembership.Changed;
 import io.tidemark.node.service.request.Problem.Code;
 import org.jspecify.annotations.Nullable;
 
@@ -68,16 +64,13 @@ final class MembersResource {
   @Post
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> addMember(
-      Exchange exchange,
       @Body AddRequest body,
       @QueryValue(EXPECTED)
           @Parameter(description = IF_INDEX, schema = @Schema(implementation = Long.class))
-          @Nullable String index)
-      throws ApiErrorException {
+          @Nullable String index) {
     Action action = "listener".equals(body.role()) ? Action.ADD_LISTENER : Action.ADD;
     HostPort address = HostPort.parse(body.raftAddress());
     return apply(
-        exchange,
         new MemberChange(action, new NodeName(body.name()), address, null, expected(index)));
   }
 
@@ -86,14 +79,11 @@ final class MembersResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   HttpResponse<MemberChangeResponse> promoteMember(
-      Exchange exchange,
       @PathVariable String name,
       @QueryValue(EXPECTED)
           @Parameter(description = IF_INDEX, schema = @Schema(implementation = Long.class))
-          @Nullable String index)
-      throws ApiErrorException {
+          @Nullable String index) {
     return apply(
-        exchange,
         new MemberChange(Action.PROMOTE, Requests.member(name), null, null, expected(index)));
   }
 
@@ -101,17 +91,14 @@ final class MembersResource {
   @Post("/{name}/replace")
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> replaceMember(
-      Exchange exchange,
       @PathVariable String name,
       @Body ReplaceRequest body,
       @QueryValue(EXPECTED)
           @Parameter(description = IF_INDEX, schema = @Schema(implementation = Long.class))
-          @Nullable String index)
-      throws ApiErrorException {
+          @Nullable String index) {
     HostPort address = body.raftAddress() == null ? null : HostPort.parse(body.raftAddress());
     NodeName by = new NodeName(body.by());
     return apply(
-        exchange,
         new MemberChange(Action.REPLACE, Requests.member(name), address, by, expected(index)));
   }
 
@@ -119,26 +106,22 @@ final class MembersResource {
   @Delete("/{name}")
   @RequiresPermission(Permission.OPERATE)
   HttpResponse<MemberChangeResponse> removeMember(
-      Exchange exchange,
       @PathVariable String name,
       @QueryValue(EXPECTED)
           @Parameter(description = IF_INDEX, schema = @Schema(implementation = Long.class))
-          @Nullable String index)
-      throws ApiErrorException {
+          @Nullable String index) {
     return apply(
-        exchange,
         new MemberChange(Action.REMOVE, Requests.member(name), null, null, expected(index)));
   }
 
-  private HttpResponse<MemberChangeResponse> apply(Exchange exchange, MemberChange change)
-      throws ApiErrorException {
-    Changed changed = valueOrThrow(services.open().membership().change(exchange.context(), change));
+  private HttpResponse<MemberChangeResponse> apply(MemberChange change) {
+    Changed changed = services.open().membership().change(change);
     return HttpResponse.status(changed.done() ? HttpStatus.OK : HttpStatus.ACCEPTED)
         .body(MemberChangeResponse.of(change.node(), changed));
   }
 
   /** Parses the configuration index that the change is conditional on. */
-  private static long expected(@Nullable String text) throws ApiErrorException {
+  private static long expected(@Nullable String text) {
     if (text == null) {
       return MemberChange.ANY_INDEX;
     }
@@ -150,7 +133,7 @@ final class MembersResource {
     } catch (NumberFormatException e) {
       // Reported below.
     }
-    throw ApiError.invalid(EXPECTED, "is not a log index; GET /v1/cluster returns the current one")
-        .asException();
+    throw HttpProblems.invalid(
+        EXPECTED, "is not a log index; GET /v1/cluster returns the current one");
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.cluster;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -16,7 +14,6 @@ import io.tidemark.http.api.cluster.Transfer;
 import io.tidemark.http.api.cluster.TransferRequest;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.Optional;
@@ -36,17 +33,16 @@ final class OperationsResource {
   @Post("/commit")
   @RequiresPermission(Permission.MONITOR)
   @EmptyBody
-  CommittedEntry commitEntry(Exchange exchange) throws ApiErrorException {
-    return CommittedEntry.of(valueOrThrow(services.open().operations().commit(exchange.context())));
+  CommittedEntry commitEntry(Exchange exchange) {
+    return CommittedEntry.of(services.open().operations().commit(exchange.context()));
   }
 
   /** Transfer leadership to another voter. */
   @Post("/transfer-leader")
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.MEMBER_NOT_FOUND, Code.MEMBER_UNFIT})
-  Transfer transferLeader(Exchange exchange, @Body TransferRequest body) throws ApiErrorException {
+  Transfer transferLeader(@Body TransferRequest body) {
     Optional<NodeName> to = Optional.ofNullable(body.to()).map(NodeName::new);
-    return Transfer.of(
-        valueOrThrow(services.open().operations().transferLeadership(exchange.context(), to)));
+    return Transfer.of(services.open().operations().transferLeadership(to));
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.cluster;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -22,9 +20,8 @@ import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Backups.Backup;
+import io.tidemark.node.backup.BackupService.Backup;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
@@ -60,10 +57,9 @@ final class SnapshotResource {
               schema = @Schema(type = "string", format = "binary")))
   @Errors(Code.BACKUP_FAILED)
   HttpResponse<?> downloadSnapshot(
-      Exchange exchange, @QueryValue(defaultValue = "false") boolean plaintext)
-      throws ApiErrorException {
+      Exchange exchange, @QueryValue(defaultValue = "false") boolean plaintext) {
     responses.negotiate(exchange, List.of(MediaType.APPLICATION_OCTET_STREAM));
-    Backup backup = valueOrThrow(services.open().backups().backup(exchange.context(), plaintext));
+    Backup backup = services.open().backups().backup(exchange.context(), plaintext);
     return responses.file(exchange, backup.name(), backup.sizeBytes(), backup.content());
   }
 
@@ -72,9 +68,8 @@ final class SnapshotResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors({Code.MEMBER_NOT_FOUND, Code.SNAPSHOT_RUNNING, Code.SNAPSHOT_FAILED})
-  Snapshot takeSnapshot(Exchange exchange, @PathVariable String name) throws ApiErrorException {
+  Snapshot takeSnapshot(@PathVariable String name) {
     NodeName member = Requests.member(name);
-    return Snapshot.of(
-        valueOrThrow(services.open().operations().takeSnapshot(exchange.context(), member)));
+    return Snapshot.of(services.open().operations().takeSnapshot(member));
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.cluster;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
@@ -14,7 +12,6 @@ import io.tidemark.http.api.cluster.FinishedUpgrade;
 import io.tidemark.http.api.cluster.Upgrade;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.service.request.Problem.Code;
 
@@ -32,9 +29,8 @@ final class UpgradeResource {
   /** Show the feature level and each member's version. */
   @Get
   @RequiresPermission(Permission.MONITOR)
-  Upgrade getUpgrade(Exchange exchange) throws ApiErrorException {
-    return Upgrade.of(
-        valueOrThrow(services.open().operations().upgrades().progress(exchange.context())));
+  Upgrade getUpgrade() {
+    return Upgrade.of(services.open().upgrades().progress());
   }
 
   /** Finish an upgrade. This raises the feature level, after which a rollback is impossible. */
@@ -42,8 +38,7 @@ final class UpgradeResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors(Code.MEMBER_UNFIT)
-  FinishedUpgrade finishUpgrade(Exchange exchange) throws ApiErrorException {
-    return FinishedUpgrade.of(
-        valueOrThrow(services.open().operations().upgrades().finish(exchange.context())));
+  FinishedUpgrade finishUpgrade(Exchange exchange) {
+    return FinishedUpgrade.of(services.open().upgrades().finish(exchange.context()));
   }
 }

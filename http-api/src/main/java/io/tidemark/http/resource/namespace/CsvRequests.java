@@ -2,8 +2,7 @@ package io.tidemark.http.resource.namespace;
 
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -21,33 +20,30 @@ final class CsvRequests {
    * @param items what the file lists, for messages
    */
   static CsvFormat format(
-      Exchange exchange, String items, @Nullable String excel, @Nullable String separator)
-      throws ApiErrorException {
+      Exchange exchange, String items, @Nullable String excel, @Nullable String separator) {
     reject(
         exchange,
         List.of("limit", "page_token"),
         "is not supported for CSV, which lists all %s; remove it".formatted(items));
     if (excel != null && !excel.equals("true") && !excel.equals("false")) {
-      throw ApiError.invalid("excel", "must be true or false").asException();
+      throw HttpProblems.invalid("excel", "must be true or false");
     }
     return new CsvFormat(
         CsvFormat.separatorOf(separator == null ? "comma" : separator)
             .orElseThrow(
-                () ->
-                    ApiError.invalid("separator", "must be " + CsvFormat.SEPARATORS).asException()),
+                () -> HttpProblems.invalid("separator", "must be " + CsvFormat.SEPARATORS)),
         "true".equals(excel));
   }
 
   /** Rejects the CSV options in a request for JSON. */
-  static void rejectFormat(Exchange exchange) throws ApiErrorException {
+  static void rejectFormat(Exchange exchange) {
     reject(exchange, List.of("excel", "separator"), "applies only to CSV; send Accept: " + CSV);
   }
 
-  private static void reject(Exchange exchange, List<String> parameters, String message)
-      throws ApiErrorException {
+  private static void reject(Exchange exchange, List<String> parameters, String message) {
     for (String parameter : parameters) {
       if (exchange.parameter(parameter).isPresent()) {
-        throw ApiError.invalid(parameter, message).asException();
+        throw HttpProblems.invalid(parameter, message);
       }
     }
   }

@@ -3,9 +3,8 @@ package io.tidemark.http.resource.namespace;
 import io.tidemark.http.api.id.DocumentPage;
 import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.csv.CsvTable;
-import io.tidemark.node.service.Documents.Page;
-import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.document.DocumentService.Page;
+import io.tidemark.node.service.request.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +31,7 @@ final class DocumentExport extends InputStream {
 
   private final LongSupplier nanos;
   private final CsvTable<ListedDocument> table;
-  private final Function<Optional<String>, Result<Page>> pages;
+  private final Function<Optional<String>, Page> pages;
   private ByteArrayInputStream buffered;
   private Optional<String> nextPageToken;
   private long lastReadNanos;
@@ -43,7 +42,7 @@ final class DocumentExport extends InputStream {
   DocumentExport(
       CsvTable<ListedDocument> table,
       Page first,
-      Function<Optional<String>, Result<Page>> pages,
+      Function<Optional<String>, Page> pages,
       LongSupplier nanos) {
     this.nanos = nanos;
     this.lastReadNanos = nanos.getAsLong() - PAUSE.toNanos();
@@ -76,13 +75,13 @@ final class DocumentExport extends InputStream {
       if (buffered.available() > 0 && nanos.getAsLong() - lastReadNanos >= PAUSE.toNanos()) {
         return 1;
       }
-      switch (pages.apply(nextPageToken)) {
-        case Result.Failure<Page>(Problem problem) ->
-            throw new IOException("the export failed: " + problem.detail());
-        case Result.Success<Page>(Page page) -> {
-          buffered = bytes(buffered.readAllBytes(), rows(page));
-          nextPageToken = page.nextPageToken();
-        }
+      try {
+        Page page = pages.apply(nextPageToken);
+        buffered = bytes(buffered.readAllBytes(), rows(page));
+        nextPageToken = page.nextPageToken();
+      } catch (ProblemException e) {
+        // The response has begun, so it can only be aborted.
+        throw new IOException("the export failed: " + e.problem().detail(), e);
       }
     }
     return Integer.MAX_VALUE;

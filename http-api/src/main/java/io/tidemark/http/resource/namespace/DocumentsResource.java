@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -22,12 +20,10 @@ import io.tidemark.http.csv.CsvTable;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Documents;
+import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.Result;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.LocalDate;
@@ -95,31 +91,31 @@ final class DocumentsResource {
       @QueryValue @Nullable String to,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(Documents.PAGE_MAX) int limit,
-      @QueryValue("page_token") @Nullable String pageToken)
-      throws ApiErrorException {
+      @QueryValue(defaultValue = "100") @Min(1) @Max(DocumentService.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken) {
     String mediaType =
         responses.negotiate(exchange, List.of(ResponseFactory.JSON, CsvRequests.CSV));
     NamespaceName namespace = Requests.namespace(name);
-    Documents.Filter filter =
-        new Documents.Filter(
+    DocumentService.Filter filter =
+        new DocumentService.Filter(
             given(period), given(series), state(state), day("from", from), day("to", to));
     if (filter.from() != null && filter.to() != null && filter.to().isBefore(filter.from())) {
-      throw ApiError.invalid("to", "must not be earlier than from").asException();
+      throw HttpProblems.invalid("to", "must not be earlier than from");
     }
-    Documents documents = services.open().documents();
+    DocumentService documents = services.open().documents();
     if (mediaType.equals(ResponseFactory.JSON)) {
       CsvRequests.rejectFormat(exchange);
       Optional<String> token = Optional.ofNullable(given(pageToken));
-      Documents.Page page =
-          valueOrThrow(documents.list(exchange.context(), namespace, filter, limit, token));
+      DocumentService.Page page =
+          documents.list(exchange.context(), namespace, filter, limit, token);
       return responses.json(exchange, HttpResponse.ok(DocumentPage.of(page)));
     }
     CsvFormat format = CsvRequests.format(exchange, "documents", excel, separator);
-    Function<Optional<String>, Result<Documents.Page>> pages =
-        token -> documents.list(exchange.context(), namespace, filter, Documents.PAGE_MAX, token);
+    Function<Optional<String>, DocumentService.Page> pages =
+        token ->
+            documents.list(exchange.context(), namespace, filter, DocumentService.PAGE_MAX, token);
     // The first page is read now, while an error can still be returned as one.
-    Documents.Page first = valueOrThrow(pages.apply(Optional.empty()));
+    DocumentService.Page first = pages.apply(Optional.empty());
     return responses.stream(
         exchange,
         CsvRequests.CONTENT_TYPE,
@@ -131,22 +127,21 @@ final class DocumentsResource {
     return text == null || text.isEmpty() ? null : text;
   }
 
-  private static Documents.@Nullable State state(@Nullable String text) throws ApiErrorException {
+  private static DocumentService.@Nullable State state(@Nullable String text) {
     return switch (text) {
       case null -> null;
       case "" -> null;
-      case "issued" -> Documents.State.ISSUED;
-      case "cancelled" -> Documents.State.CANCELLED;
-      default -> throw ApiError.invalid("state", "must be issued or cancelled").asException();
+      case "issued" -> DocumentService.State.ISSUED;
+      case "cancelled" -> DocumentService.State.CANCELLED;
+      default -> throw HttpProblems.invalid("state", "must be issued or cancelled");
     };
   }
 
-  private static @Nullable LocalDate day(String parameter, @Nullable String text)
-      throws ApiErrorException {
+  private static @Nullable LocalDate day(String parameter, @Nullable String text) {
     try {
       return text == null || text.isEmpty() ? null : LocalDate.parse(text);
     } catch (DateTimeParseException e) {
-      throw ApiError.invalid(parameter, "must be a date such as 2026-12-31").asException();
+      throw HttpProblems.invalid(parameter, "must be a date such as 2026-12-31");
     }
   }
 }

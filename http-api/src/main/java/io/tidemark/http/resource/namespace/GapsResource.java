@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Controller;
@@ -23,13 +21,12 @@ import io.tidemark.http.csv.CsvTable;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.HttpProblem;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Gaps;
-import io.tidemark.node.service.Gaps.Report;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.transaction.GapService;
+import io.tidemark.node.transaction.GapService.Report;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
@@ -83,8 +80,7 @@ final class GapsResource {
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(1_000) int limit,
-      @QueryValue("page_token") @Nullable String pageToken)
-      throws ApiErrorException {
+      @QueryValue("page_token") @Nullable String pageToken) {
     String mediaType =
         responses.negotiate(exchange, List.of(ResponseFactory.JSON, CsvRequests.CSV));
     NamespaceName namespace = Requests.namespace(name);
@@ -111,21 +107,19 @@ final class GapsResource {
       NamespaceName name,
       Optional<String> period,
       Optional<String> series,
-      CsvFormat format)
-      throws ApiErrorException {
+      CsvFormat format) {
     CsvTable<Gap> table = CsvTable.gaps(format);
     StringBuilder csv = new StringBuilder(table.header());
     Optional<String> next = Optional.empty();
     int pages = 0;
     do {
       if (++pages > CSV_PAGES_MAX) {
-        throw ApiError.of(
-                HttpProblem.NOT_ACCEPTABLE,
-                "there are more than %d gaps, too many for one file; request JSON pages instead"
-                    .formatted(CSV_PAGES_MAX * Gaps.PAGE_MAX))
-            .asException();
+        throw ProblemException.refused(
+            Problem.Code.NOT_ACCEPTABLE,
+            "there are more than %d gaps, too many for one file; request JSON pages instead"
+                .formatted(CSV_PAGES_MAX * GapService.PAGE_MAX));
       }
-      Report report = report(exchange, name, period, series, Gaps.PAGE_MAX, next);
+      Report report = report(exchange, name, period, series, GapService.PAGE_MAX, next);
       csv.append(table.rows(report.gaps().stream().map(Gap::of).toList()));
       next = report.nextPageToken();
     } while (next.isPresent());
@@ -138,9 +132,10 @@ final class GapsResource {
       Optional<String> period,
       Optional<String> series,
       int limit,
-      Optional<String> pageToken)
-      throws ApiErrorException {
-    return valueOrThrow(
-        services.open().gaps().report(exchange.context(), name, period, series, limit, pageToken));
+      Optional<String> pageToken) {
+    return services
+        .open()
+        .gaps()
+        .report(exchange.context(), name, period, series, limit, pageToken);
   }
 }

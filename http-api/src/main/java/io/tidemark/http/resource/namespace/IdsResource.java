@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -19,11 +17,9 @@ import io.tidemark.http.api.id.DecodeRequest;
 import io.tidemark.http.api.id.DecodedId;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +48,7 @@ final class IdsResource {
   @RequiresPermission(Permission.READ)
   @Parameter(name = "id", in = ParameterIn.PATH, description = "the ID, which may have slashes")
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})
-  DecodedId getId(Exchange exchange, @QueryValue @Nullable String namespace)
-      throws ApiErrorException {
+  DecodedId getId(Exchange exchange, @QueryValue @Nullable String namespace) {
     // Read the raw path, because Micronaut decodes a plus as a space, as in form data.
     return decode(exchange, exchange.getUri().getPath().substring(PATH.length() + 1), namespace);
   }
@@ -62,22 +57,20 @@ final class IdsResource {
   @Post("/decode")
   @RequiresPermission(Permission.READ)
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.ID_INVALID})
-  DecodedId decodeId(Exchange exchange, @Body DecodeRequest body) throws ApiErrorException {
+  DecodedId decodeId(Exchange exchange, @Body DecodeRequest body) {
     return decode(exchange, body.id(), body.namespace());
   }
 
-  private DecodedId decode(Exchange exchange, String id, @Nullable String name)
-      throws ApiErrorException {
+  private DecodedId decode(Exchange exchange, String id, @Nullable String name) {
     Optional<NamespaceName> namespace = Requests.namespace("namespace", name);
     if (id.length() > ID_LENGTH_MAX) {
       String detail =
           "the ID has more than %d characters, so it is not valid".formatted(ID_LENGTH_MAX);
-      throw ApiError.of(Problem.refused(Code.ID_INVALID, detail)).asException();
+      throw ProblemException.refused(Code.ID_INVALID, detail);
     }
     if (namespace.isPresent()) {
       services.require(exchange, Permission.READ, namespace.get());
     }
-    return DecodedId.of(
-        id, valueOrThrow(services.open().decoding().decode(exchange.context(), id, namespace)));
+    return DecodedId.of(id, services.open().decoding().decode(exchange.context(), id, namespace));
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -15,9 +13,8 @@ import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Imports;
+import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.List;
 
@@ -46,14 +43,13 @@ final class ImportResource {
     Code.DISK_FULL
   })
   ImportResult importDocuments(
-      Exchange exchange, @PathVariable String name, @Body ImportRequest body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String name, @Body ImportRequest body) {
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
-    List<Imports.Row> rows = body.documents().stream().map(ImportRequest.ImportRow::toRow).toList();
-    Imports imports = services.open().imports();
+    List<ImportService.Row> rows =
+        body.documents().stream().map(ImportRequest.ImportRow::toRow).toList();
+    ImportService imports = services.open().imports();
     return ImportResult.of(
-        valueOrThrow(
-            imports.importDocuments(exchange.context(), Requests.namespace(name), rows, dryRun)),
+        imports.importDocuments(exchange.context(), Requests.namespace(name), rows, dryRun),
         dryRun);
   }
 }

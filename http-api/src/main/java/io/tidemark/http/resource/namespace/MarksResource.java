@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
 import io.micronaut.http.MutableHttpResponse;
@@ -31,12 +29,11 @@ import io.tidemark.http.api.namespace.Resumed;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.mark.MarkService.Raised;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.Marks;
-import io.tidemark.node.service.Marks.Raised;
-import io.tidemark.node.service.Namespaces.Consistency;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -63,14 +60,12 @@ final class MarksResource {
   CounterStatus getCounter(
       Exchange exchange,
       @PathVariable String name,
-      @QueryValue(defaultValue = "linearizable") Consistency consistency)
-      throws ApiErrorException {
+      @QueryValue(defaultValue = "linearizable") Consistency consistency) {
     return CounterStatus.of(
-        valueOrThrow(
-            services
-                .open()
-                .namespaces()
-                .get(exchange.context(), Requests.namespace(name), consistency)));
+        services
+            .open()
+            .namespaces()
+            .get(exchange.context(), Requests.namespace(name), consistency));
   }
 
   /** Raise a sequence's high-water mark. */
@@ -91,19 +86,17 @@ final class MarksResource {
     Code.IDEMPOTENCY_KEY_REUSED
   })
   HttpResponse<RaisedMark> raiseMark(
-      Exchange exchange, @PathVariable String name, @Body RaiseRequest body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String name, @Body RaiseRequest body) {
     NamespaceName namespace = Requests.namespace(name);
-    Marks.Raise raise =
-        new Marks.Raise(
+    MarkService.Raise raise =
+        new MarkService.Raise(
             Optional.ofNullable(body.period()),
             orEmpty(body.series()),
             body.to(),
             orEmpty(body.reason()));
     Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
     Raised raised =
-        valueOrThrow(
-            marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key()));
+        marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key());
     MutableHttpResponse<RaisedMark> response =
         HttpResponse.ok(
             new RaisedMark(name, body.period(), body.series(), raised.from(), raised.to()));
@@ -124,15 +117,11 @@ final class MarksResource {
     Code.UNKNOWN_FEATURE
   })
   ContinuedLine continueAfter(
-      Exchange exchange, @PathVariable String name, @Body ContinueRequest body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String name, @Body ContinueRequest body) {
     NamespaceName namespace = Requests.namespace(name);
     return ContinuedLine.of(
         name,
-        valueOrThrow(
-            marks()
-                .continueAfter(
-                    exchange.context(), namespace, body.after(), orEmpty(body.reason()))));
+        marks().continueAfter(exchange.context(), namespace, body.after(), orEmpty(body.reason())));
   }
 
   /**
@@ -147,13 +136,11 @@ final class MarksResource {
   HoldPage getHold(
       Exchange exchange,
       @PathVariable String name,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(Marks.PAGE_MAX) int limit,
-      @QueryValue("page_token") @Nullable String pageToken)
-      throws ApiErrorException {
+      @QueryValue(defaultValue = "100") @Min(1) @Max(MarkService.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken) {
     NamespaceName namespace = Requests.namespace(name);
-    Marks.Hold hold =
-        valueOrThrow(
-            marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken)));
+    MarkService.Hold hold =
+        marks().hold(exchange.context(), namespace, limit, Optional.ofNullable(pageToken));
     return new HoldPage(
         name, hold.held(), LineEnd.of(hold.lines()), hold.nextPageToken().orElse(null));
   }
@@ -169,18 +156,15 @@ final class MarksResource {
     Code.RULE_INVALID,
     Code.UNKNOWN_FEATURE
   })
-  Resumed resumeNamespace(Exchange exchange, @PathVariable String name, @Body ResumeRequest body)
-      throws ApiErrorException {
+  Resumed resumeNamespace(Exchange exchange, @PathVariable String name, @Body ResumeRequest body) {
     NamespaceName namespace = Requests.namespace(name);
     List<String> after = Objects.requireNonNullElse(body.after(), List.of());
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
     return new Resumed(
-        name,
-        dryRun,
-        LineEnd.of(valueOrThrow(marks().resume(exchange.context(), namespace, after, dryRun))));
+        name, dryRun, LineEnd.of(marks().resume(exchange.context(), namespace, after, dryRun)));
   }
 
-  private Marks marks() throws ApiErrorException {
+  private MarkService marks() {
     return services.open().marks();
   }
 

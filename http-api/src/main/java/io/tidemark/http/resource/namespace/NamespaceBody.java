@@ -12,10 +12,8 @@ import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
 import io.tidemark.http.json.MergePatch;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.http.problem.HttpProblem;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -32,8 +30,7 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
    * default kind, so that it never changes an existing namespace's kind.
    */
   static NamespaceBody withoutKind(
-      NamespaceName name, Optional<NamespaceRecord> stored, JsonFields fields)
-      throws ApiErrorException {
+      NamespaceName name, Optional<NamespaceRecord> stored, JsonFields fields) {
     Kind kind = stored.map(namespace -> namespace.rule().kind()).orElse(Kind.UUID7);
     if (kind != Kind.UUID7) {
       throw RuleParser.invalid(
@@ -46,11 +43,11 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
   }
 
   /** Applies a JSON merge patch to the stored rule. */
-  static NamespaceBody patched(NamespaceName name, Optional<NamespaceRecord> current, byte[] patch)
-      throws ApiErrorException {
+  static NamespaceBody patched(
+      NamespaceName name, Optional<NamespaceRecord> current, byte[] patch) {
     if (current.isEmpty()) {
       String detail = "namespace %s does not exist; PUT creates it".formatted(name);
-      throw ApiError.of(Problem.refused(Problem.Code.NAMESPACE_NOT_FOUND, detail)).asException();
+      throw ProblemException.refused(Problem.Code.NAMESPACE_NOT_FOUND, detail);
     }
     NamespaceRecord stored = current.get();
     String kind = ApiNames.of(stored.rule().kind());
@@ -67,13 +64,12 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     return RuleParser.parse(name, merged);
   }
 
-  private static JsonFields merged(NamespaceRecord stored, JsonFields requested, byte[] patch)
-      throws ApiErrorException {
+  private static JsonFields merged(NamespaceRecord stored, JsonFields requested, byte[] patch) {
     byte[] before = ApiJson.write(Namespace.of(stored));
     try {
       return MergePatch.merged(before, droppedFields(stored.rule(), requested), patch);
     } catch (MalformedJsonException e) {
-      throw ApiError.of(HttpProblem.REQUEST_MALFORMED, e.reason()).asException();
+      throw ProblemException.refused(Problem.Code.REQUEST_MALFORMED, e.reason());
     }
   }
 

@@ -6,14 +6,11 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Preconditions;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Namespaces.Change;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.NamespaceService.Change;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
 
 /** Applies conditional and read-modify-write changes to namespaces. */
@@ -22,9 +19,9 @@ final class NamespaceChanges {
   /** The maximum number of attempts of a read-modify-write change. */
   private static final int ATTEMPTS_MAX = 5;
 
-  private final Namespaces node;
+  private final NamespaceService node;
 
-  NamespaceChanges(Namespaces node) {
+  NamespaceChanges(NamespaceService node) {
     this.node = node;
   }
 
@@ -36,12 +33,11 @@ final class NamespaceChanges {
      *
      * @param stored the namespace, if it exists
      */
-    NamespaceBody of(Optional<NamespaceRecord> stored) throws ApiErrorException;
+    NamespaceBody of(Optional<NamespaceRecord> stored);
   }
 
   /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
-  Result<Change> revise(Exchange exchange, NamespaceName name, Revision revision)
-      throws ApiErrorException {
+  Change revise(Exchange exchange, NamespaceName name, Revision revision) {
     Preconditions conditions = conditions(exchange);
     for (int attempt = 1; ; attempt++) {
       Optional<NamespaceRecord> stored = stored(exchange, name);
@@ -51,10 +47,12 @@ final class NamespaceChanges {
           stored.isPresent()
               ? new Precondition.AtGeneration(stored.get().generation())
               : new Precondition.Absent();
-      Result<Change> result =
-          node.put(exchange.context(), name, body.rule(), unchanged, body.neverIssued());
-      if (!isConflict(result) || attempt == ATTEMPTS_MAX) {
-        return result;
+      try {
+        return node.put(exchange.context(), name, body.rule(), unchanged, body.neverIssued());
+      } catch (ProblemException e) {
+        if (!e.isRefusal(Problem.Code.PRECONDITION_FAILED) || attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
       }
     }
   }
@@ -64,7 +62,7 @@ final class NamespaceChanges {
    * the current one, so that the change remains a compare-and-set and fails if the namespace
    * changes after this read.
    */
-  Precondition precondition(Exchange exchange, NamespaceName name) throws ApiErrorException {
+  Precondition precondition(Exchange exchange, NamespaceName name) {
     Preconditions conditions = conditions(exchange);
     return switch (conditions) {
       case Preconditions.One(Precondition precondition) -> precondition;
@@ -76,15 +74,14 @@ final class NamespaceChanges {
     };
   }
 
-  private static Preconditions conditions(Exchange exchange) throws ApiErrorException {
+  private static Preconditions conditions(Exchange exchange) {
     HttpHeaders headers = exchange.request().getHeaders();
     return Preconditions.parse(
         headers.getAll(HttpHeaders.IF_MATCH), headers.getAll(HttpHeaders.IF_NONE_MATCH));
   }
 
   private static void requireMet(
-      Preconditions conditions, NamespaceName name, Optional<NamespaceRecord> stored)
-      throws ApiErrorException {
+      Preconditions conditions, NamespaceName name, Optional<NamespaceRecord> stored) {
     long generation = stored.map(NamespaceRecord::generation).orElse(0L);
     boolean met =
         switch (conditions) {
@@ -102,21 +99,14 @@ final class NamespaceChanges {
     }
   }
 
-  private Optional<NamespaceRecord> stored(Exchange exchange, NamespaceName name)
-      throws ApiErrorException {
-    Result<Listed> result = node.get(exchange.context(), name, Consistency.LINEARIZABLE);
-    return switch (result) {
-      case Result.Success<Listed>(Listed listed) -> Optional.of(listed.namespace());
-      case Result.Failure<Listed>(Problem problem)
-          when problem.code() == Problem.Code.NAMESPACE_NOT_FOUND ->
-          Optional.empty();
-      case Result.Failure<Listed>(Problem problem) -> throw ApiError.of(problem).asException();
-    };
-  }
-
-  private static boolean isConflict(Result<Change> result) {
-    return result instanceof Result.Failure<Change>(Problem problem)
-        && problem.code() == Problem.Code.PRECONDITION_FAILED
-        && problem.effect() == Problem.Effect.REFUSED;
+  private Optional<NamespaceRecord> stored(Exchange exchange, NamespaceName name) {
+    try {
+      return Optional.of(node.get(exchange.context(), name, Consistency.LINEARIZABLE).namespace());
+    } catch (ProblemException e) {
+      if (!e.isRefusal(Problem.Code.NAMESPACE_NOT_FOUND)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpHeaders;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -37,16 +35,14 @@ import io.tidemark.http.api.namespace.RuleRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.json.JsonFields;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.NamespaceService.Change;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.NamespaceService.Listed;
 import io.tidemark.node.service.DocumentDate;
-import io.tidemark.node.service.Namespaces;
-import io.tidemark.node.service.Namespaces.Change;
-import io.tidemark.node.service.Namespaces.Consistency;
-import io.tidemark.node.service.Namespaces.Listed;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.Result;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.Objects;
@@ -84,20 +80,18 @@ final class NamespacesResource {
   @Errors(Code.PAGE_TOKEN_INVALID)
   NamespacePage listNamespaces(
       Exchange exchange,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(Namespaces.PAGE_MAX) int limit,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(NamespaceService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue(defaultValue = "linearizable") Consistency consistency,
-      @QueryValue @Nullable String search)
-      throws ApiErrorException {
-    Namespaces.Page page =
-        valueOrThrow(
-            namespaces()
-                .list(
-                    exchange.context(),
-                    limit,
-                    Optional.ofNullable(pageToken),
-                    consistency,
-                    Objects.requireNonNullElse(search, "")));
+      @QueryValue @Nullable String search) {
+    NamespaceService.Page page =
+        namespaces()
+            .list(
+                exchange.context(),
+                limit,
+                Optional.ofNullable(pageToken),
+                consistency,
+                Objects.requireNonNullElse(search, ""));
     return new NamespacePage(
         page.namespaces().stream().map(Namespace::of).toList(), page.nextPageToken().orElse(null));
   }
@@ -116,10 +110,8 @@ final class NamespacesResource {
   HttpResponse<Namespace> getNamespace(
       Exchange exchange,
       @PathVariable String name,
-      @QueryValue(defaultValue = "linearizable") Consistency consistency)
-      throws ApiErrorException {
-    Listed listed =
-        valueOrThrow(namespaces().get(exchange.context(), Requests.namespace(name), consistency));
+      @QueryValue(defaultValue = "linearizable") Consistency consistency) {
+    Listed listed = namespaces().get(exchange.context(), Requests.namespace(name), consistency);
     return withEtag(HttpStatus.OK, Namespace.of(listed));
   }
 
@@ -144,7 +136,7 @@ final class NamespacesResource {
     Code.STATE_FULL
   })
   HttpResponse<Namespace> putNamespace(
-      Exchange exchange, @PathVariable String name, @Body byte[] body) throws ApiErrorException {
+      Exchange exchange, @PathVariable String name, @Body byte[] body) {
     NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("kind")) {
@@ -181,7 +173,7 @@ final class NamespacesResource {
     Code.RULE_INVALID
   })
   HttpResponse<Namespace> patchNamespace(
-      Exchange exchange, @PathVariable String name, @Body byte[] body) throws ApiErrorException {
+      Exchange exchange, @PathVariable String name, @Body byte[] body) {
     NamespaceName namespace = Requests.namespace(name);
     return changed(
         changes()
@@ -200,12 +192,11 @@ final class NamespacesResource {
     Code.TRANSACTIONS_OPEN,
     Code.PRECONDITION_FAILED
   })
-  Deleted deleteNamespace(Exchange exchange, @PathVariable String name) throws ApiErrorException {
+  Deleted deleteNamespace(Exchange exchange, @PathVariable String name) {
     NamespaceName namespace = Requests.namespace(name);
     Precondition precondition = changes().precondition(exchange, namespace);
     Namespace deleted =
-        Namespace.of(
-            valueOrThrow(namespaces().delete(exchange.context(), namespace, precondition)));
+        Namespace.of(namespaces().delete(exchange.context(), namespace, precondition));
     return new Deleted(name, true, deleted.inForceOn(), deleted.stillHolding());
   }
 
@@ -224,30 +215,27 @@ final class NamespacesResource {
       @PathVariable String name,
       @QueryValue @Nullable String series,
       @QueryValue @Nullable String date,
-      @Body byte[] body)
-      throws ApiErrorException {
+      @Body byte[] body) {
     NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
     String chosenSeries = option(fields, "series", series).orElse(null);
     Optional<String> dateText = option(fields, "date", date);
     DocumentDate chosenDate = dateText.flatMap(DocumentDate::parse).orElse(null);
     if (dateText.isPresent() && chosenDate == null) {
-      throw ApiError.invalid("date", "must be a date such as 2026-11-30 or 2026-11-30T15")
-          .asException();
+      throw HttpProblems.invalid("date", "must be a date such as 2026-11-30 or 2026-11-30T15");
     }
     Optional<NamespaceBody> parsed =
         fields.isEmpty() ? Optional.empty() : Optional.of(RuleParser.parse(namespace, fields));
     boolean neverIssued = parsed.map(NamespaceBody::neverIssued).orElse(false);
-    Namespaces.Preview preview =
-        valueOrThrow(
-            namespaces()
-                .preview(
-                    exchange.context(),
-                    namespace,
-                    parsed.map(NamespaceBody::rule),
-                    neverIssued,
-                    chosenSeries,
-                    chosenDate));
+    NamespaceService.Preview preview =
+        namespaces()
+            .preview(
+                exchange.context(),
+                namespace,
+                parsed.map(NamespaceBody::rule),
+                neverIssued,
+                chosenSeries,
+                chosenDate);
     return new Preview(name, preview.period().orElse(null), preview.examples(), preview.warnings());
   }
 
@@ -259,16 +247,15 @@ final class NamespacesResource {
     return fields.text(name);
   }
 
-  private Namespaces namespaces() throws ApiErrorException {
+  private NamespaceService namespaces() {
     return services.open().namespaces();
   }
 
-  private NamespaceChanges changes() throws ApiErrorException {
+  private NamespaceChanges changes() {
     return new NamespaceChanges(namespaces());
   }
 
-  private static HttpResponse<Namespace> changed(Result<Change> result) throws ApiErrorException {
-    Change change = valueOrThrow(result);
+  private static HttpResponse<Namespace> changed(Change change) {
     return withEtag(change.created() ? HttpStatus.CREATED : HttpStatus.OK, Namespace.of(change));
   }
 

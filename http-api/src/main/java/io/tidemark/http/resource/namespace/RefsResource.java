@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.namespace;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -21,9 +19,8 @@ import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Documents;
+import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.Objects;
 
@@ -50,10 +47,9 @@ final class RefsResource {
       in = ParameterIn.PATH,
       description = "the document's reference, which may have slashes")
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND})
-  Document getDocument(Exchange exchange, @PathVariable String name) throws ApiErrorException {
-    Documents documents = services.open().documents();
-    return Document.of(
-        valueOrThrow(documents.find(exchange.context(), Requests.namespace(name), ref(exchange))));
+  Document getDocument(Exchange exchange, @PathVariable String name) {
+    DocumentService documents = services.open().documents();
+    return Document.of(documents.find(exchange.context(), Requests.namespace(name), ref(exchange)));
   }
 
   /** Cancel a document. Its ID is never issued again, and repeating the request changes nothing. */
@@ -64,14 +60,12 @@ final class RefsResource {
       in = ParameterIn.PATH,
       description = "the document's reference, which may have slashes")
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND, Code.UNKNOWN_FEATURE})
-  Document cancelDocument(Exchange exchange, @PathVariable String name, @Body Reason body)
-      throws ApiErrorException {
+  Document cancelDocument(Exchange exchange, @PathVariable String name, @Body Reason body) {
     String rest = ref(exchange);
     String ref = rest.substring(0, rest.lastIndexOf(CANCEL));
     String reason = Objects.requireNonNullElse(body.reason(), "");
-    Documents documents = services.open().documents();
-    return Document.of(
-        valueOrThrow(documents.cancel(exchange.context(), Requests.namespace(name), ref, reason)));
+    DocumentService documents = services.open().documents();
+    return Document.of(documents.cancel(exchange.context(), Requests.namespace(name), ref, reason));
   }
 
   /** Erase a document's reference; its number stays assigned. */
@@ -83,11 +77,10 @@ final class RefsResource {
       description = "the document's reference, which may have slashes")
   @EmptyBody
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND})
-  ErasedDocumentName eraseDocumentName(Exchange exchange, @PathVariable String name)
-      throws ApiErrorException {
-    Documents documents = services.open().documents();
-    return new ErasedDocumentName(
-        valueOrThrow(documents.erase(exchange.context(), Requests.namespace(name), ref(exchange))));
+  ErasedDocumentName eraseDocumentName(Exchange exchange, @PathVariable String name) {
+    DocumentService documents = services.open().documents();
+    documents.erase(exchange.context(), Requests.namespace(name), ref(exchange));
+    return new ErasedDocumentName(true);
   }
 
   /** Reads the raw path, because Micronaut decodes a plus as a space, as in form data. */

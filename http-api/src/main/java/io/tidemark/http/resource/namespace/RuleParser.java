@@ -9,9 +9,9 @@ import io.tidemark.http.api.namespace.RuleRequest;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.RecordBinder;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,9 +55,9 @@ final class RuleParser {
   /**
    * Parses a rule and fills in its defaults.
    *
-   * @throws ApiErrorException if the rule is invalid
+   * @throws ProblemException if the rule is invalid
    */
-  static NamespaceBody parse(NamespaceName name, JsonFields fields) throws ApiErrorException {
+  static NamespaceBody parse(NamespaceName name, JsonFields fields) {
     fields
         .text("name")
         .filter(given -> !given.equals(name.value()))
@@ -121,20 +121,20 @@ final class RuleParser {
         .toList();
   }
 
-  private static void check(NamespaceName name, List<FieldFault> faults) throws ApiErrorException {
+  private static void check(NamespaceName name, List<FieldFault> faults) {
     if (!faults.isEmpty()) {
       throw invalid(name, faults);
     }
   }
 
   /** Returns the error for one field of a rule. */
-  static ApiErrorException invalid(NamespaceName name, String field, String detail) {
+  static ProblemException invalid(NamespaceName name, String field, String detail) {
     return invalid(name, List.of(new FieldFault(field, detail)));
   }
 
-  private static ApiErrorException invalid(NamespaceName name, List<FieldFault> faults) {
+  private static ProblemException invalid(NamespaceName name, List<FieldFault> faults) {
     String detail =
-        "the rule of namespace %s is not valid: %s".formatted(name, ApiError.describe(faults));
-    return ApiError.of(Problem.refused(Problem.Code.RULE_INVALID, detail, faults)).asException();
+        "the rule of namespace %s is not valid: %s".formatted(name, HttpProblems.describe(faults));
+    return ProblemException.refused(Problem.Code.RULE_INVALID, detail, faults);
   }
 }

@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.transaction;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.MediaType;
 import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
@@ -18,10 +16,10 @@ import io.tidemark.http.api.transaction.CompensationResponse;
 import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Compensations.Phase;
+import io.tidemark.node.access.guard.GuardedCompensations;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.compensation.CompensationService.Phase;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -55,14 +53,11 @@ final class CompensationsResource {
       Exchange exchange,
       @QueryValue @Nullable Phase state,
       @QueryValue @Nullable String transaction,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(Compensations.PAGE_MAX) int limit,
-      @QueryValue("page_token") @Nullable String pageToken)
-      throws ApiErrorException {
-    Compensations.Page page =
-        valueOrThrow(
-            compensations()
-                .list(
-                    exchange.context(), state, transaction, limit, Optional.ofNullable(pageToken)));
+      @QueryValue(defaultValue = "100") @Min(1) @Max(CompensationService.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken) {
+    CompensationService.Page page =
+        compensations()
+            .list(exchange.context(), state, transaction, limit, Optional.ofNullable(pageToken));
     return new CompensationPage(
         page.compensations().stream().map(CompensationResponse::of).toList(),
         page.nextPageToken().orElse(null));
@@ -72,9 +67,8 @@ final class CompensationsResource {
   @Get("/{id}")
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   @Errors(Code.COMPENSATION_NOT_FOUND)
-  CompensationResponse getCompensation(Exchange exchange, @PathVariable String id)
-      throws ApiErrorException {
-    return CompensationResponse.of(valueOrThrow(compensations().get(exchange.context(), id)));
+  CompensationResponse getCompensation(Exchange exchange, @PathVariable String id) {
+    return CompensationResponse.of(compensations().get(exchange.context(), id));
   }
 
   /** Retry a compensation now. */
@@ -82,9 +76,8 @@ final class CompensationsResource {
   @RequiresPermission(Permission.MANAGE)
   @EmptyBody
   @Errors({Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT})
-  CompensationResponse retryCompensation(Exchange exchange, @PathVariable String id)
-      throws ApiErrorException {
-    return CompensationResponse.of(valueOrThrow(compensations().retry(exchange.context(), id)));
+  CompensationResponse retryCompensation(Exchange exchange, @PathVariable String id) {
+    return CompensationResponse.of(compensations().retry(exchange.context(), id));
   }
 
   /** Dismiss a compensation that is no longer needed. */
@@ -92,13 +85,12 @@ final class CompensationsResource {
   @RequiresPermission(Permission.MANAGE)
   @Errors({Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT})
   CompensationResponse dismissCompensation(
-      Exchange exchange, @PathVariable String id, @Body Reason body) throws ApiErrorException {
+      Exchange exchange, @PathVariable String id, @Body Reason body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
-    return CompensationResponse.of(
-        valueOrThrow(compensations().dismiss(exchange.context(), id, reason)));
+    return CompensationResponse.of(compensations().dismiss(exchange.context(), id, reason));
   }
 
-  private Compensations compensations() throws ApiErrorException {
+  private GuardedCompensations compensations() {
     return services.open().compensations();
   }
 }

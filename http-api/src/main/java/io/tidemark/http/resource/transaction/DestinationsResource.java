@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.transaction;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -15,6 +13,7 @@ import io.micronaut.http.annotation.Put;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.compensation.WebhookSecret;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.PerTenant;
@@ -26,11 +25,9 @@ import io.tidemark.http.api.transaction.DestinationRequest;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiErrorException;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Destinations;
+import io.tidemark.node.compensation.DestinationService;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.Result;
 import java.util.Optional;
 
 /** {@code /v1/destinations}: the URLs that compensations may call. */
@@ -47,9 +44,9 @@ final class DestinationsResource {
   /** List the allowed destinations of compensations. */
   @Get
   @RequiresPermission(Permission.AUDIT)
-  DestinationList listDestinations(Exchange exchange) throws ApiErrorException {
+  DestinationList listDestinations(Exchange exchange) {
     return new DestinationList(
-        valueOrThrow(destinations().all(exchange.context())).stream()
+        destinations().all(exchange.context()).stream()
             .map(stored -> Destination.of(stored, Optional.empty()))
             .toList());
   }
@@ -60,8 +57,7 @@ final class DestinationsResource {
   @PerTenant
   @MayCreate
   HttpResponse<Destination> putDestination(
-      Exchange exchange, @PathVariable String destination, @Body DestinationRequest body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String destination, @Body DestinationRequest body) {
     Optional<WebhookSecret> secret = Optional.ofNullable(body.secret()).map(WebhookSecret::new);
     return respond(
         destinations()
@@ -74,8 +70,7 @@ final class DestinationsResource {
   @PerTenant
   @EmptyBody
   @Errors(Code.DESTINATION_NOT_FOUND)
-  HttpResponse<Destination> rotateDestination(Exchange exchange, @PathVariable String destination)
-      throws ApiErrorException {
+  HttpResponse<Destination> rotateDestination(Exchange exchange, @PathVariable String destination) {
     return respond(destinations().rotate(exchange.context(), Requests.namespace(destination)));
   }
 
@@ -84,21 +79,18 @@ final class DestinationsResource {
   @RequiresPermission(Permission.ROOT)
   @PerTenant
   @Errors(Code.DESTINATION_NOT_FOUND)
-  Deleted deleteDestination(Exchange exchange, @PathVariable String destination)
-      throws ApiErrorException {
-    return Deleted.of(
-        valueOrThrow(destinations().delete(exchange.context(), Requests.namespace(destination)))
-            .value());
+  Deleted deleteDestination(Exchange exchange, @PathVariable String destination) {
+    NamespaceName name = Requests.namespace(destination);
+    destinations().delete(exchange.context(), name);
+    return Deleted.of(name.value());
   }
 
-  private static HttpResponse<Destination> respond(Result<Destinations.Put> result)
-      throws ApiErrorException {
-    Destinations.Put put = valueOrThrow(result);
+  private static HttpResponse<Destination> respond(DestinationService.Put put) {
     return HttpResponse.status(put.created() ? HttpStatus.CREATED : HttpStatus.OK)
         .body(Destination.of(put.destination(), put.secret()));
   }
 
-  private Destinations destinations() throws ApiErrorException {
+  private DestinationService destinations() {
     return services.open().destinations();
   }
 }

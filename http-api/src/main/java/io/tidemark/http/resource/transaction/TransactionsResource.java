@@ -1,7 +1,5 @@
 package io.tidemark.http.resource.transaction;
 
-import static io.tidemark.http.problem.ApiError.valueOrThrow;
-
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
@@ -36,17 +34,16 @@ import io.tidemark.http.api.transaction.VoidRequest;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.IdempotencyKey;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.ApiError;
-import io.tidemark.http.problem.ApiErrorException;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Compensations.CompensationStatus;
+import io.tidemark.node.access.guard.GuardedCompensations;
+import io.tidemark.node.access.guard.GuardedTransactions;
+import io.tidemark.node.compensation.CompensationService.CompensationStatus;
 import io.tidemark.node.service.Idempotency;
-import io.tidemark.node.service.Transactions;
-import io.tidemark.node.service.Transactions.Name;
-import io.tidemark.node.service.Transactions.TransactionStatus;
 import io.tidemark.node.service.request.Problem.Code;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.transaction.OpenRequest.Name;
+import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.node.transaction.TransactionStatus;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.Objects;
@@ -79,14 +76,11 @@ final class TransactionsResource {
       Exchange exchange,
       @QueryValue @Nullable TransactionState state,
       @QueryValue @Nullable String namespace,
-      @QueryValue(defaultValue = "100") @Min(1) @Max(Transactions.PAGE_MAX) int limit,
-      @QueryValue("page_token") @Nullable String pageToken)
-      throws ApiErrorException {
+      @QueryValue(defaultValue = "100") @Min(1) @Max(TransactionService.PAGE_MAX) int limit,
+      @QueryValue("page_token") @Nullable String pageToken) {
     NamespaceName name = Requests.namespace("namespace", namespace).orElse(null);
-    Transactions.Page page =
-        valueOrThrow(
-            transactions()
-                .list(exchange.context(), state, name, limit, Optional.ofNullable(pageToken)));
+    TransactionService.Page page =
+        transactions().list(exchange.context(), state, name, limit, Optional.ofNullable(pageToken));
     return new TransactionPage(
         page.transactions().stream().map(Transaction::of).toList(),
         page.nextPageToken().orElse(null));
@@ -120,8 +114,7 @@ final class TransactionsResource {
     Code.SEQUENCE_EXHAUSTED,
     Code.DISK_FULL
   })
-  HttpResponse<Transaction> openTransaction(Exchange exchange, @Body TransactionRequest body)
-      throws ApiErrorException {
+  HttpResponse<Transaction> openTransaction(Exchange exchange, @Body TransactionRequest body) {
     Idempotency.ByKey key =
         IdempotencyKey.of(exchange.request().getHeaders().getAll(IdempotencyKey.NAME));
     Name name = key == null ? new Name.Generated() : new Name.ByKey(key.key());
@@ -150,8 +143,7 @@ final class TransactionsResource {
     Code.DISK_FULL
   })
   HttpResponse<Transaction> putTransaction(
-      Exchange exchange, @PathVariable String id, @Body TransactionRequest body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String id, @Body TransactionRequest body) {
     Name name = new Name.Given(validId(id));
     return respond(
         HttpStatus.CREATED, transactions().reserve(exchange.context(), body.toOpenRequest(name)));
@@ -161,8 +153,8 @@ final class TransactionsResource {
   @Get("/{id}")
   @RequiresPermission(value = Permission.READ, or = Permission.ISSUE)
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_FORGOTTEN})
-  Transaction getTransaction(Exchange exchange, @PathVariable String id) throws ApiErrorException {
-    return Transaction.of(valueOrThrow(transactions().get(exchange.context(), validId(id))));
+  Transaction getTransaction(Exchange exchange, @PathVariable String id) {
+    return Transaction.of(transactions().get(exchange.context(), validId(id)));
   }
 
   /** Commit a transaction and get its numbers. */
@@ -178,8 +170,7 @@ final class TransactionsResource {
     Code.DATE_OUT_OF_ORDER
   })
   HttpResponse<Transaction> commitTransaction(
-      Exchange exchange, @PathVariable String id, @Body CommitRequest body)
-      throws ApiErrorException {
+      Exchange exchange, @PathVariable String id, @Body CommitRequest body) {
     boolean afterRestore = Boolean.TRUE.equals(body.afterRestore());
     return respond(
         HttpStatus.OK,
@@ -192,7 +183,7 @@ final class TransactionsResource {
   @MayReplay
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
   HttpResponse<Transaction> voidTransaction(
-      Exchange exchange, @PathVariable String id, @Body VoidRequest body) throws ApiErrorException {
+      Exchange exchange, @PathVariable String id, @Body VoidRequest body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
     return respond(
         HttpStatus.OK,
@@ -205,7 +196,7 @@ final class TransactionsResource {
   @MayReplay
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
   HttpResponse<Transaction> cancelTransaction(
-      Exchange exchange, @PathVariable String id, @Body Reason body) throws ApiErrorException {
+      Exchange exchange, @PathVariable String id, @Body Reason body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
     return respond(HttpStatus.OK, transactions().cancel(exchange.context(), validId(id), reason));
   }
@@ -221,13 +212,11 @@ final class TransactionsResource {
     Code.DESTINATION_NOT_ALLOWED
   })
   HttpResponse<CompensationResponse> addCompensation(
-      Exchange exchange, @PathVariable String id, @Body AddCompensationRequest body)
-      throws ApiErrorException {
-    Compensations compensations = services.open().compensations();
+      Exchange exchange, @PathVariable String id, @Body AddCompensationRequest body) {
+    GuardedCompensations compensations = services.open().compensations();
     CompensationStatus added =
-        valueOrThrow(
-            compensations.register(
-                exchange.context(), validId(id), body.toCompensation(), body.attemptNumber()));
+        compensations.register(
+            exchange.context(), validId(id), body.toCompensation(), body.attemptNumber());
     return HttpResponse.status(added.replayed() ? HttpStatus.OK : HttpStatus.CREATED)
         .body(CompensationResponse.of(added));
   }
@@ -238,25 +227,23 @@ final class TransactionsResource {
    * @param status the HTTP status; a replayed request gets 200 instead
    */
   private static HttpResponse<Transaction> respond(
-      HttpStatus status, Result<TransactionStatus> result) throws ApiErrorException {
-    TransactionStatus transaction = valueOrThrow(result);
+      HttpStatus status, TransactionStatus transaction) {
     MutableHttpResponse<Transaction> response = HttpResponse.ok(Transaction.of(transaction));
     return transaction.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
         : response.status(status);
   }
 
-  private Transactions transactions() throws ApiErrorException {
+  private GuardedTransactions transactions() {
     return services.open().transactions();
   }
 
-  private static String validId(String text) throws ApiErrorException {
+  private static String validId(String text) {
     if (!TransactionKey.isId(text)) {
-      throw ApiError.invalid(
-              "id",
-              "is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or underscores"
-                  .formatted(TransactionKey.ID_LENGTH_MAX))
-          .asException();
+      throw HttpProblems.invalid(
+          "id",
+          "is not a valid transaction id: use 1 to %d letters, digits, dots, dashes or underscores"
+              .formatted(TransactionKey.ID_LENGTH_MAX));
     }
     return text;
   }

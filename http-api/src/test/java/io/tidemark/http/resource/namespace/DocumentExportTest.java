@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
-import io.tidemark.node.service.Documents.Page;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.document.DocumentService.Page;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,7 +29,7 @@ final class DocumentExportTest {
         new DocumentExport(
             table,
             emptyPageAfterASecond(),
-            _ -> Result.of(emptyPageAfterASecond()),
+            _ -> emptyPageAfterASecond(),
             () -> Duration.ofSeconds(seconds).toNanos())) {
       long lastRead = 0;
       for (int count = export.read(buffer); count >= 0; count = export.read(buffer)) {

@@ -2,15 +2,14 @@ package io.tidemark.node.access.guard;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.compensation.Compensation;
-import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.compensation.CompensationService.CompensationStatus;
+import io.tidemark.node.compensation.CompensationService.Page;
+import io.tidemark.node.compensation.CompensationService.Phase;
 import io.tidemark.node.service.Admission;
-import io.tidemark.node.service.Compensations;
-import io.tidemark.node.service.Transactions;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.service.request.Result;
-import java.util.List;
+import io.tidemark.node.transaction.TransactionService;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * permission in all namespaces of the transaction: {@code issue} to register a compensation, {@code
  * manage} to retry or dismiss it, and {@code read} or {@code issue} to read it.
  */
-public final class GuardedCompensations implements Compensations {
+public final class GuardedCompensations {
 
-  private final Compensations compensations;
-  private final Transactions transactions;
+  private final CompensationService compensations;
+  private final TransactionService transactions;
   private final NamespaceGuard guard;
 
   /**
@@ -30,55 +29,36 @@ public final class GuardedCompensations implements Compensations {
    * @param transactions the unguarded service, used to look up the namespaces of a transaction
    */
   public GuardedCompensations(
-      Compensations compensations, Transactions transactions, Admission admission) {
+      CompensationService compensations, TransactionService transactions, Admission admission) {
     this.compensations = compensations;
     this.transactions = transactions;
     this.guard = new NamespaceGuard(admission);
   }
 
-  @Override
-  public Result<CompensationStatus> register(
+  public CompensationStatus register(
       RequestContext context, String transaction, Compensation call, long attempt) {
-    return guard.require(
-        context.caller(),
-        Permission.ISSUE,
-        transactions.namespaces(context, transaction),
-        () -> compensations.register(context, transaction, call, attempt));
+    guard.require(
+        context.caller(), Permission.ISSUE, transactions.namespaces(context, transaction));
+    return compensations.register(context, transaction, call, attempt);
   }
 
-  @Override
-  public Result<CompensationStatus> get(RequestContext context, String id) {
-    return guard.requireReadOrIssue(
-        context.caller(),
-        compensations.namespaces(context, id),
-        () -> compensations.get(context, id));
+  public CompensationStatus get(RequestContext context, String id) {
+    guard.requireReadOrIssue(context.caller(), compensations.namespaces(context, id));
+    return compensations.get(context, id);
   }
 
-  @Override
-  public Result<CompensationStatus> retry(RequestContext context, String id) {
-    return manage(context, id, () -> compensations.retry(context, id));
+  public CompensationStatus retry(RequestContext context, String id) {
+    guard.require(context.caller(), Permission.MANAGE, compensations.namespaces(context, id));
+    return compensations.retry(context, id);
   }
 
-  @Override
-  public Result<CompensationStatus> dismiss(RequestContext context, String id, String reason) {
-    return manage(context, id, () -> compensations.dismiss(context, id, reason));
-  }
-
-  private Result<CompensationStatus> manage(
-      RequestContext context, String id, Supplier<Result<CompensationStatus>> operation) {
-    return guard.require(
-        context.caller(), Permission.MANAGE, compensations.namespaces(context, id), operation);
-  }
-
-  @Override
-  public Result<List<NamespaceName>> namespaces(RequestContext context, String id) {
-    Result<List<NamespaceName>> namespaces = compensations.namespaces(context, id);
-    return guard.requireReadOrIssue(context.caller(), namespaces, () -> namespaces);
+  public CompensationStatus dismiss(RequestContext context, String id, String reason) {
+    guard.require(context.caller(), Permission.MANAGE, compensations.namespaces(context, id));
+    return compensations.dismiss(context, id, reason);
   }
 
   /** Needs no check, because the wrapped service omits what the caller may not read. */
-  @Override
-  public Result<Page> list(
+  public Page list(
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,

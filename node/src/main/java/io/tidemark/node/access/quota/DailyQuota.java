@@ -3,6 +3,7 @@ package io.tidemark.node.access.quota;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -45,8 +46,8 @@ public final class DailyQuota implements IdQuota {
   /** Port: reserves shares through the log. */
   @FunctionalInterface
   public interface Shares {
-    /** Reserves between {@code min} and {@code wanted} IDs. Blocks. */
-    Result<Share> take(long min, long wanted);
+    /** Reserves between {@code min} and {@code wanted} IDs, or throws a problem. Blocks. */
+    Share take(long min, long wanted);
   }
 
   /**
@@ -120,21 +121,19 @@ public final class DailyQuota implements IdQuota {
 
   private Result<Long> reserveShare(int count) {
     long now = replicatedMillis.getAsLong();
-    return switch (shares.take(count, Math.max(wanted.get(), perDay / SHARES))) {
-      case Result.Failure<Share>(Problem problem)
-          when problem.code() == Problem.Code.LIMIT_REACHED -> {
+    try {
+      Share share = shares.take(count, Math.max(wanted.get(), perDay / SHARES));
+      add(share, count);
+      return Result.of(share.day());
+    } catch (ProblemException e) {
+      Problem problem = e.problem();
+      if (problem.code() == Problem.Code.LIMIT_REACHED) {
         refuse(now / DAY_MILLIS, count, problem.detail());
-        yield Result.failure(Problem.limited(problem.detail(), secondsLeft(now)));
+        return Result.failure(Problem.limited(problem.detail(), secondsLeft(now)));
       }
-      case Result.Failure<Share>(Problem problem) -> {
-        last = new LastFailure(problem);
-        yield Result.failure(problem);
-      }
-      case Result.Success<Share>(Share share) -> {
-        add(share, count);
-        yield Result.of(share.day());
-      }
-    };
+      last = new LastFailure(problem);
+      return Result.failure(problem);
+    }
   }
 
   /** Adds a share to the balance, minus the IDs of the request that reserved it. */

@@ -1,7 +1,5 @@
 package io.tidemark.node.access.quota;
 
-import io.tidemark.node.service.request.Result;
-
 /**
  * Keeps the shares of a daily quota small compared with what this process has used. A process that
  * ends strands the rest of its share, and issuers come and go all day. Thread-safe.
@@ -21,12 +19,10 @@ public final class GrowingShares implements DailyQuota.Shares {
   }
 
   @Override
-  public Result<DailyQuota.Share> take(long min, long wanted) {
-    Result<DailyQuota.Share> result = shares.take(min, Math.max(min, Math.min(wanted, shareMax())));
-    if (result instanceof Result.Success<DailyQuota.Share>(DailyQuota.Share share)) {
-      count(share);
-    }
-    return result;
+  public DailyQuota.Share take(long min, long wanted) {
+    DailyQuota.Share share = shares.take(min, Math.max(min, Math.min(wanted, shareMax())));
+    count(share);
+    return share;
   }
 
   private synchronized long shareMax() {

@@ -5,6 +5,7 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.period.Period;
 import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
@@ -45,6 +46,11 @@ public final class PeriodCalendar {
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the calendar of a rule, or refuses the request. */
+  public static PeriodCalendar require(NamespaceName namespace, SequenceRule rule) {
+    return of(rule).orElseThrow(() -> new ProblemException(unknownZone(namespace, rule)));
   }
 
   /** Returns the problem for a namespace whose zone this machine doesn't know. */

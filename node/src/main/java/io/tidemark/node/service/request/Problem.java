@@ -4,6 +4,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.value.FieldFault;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Why a request failed, and what its caller may conclude.
@@ -116,119 +117,162 @@ public record Problem(
     UNKNOWN
   }
 
-  /** The stable name of a problem. In lower case, it is the {@code code} of the HTTP response. */
+  /**
+   * The stable name of a problem. Those up to {@link #INTERNAL_ERROR} come from the HTTP layer, the
+   * others from the node.
+   */
   public enum Code {
-    NAMESPACE_NOT_FOUND,
+    /** The request line, a header or the body violates RFC 9112, RFC 9110 or RFC 8259. */
+    REQUEST_MALFORMED(400, "Malformed request"),
+    PATH_NOT_FOUND(404, "No such path"),
+    METHOD_NOT_ALLOWED(405, "Method not allowed"),
+    NOT_ACCEPTABLE(406, "Not acceptable"),
+    BODY_TOO_LARGE(413, "Body too large"),
+    URI_TOO_LONG(414, "URI too long"),
+    /** The body is compressed or has another unsupported encoding. */
+    ENCODING_NOT_SUPPORTED(415, "Encoding not supported"),
+    /** Well-formed, but a field or a parameter is unknown, repeated, missing, or out of bounds. */
+    REQUEST_INVALID(422, "Invalid fields or parameters"),
+    HEADERS_TOO_LARGE(431, "Headers too large"),
+    /** An internal error, logged by the node under the request id. */
+    INTERNAL_ERROR(500, "Internal error"),
+
+    NAMESPACE_NOT_FOUND(404, "Namespace not found"),
     /** The namespace's kind has no number line, or no such operation. */
-    WRONG_KIND,
-    RULE_INVALID,
-    RULE_FROZEN,
-    PRECONDITION_FAILED,
+    WRONG_KIND(422, "Wrong kind"),
+    RULE_INVALID(422, "Invalid rule"),
+    RULE_FROZEN(409, "Rule frozen"),
+    PRECONDITION_FAILED(412, "Precondition failed"),
     /** {@code default} can't be deleted. */
-    NAMESPACE_PROTECTED,
-    MARK_NOT_RAISED,
+    NAMESPACE_PROTECTED(409, "Namespace protected"),
+    MARK_NOT_RAISED(409, "High-water mark not raised"),
     /** The text is not an ID of the expected kind. */
-    ID_INVALID,
-    PAGE_TOKEN_INVALID,
+    ID_INVALID(422, "Invalid ID"),
+    PAGE_TOKEN_INVALID(422, "Invalid page token"),
     /** There is no leader, or no quorum responded in time. */
-    NO_QUORUM,
+    NO_QUORUM(503, "No quorum"),
     /** This node's holding is used up, and no new one arrived before the deadline. */
-    RANGE_EXHAUSTED,
+    RANGE_EXHAUSTED(503, "Range exhausted"),
     /** This node's clock is too far from the majority's to be granted a window. */
-    CLOCK_OUT_OF_BOUNDS,
+    CLOCK_OUT_OF_BOUNDS(503, "Clock out of bounds"),
     /** All worker numbers are within other processes' windows. */
-    WORKERS_EXHAUSTED,
+    WORKERS_EXHAUSTED(503, "Workers exhausted"),
     /** The node is stopping. */
-    DRAINING,
+    DRAINING(503, "Draining"),
     /** The node is starting: forming, recovering or registering. */
-    NOT_READY,
-    MEMBER_NOT_FOUND,
+    NOT_READY(503, "Not ready"),
+    MEMBER_NOT_FOUND(404, "Member not found"),
     /** The member can't perform the requested operation. */
-    MEMBER_UNFIT,
+    MEMBER_UNFIT(409, "Member unfit"),
     /** The member can't perform the operation yet, because it is down or catching up. */
-    MEMBER_NOT_READY,
+    MEMBER_NOT_READY(409, "Member not ready"),
     /** Another membership change is in progress, or happened first. */
-    MEMBERSHIP_CONFLICT,
+    MEMBERSHIP_CONFLICT(409, "Membership conflict"),
     /** Too few reachable voters would remain. */
-    QUORUM_AT_RISK,
+    QUORUM_AT_RISK(409, "Quorum at risk"),
     /** No other member would be serving. */
-    LAST_SERVING_MEMBER,
+    LAST_SERVING_MEMBER(409, "Last serving member"),
     /** A requested snapshot is still being written. */
-    SNAPSHOT_RUNNING,
+    SNAPSHOT_RUNNING(409, "Snapshot running"),
     /** The member could not write its snapshot. */
-    SNAPSHOT_FAILED,
+    SNAPSHOT_FAILED(503, "Snapshot failed"),
     /** There is no key to rotate, or no new master key to rotate to. */
-    ENCRYPTION_CONFLICT,
+    ENCRYPTION_CONFLICT(409, "Encryption conflict"),
     /** The backup could not be written. */
-    BACKUP_FAILED,
-    /** Too many requests are already waiting on this node. */
-    OVERLOADED,
+    BACKUP_FAILED(503, "Backup failed"),
+    /**
+     * Too many requests are already waiting on this node. Not 429, because the client has exceeded
+     * no limit and another node may succeed.
+     */
+    OVERLOADED(503, "Overloaded"),
     /** Fewer values than requested remain below the rule's maximum. */
-    SEQUENCE_EXHAUSTED,
+    SEQUENCE_EXHAUSTED(507, "Sequence exhausted"),
     /** The period of the date has not begun, or is already closed. */
-    PERIOD_NOT_OPEN,
+    PERIOD_NOT_OPEN(409, "Period not open"),
     /** The timestamp of a snowflake layout, or of a kind, has run out of bits. */
-    LAYOUT_EXHAUSTED,
+    LAYOUT_EXHAUSTED(507, "Layout exhausted"),
     /** The replicated state is near its size limit. */
-    STATE_FULL,
+    STATE_FULL(507, "State full"),
     /** Too little disk space is left for more history. */
-    DISK_FULL,
+    DISK_FULL(507, "Disk full"),
     /** Every member must be upgraded first. */
-    UNKNOWN_FEATURE,
+    UNKNOWN_FEATURE(409, "Cluster not upgraded yet"),
     /** The operation requires a credential. */
-    CREDENTIALS_REQUIRED,
+    CREDENTIALS_REQUIRED(401, "Credentials required"),
     /** The credential is not valid. */
-    CREDENTIALS_INVALID,
+    CREDENTIALS_INVALID(401, "Invalid credentials"),
     /** The credential is valid but lacks the permission. */
-    NOT_ALLOWED,
-    KEY_NOT_FOUND,
+    NOT_ALLOWED(403, "Not allowed"),
+    KEY_NOT_FOUND(404, "Key not found"),
     /** Without this key, access could no longer be administered. */
-    LAST_ROOT_KEY,
-    TENANT_NOT_FOUND,
+    LAST_ROOT_KEY(409, "Last root key"),
+    TENANT_NOT_FOUND(404, "Tenant not found"),
     /** The tenant still has keys or namespaces. */
-    TENANT_IN_USE,
+    TENANT_IN_USE(409, "Tenant in use"),
     /** A quota or limit is exhausted. */
-    LIMIT_REACHED,
+    LIMIT_REACHED(429, "Limit reached"),
     /** The idempotency key was already used for a different request. */
-    IDEMPOTENCY_KEY_REUSED,
+    IDEMPOTENCY_KEY_REUSED(422, "Idempotency key reused"),
     /** The IDs of the namespace can't be replayed. */
-    NOT_REPEATABLE,
+    NOT_REPEATABLE(422, "Not repeatable"),
     /** The namespace issues IDs only to idempotent requests. */
-    IDEMPOTENCY_KEY_REQUIRED,
-    TRANSACTION_NOT_FOUND,
+    IDEMPOTENCY_KEY_REQUIRED(400, "Idempotency key required"),
+    TRANSACTION_NOT_FOUND(404, "Transaction not found"),
     /** The transaction ended so long ago that it was deleted. */
-    TRANSACTION_FORGOTTEN,
+    TRANSACTION_FORGOTTEN(410, "Transaction forgotten"),
     /** The transaction has already ended with a different outcome. */
-    TRANSACTION_ENDED,
+    TRANSACTION_ENDED(409, "Transaction ended"),
     /** Open transactions have reserved capacity in the namespace. */
-    TRANSACTIONS_OPEN,
+    TRANSACTIONS_OPEN(409, "Transactions open"),
     /** Another holder has the lease. */
-    LEASE_HELD,
-    LEASE_NOT_FOUND,
+    LEASE_HELD(409, "Lease held"),
+    LEASE_NOT_FOUND(404, "Lease not found"),
     /** The event does not exist, or is no longer retained. */
-    EVENT_NOT_FOUND,
+    EVENT_NOT_FOUND(404, "Event not found"),
     /** No principal has that pseudonym. */
-    PERSON_NOT_FOUND,
+    PERSON_NOT_FOUND(404, "Person not found"),
     /** No document with that ref has a number. */
-    REF_NOT_FOUND,
-    TOKEN_ISSUER_NOT_FOUND,
+    REF_NOT_FOUND(404, "Reference not found"),
+    TOKEN_ISSUER_NOT_FOUND(404, "Token issuer not found"),
     /** The issuer's public keys can't be fetched, or are unusable. */
-    ISSUER_KEYS_MISSING,
-    COMPENSATION_NOT_FOUND,
+    ISSUER_KEYS_MISSING(422, "Issuer's keys missing"),
+    COMPENSATION_NOT_FOUND(404, "Compensation not found"),
     /** The compensation's state does not allow the operation. */
-    COMPENSATION_CONFLICT,
+    COMPENSATION_CONFLICT(409, "Compensation conflict"),
     /** No destination allows calls to that URL. */
-    DESTINATION_NOT_ALLOWED,
-    DESTINATION_NOT_FOUND,
+    DESTINATION_NOT_ALLOWED(422, "Destination not allowed"),
+    DESTINATION_NOT_FOUND(404, "Destination not found"),
     /** The namespace issues nothing until it is resumed after a restore. */
-    NAMESPACE_HELD,
+    NAMESPACE_HELD(409, "Namespace on hold"),
     /** The series is missing, malformed, or not printed by the template. */
-    SERIES_INVALID,
+    SERIES_INVALID(422, "Invalid series"),
     /** The namespace is chronological, and has a document with a later date. */
-    DATE_OUT_OF_ORDER,
+    DATE_OUT_OF_ORDER(409, "Date out of order"),
     /** The ref belongs to a document of another series. */
-    REF_CONFLICT,
+    REF_CONFLICT(409, "Reference in another series"),
     /** An imported row contradicts what the cluster has or may issue. */
-    IMPORT_CONFLICT
+    IMPORT_CONFLICT(409, "Import conflict");
+
+    private final int status;
+    private final String title;
+
+    Code(int status, String title) {
+      this.status = status;
+      this.title = title;
+    }
+
+    /** Returns the HTTP status. */
+    public int status() {
+      return status;
+    }
+
+    public String title() {
+      return title;
+    }
+
+    /** Returns the code as clients see it. */
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 }

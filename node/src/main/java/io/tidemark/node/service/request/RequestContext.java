@@ -3,8 +3,8 @@ package io.tidemark.node.service.request;
 import io.tidemark.core.value.TenantId;
 
 /**
- * The caller and the id of a request. Every service call except health checks takes one, and every
- * proposed command carries one.
+ * The caller and the id of a request. Every service call that depends on its caller takes one, and
+ * every proposed command carries one.
  *
  * @param requestId supplied by the caller or generated, for logs and audit; empty for the node's
  *     own work, and for requests that are served from memory

@@ -1,7 +1,10 @@
 package io.tidemark.node.service.request;
 
+import java.util.function.Supplier;
+
 /**
- * The result of a request: a value or a problem.
+ * A value or a problem, on the non-blocking path that issues IDs. Blocking services throw a {@link
+ * ProblemException} instead.
  *
  * @param <T> the value of a successful request
  */
@@ -21,5 +24,22 @@ public sealed interface Result<T> {
   /** Returns a failed result. */
   static <T> Result<T> failure(Problem problem) {
     return new Failure<>(problem);
+  }
+
+  /** Calls a blocking service, and returns its value or its problem. */
+  static <T> Result<T> attempt(Supplier<T> call) {
+    try {
+      return of(call.get());
+    } catch (ProblemException e) {
+      return failure(e.problem());
+    }
+  }
+
+  /** Returns the value, or throws the problem. */
+  default T orThrow() {
+    return switch (this) {
+      case Success<T>(T value) -> value;
+      case Failure<T>(Problem problem) -> throw new ProblemException(problem);
+    };
   }
 }

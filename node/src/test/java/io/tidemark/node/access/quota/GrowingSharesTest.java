@@ -2,16 +2,15 @@ package io.tidemark.node.access.quota;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.node.service.request.Result;
 import org.junit.jupiter.api.Test;
 
 final class GrowingSharesTest {
   private long day = 1;
   private final GrowingShares shares =
-      new GrowingShares((_, wanted) -> Result.of(new DailyQuota.Share(day, wanted)));
+      new GrowingShares((_, wanted) -> new DailyQuota.Share(day, wanted));
 
   private long take(long min, long wanted) {
-    return ((Result.Success<DailyQuota.Share>) shares.take(min, wanted)).value().count();
+    return shares.take(min, wanted).count();
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.tidemark.node.access.quota.DailyQuota.Share;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,19 +42,19 @@ final class QuotasTest {
     }
 
     @Override
-    public synchronized Result<Share> take(long min, long wanted) {
+    public synchronized Share take(long min, long wanted) {
       requested++;
       if (!reachable) {
-        return Result.failure(Problem.unavailable(Problem.Code.NO_QUORUM, "nobody answers"));
+        throw ProblemException.unavailable(Problem.Code.NO_QUORUM, "nobody answers");
       }
       long today = millis.get() / DailyQuota.DAY_MILLIS;
       long left = perDay - taken.getOrDefault(today, 0L);
       if (left < min) {
-        return Result.failure(Problem.refused(Problem.Code.LIMIT_REACHED, "used up"));
+        throw ProblemException.refused(Problem.Code.LIMIT_REACHED, "used up");
       }
       long count = Math.min(left, wanted);
       taken.merge(today, count, Long::sum);
-      return Result.of(new Share(today, count));
+      return new Share(today, count);
     }
   }
 

@@ -1,4 +1,4 @@
-package io.tidemark.node.service;
+package io.tidemark.node.event;
 
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.TenantId;

@@ -1,8 +1,13 @@
-package io.tidemark.node.service;
+package io.tidemark.node;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.operate.ClusterObservation;
+import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.Forwarding;
+import io.tidemark.node.service.ForwardingKey;
+import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.request.Problem;
-import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.ProblemException;
 import org.jspecify.annotations.Nullable;
 
 /** All services that a node offers to its protocols. */
@@ -18,16 +23,21 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
    * Returns the services that are available only while the node is serving. Call it for every
    * request.
    *
-   * @return a failure while the node starts or stops; the problem says which, and what the node is
-   *     waiting for
+   * @throws ProblemException while the node starts or stops; the problem says which, and what the
+   *     node is waiting for
    */
-  Result<ServingNode> serving();
+  ServiceSet serving();
 
   /**
    * Returns why this node serves no clients, because it is starting or stopping; null if it does.
    */
   default @Nullable Problem outOfService() {
-    return serving() instanceof Result.Failure<ServingNode>(Problem problem) ? problem : null;
+    try {
+      var _ = serving();
+      return null;
+    } catch (ProblemException e) {
+      return e.problem();
+    }
   }
 
   /** Returns where to send all requests other than plain ones for IDs; null on a member. */

@@ -1,4 +1,4 @@
-package io.tidemark.node.service;
+package io.tidemark.node.operate;
 
 import io.tidemark.core.value.NamespaceKey;
 import java.time.Instant;
@@ -14,7 +14,7 @@ import java.util.Optional;
  *     old
  */
 public record StateReport(
-    ClusterLimits.Status limits, boolean encrypted, long deadLetters, List<Risk> risks) {
+    LimitService.Status limits, boolean encrypted, long deadLetters, List<Risk> risks) {
 
   /**
    * A namespace that can't issue IDs, now or soon.

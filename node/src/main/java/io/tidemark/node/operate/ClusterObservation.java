@@ -1,4 +1,4 @@
-package io.tidemark.node.service;
+package io.tidemark.node.operate;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.value.IncarnationNumber;
@@ -6,7 +6,6 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
-import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,15 +15,15 @@ import java.util.OptionalLong;
 public interface ClusterObservation {
 
   /** Queries all members. Can block for up to a second, so call it from a virtual thread. */
-  Overview overview(RequestContext context);
+  Overview overview();
 
   /** Returns the counters of the members that respond and of their issuers. Needs no quorum. */
-  default List<NodeTraffic> traffic(RequestContext context) {
+  default List<NodeTraffic> traffic() {
     return List.of();
   }
 
   /** Describes the state that this node has applied; empty unless it is a serving member. */
-  default Optional<StateReport> stateReport(RequestContext context) {
+  default Optional<StateReport> stateReport() {
     return Optional.empty();
   }
 

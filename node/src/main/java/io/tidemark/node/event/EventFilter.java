@@ -1,4 +1,4 @@
-package io.tidemark.node.service;
+package io.tidemark.node.event;
 
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

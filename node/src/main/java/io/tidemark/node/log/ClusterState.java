@@ -1,0 +1,84 @@
+package io.tidemark.node.log;
+
+import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+
+/**
+ * How services read the replicated state. Thread-safe.
+ *
+ * <p>A linearizable read blocks until the request deadline at most, and fails with {@code
+ * NO_QUORUM} if no majority confirms it. A query may refuse its request by throwing a {@link
+ * ProblemException}.
+ */
+public final class ClusterState {
+  private final StateReader applied;
+  private final LeaderTracker leaderTracker;
+  private final QuorumRead quorumRead;
+
+  public ClusterState(StateReader applied, ReplicatedLog log, LeaderTracker leaderTracker) {
+    this.applied = applied;
+    this.leaderTracker = leaderTracker;
+    this.quorumRead = new QuorumRead(log, leaderTracker);
+  }
+
+  /** Runs a linearizable query: it sees everything that was committed before the call. */
+  public <R> R read(Function<? super View, R> query) {
+    catchUp();
+    return readLocal(query);
+  }
+
+  /** Waits until local reads see everything that was committed before the call. */
+  public void catchUp() {
+    Problem unconfirmed = quorumRead.confirm(leaderTracker.deadlineNanos());
+    if (unconfirmed != null) {
+      throw new ProblemException(unconfirmed);
+    }
+  }
+
+  /** Like {@link #catchUp}, but returns false if there is no quorum. */
+  public boolean tryCatchUp() {
+    return quorumRead.confirm(leaderTracker.deadlineNanos()) == null;
+  }
+
+  /** Runs a query on what this node has applied, which may be stale. Needs no quorum. */
+  public <R> R readLocal(Function<? super View, R> query) {
+    return applied.read(query);
+  }
+
+  /** Looks up a row in what this node has applied. */
+  public <K extends Comparable<? super K>, V> Optional<V> findLocal(TableId<K, V> table, K key) {
+    return readLocal(view -> Optional.ofNullable(view.table(table).get(key)));
+  }
+
+  /** Returns the replicated time that this node has applied. */
+  public long replicatedMillis() {
+    return readLocal(view -> view.cluster().replicatedTimeMillis());
+  }
+
+  /** Returns the feature level that this node has applied. */
+  public int featureLevel() {
+    return readLocal(view -> view.cluster().featureLevel());
+  }
+
+  /**
+   * Refuses the request if the cluster is below a feature level, because the log must contain only
+   * what every member knows. The level never falls, so this needs a quorum only if it looks too
+   * low.
+   *
+   * @param detail returns the message, given the cluster's level
+   */
+  public void requireFeatureLevel(int needed, IntFunction<String> detail) {
+    if (featureLevel() >= needed) {
+      return;
+    }
+    int level = read(view -> view.cluster().featureLevel());
+    if (level < needed) {
+      throw ProblemException.refused(Problem.Code.UNKNOWN_FEATURE, detail.apply(level));
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package io.tidemark.node.log;
+
+import static io.tidemark.node.issue.TestingNode.problemOf;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.service.request.Problem;
+import org.junit.jupiter.api.Test;
+
+final class ClusterStateTest {
+  private final TestingNode node = new TestingNode();
+  private final ClusterState state = node.state;
+
+  private void requireRegistry() {
+    state.requireFeatureLevel(FeatureLevel.REGISTRY, level -> "at " + level);
+  }
+
+  @Test
+  void onlyALinearizableReadNeedsAQuorum() {
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> state.read(View::cluster)).code());
+    assertEquals(FeatureLevel.LATEST, state.readLocal(View::cluster).featureLevel());
+    assertDoesNotThrow(this::requireRegistry);
+  }
+
+  @Test
+  void aFeatureIsRefusedOnlyAfterCatchingUp() {
+    node.setFeatureLevel(FeatureLevel.ACCESS);
+    assertEquals(
+        Problem.refused(Problem.Code.UNKNOWN_FEATURE, "at " + FeatureLevel.ACCESS),
+        problemOf(this::requireRegistry));
+
+    ReplicatedLog.ReadPoint reached = node.log.readPoint(1).join();
+    node.log.reads(
+        () -> {
+          node.setFeatureLevel(FeatureLevel.REGISTRY);
+          return reached;
+        });
+    assertDoesNotThrow(this::requireRegistry);
+  }
+}
