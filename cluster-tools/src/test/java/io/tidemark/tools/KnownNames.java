@@ -6,6 +6,7 @@ import static io.tidemark.tools.Repository.files;
 import static io.tidemark.tools.Repository.isMarkdown;
 import static io.tidemark.tools.Repository.matches;
 
+import io.tidemark.node.config.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleFinder;
@@ -43,6 +44,8 @@ final class KnownNames {
   private final Set<String> words = new HashSet<>();
 
   KnownNames() throws IOException {
+    // These flags are derived from the settings' names, so no source spells them.
+    Settings.all().forEach(setting -> words.add(setting.flag()));
     for (Path file : files(ROOT)) {
       if (!isMarkdown(file) && Files.size(file) <= SOURCE_BYTES_MAX) {
         addSource(file);
