@@ -1,24 +1,17 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.ReplicatedState;
-import io.tidemark.core.command.Entry;
-import io.tidemark.core.command.Reply;
-import io.tidemark.core.encryption.EncryptionRules;
-import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.state.Store;
-import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.SkippedEntries;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.jspecify.annotations.Nullable;
 
 /** Applies entries that the replica has already applied to a second store, from the log's files. */
 final class LogReplay {
@@ -35,19 +28,6 @@ final class LogReplay {
     this.raft = raft;
     this.skips = skips;
     this.keys = keys;
-  }
-
-  /**
-   * Applies an entry's commands, for the live store and for a replay alike.
-   *
-   * @param key what the entry was encrypted with; null for none
-   */
-  static List<Reply> apply(
-      Tables tables, LogPosition position, @Nullable WrappedKey key, Entry entry) {
-    if (key != null) {
-      EncryptionRules.adopt(tables, key);
-    }
-    return ReplicatedState.apply(tables, position, entry);
   }
 
   /** Notes an entry that the live store has applied. */
@@ -106,7 +86,7 @@ final class LogReplay {
             ReplicatedState.changeMembers(
                 tables, position, PendingConfigurations.membersOf(entry.getConfigurationEntry()));
           } else if (entry.hasStateMachineLogEntry() && !skips.skipped().contains(position)) {
-            apply(tables, position, LogSegment.keyOf(entry), keys.decode(entry));
+            Replica.applyCommands(tables, position, LogSegment.keyOf(entry), keys.decode(entry));
           } else {
             ReplicatedState.advance(tables, position);
           }

@@ -3,6 +3,7 @@ package io.tidemark.replica;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.LaterLevelException;
@@ -228,7 +229,7 @@ final class Replica {
       if (key != null && keys.current() == null && live.key() == null) {
         loader.encrypt(keys.unwrap(key));
       }
-      replies = live.write(tables -> LogReplay.apply(tables, position, key, entry));
+      replies = live.write(tables -> applyCommands(tables, position, key, entry));
     } catch (RuntimeException e) {
       recordFailure(position, e);
       throw e;
@@ -241,6 +242,19 @@ final class Replica {
     schedule.executed(entry.envelopes().size());
     afterApply(position, entryBytes);
     return replies;
+  }
+
+  /**
+   * Applies an entry's commands, for the live store and for a replay alike.
+   *
+   * @param key what the entry was encrypted with; null for none
+   */
+  static List<Reply> applyCommands(
+      Tables tables, LogPosition position, @Nullable WrappedKey key, Entry entry) {
+    if (key != null) {
+      EncryptionRules.adopt(tables, key);
+    }
+    return ReplicatedState.apply(tables, position, entry);
   }
 
   /**
