@@ -29,6 +29,7 @@ import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
@@ -119,7 +120,9 @@ final class AnyValue {
     return switch (random.nextInt(11)) {
       case 0 -> new IncarnationOutcome.IncarnationRegistered(incarnation(), number());
       case 1 -> new IncarnationOutcome.ClockReported();
-      case 2 -> new LineOutcome.RangeReserved(number(), label(), range(), number(), period());
+      case 2 ->
+          new LineOutcome.RangeReserved(
+              number(), label(), range(), number(), period(), DocumentDetails.NONE);
       case 3 -> new WindowOutcome.WindowExtended(window());
       case 4 -> new WindowOutcome.WorkerClaimed(worker(), window());
       case 5 -> new WindowOutcome.WorkerReleased();

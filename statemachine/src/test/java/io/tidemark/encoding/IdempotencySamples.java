@@ -7,12 +7,14 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.document.RegisterEntry;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
@@ -31,7 +33,8 @@ final class IdempotencySamples {
           FINGERPRINT,
           1_800_086_400_000L,
           2,
-          new LineOutcome.RangeReserved(12, LABEL, new IdRange(1_000, 1_015, 5), 3, Samples.DAY));
+          new LineOutcome.RangeReserved(
+              12, LABEL, new IdRange(1_000, 1_015, 5), 3, Samples.DAY, DocumentDetails.NONE));
 
   static final IdempotencyBatch IDEMPOTENCY_BATCH =
       new IdempotencyBatch(
@@ -42,7 +45,15 @@ final class IdempotencySamples {
   static final RefKey REF_KEY = new RefKey(Samples.TENANT, 12, REQUEST);
 
   static final RefRecord REF =
-      new RefRecord("order-8812 / für", LABEL, Samples.DAY, 4_711, 1_800_000_000_123L, 2);
+      new RefRecord(
+          "order-8812 / für",
+          LABEL,
+          Samples.DAY,
+          4_711,
+          1_800_000_000_123L,
+          2,
+          DocumentDetails.NONE,
+          RegisterEntry.NONE);
 
   static final RefOfValue REF_OF_VALUE = new RefOfValue(REQUEST);
   static final AgeRecord AGE = new AgeRecord(259_140_000);

@@ -27,6 +27,7 @@ import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
@@ -81,7 +82,7 @@ final class Samples {
 
   static final LineKey LINE = new LineKey(TENANT, 12, new PeriodLabel("2026-11-22"));
   static final LineRecord LINE_RECORD =
-      new LineRecord(1_000_000_005L, 4_242, 17, 99, new IncarnationNumber(76));
+      new LineRecord(1_000_000_005L, 4_242, 17, 99, new IncarnationNumber(76), TimeWindow.EMPTY);
   static final RangeRecord RANGE_RECORD =
       new RangeRecord(6_000, INCARNATION, 1_800_000_000_456L, RangeRecord.OPEN);
   static final IncarnationRecord INCARNATION_RECORD =
@@ -292,7 +293,12 @@ final class Samples {
   static List<Outcome> templateOutcomes() {
     return List.of(
         new LineOutcome.RangeReserved(
-            12, new PeriodLabel("2026-11-22"), new IdRange(1_000, 26_000, 5), 3, DAY));
+            12,
+            new PeriodLabel("2026-11-22"),
+            new IdRange(1_000, 26_000, 5),
+            3,
+            DAY,
+            DocumentDetails.NONE));
   }
 
   /** Rules of feature level 2 (kinds and forms), keyed by golden file name. */
@@ -366,7 +372,12 @@ final class Samples {
         new IncarnationOutcome.IncarnationRegistered(INCARNATION, 2),
         new IncarnationOutcome.ClockReported(),
         new LineOutcome.RangeReserved(
-            12, new PeriodLabel("2026-11-22"), new IdRange(1_000, 26_000, 5), 3),
+            12,
+            new PeriodLabel("2026-11-22"),
+            new IdRange(1_000, 26_000, 5),
+            3,
+            TimeWindow.EMPTY,
+            DocumentDetails.NONE),
         new WindowOutcome.WindowExtended(WINDOW),
         new WindowOutcome.WorkerClaimed(WORKER, WINDOW),
         new WindowOutcome.WorkerReleased(),

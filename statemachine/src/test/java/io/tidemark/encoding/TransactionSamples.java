@@ -4,6 +4,7 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.PromisedRecord;
 import io.tidemark.core.transaction.IssueScope;
@@ -15,6 +16,7 @@ import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,7 +42,10 @@ final class TransactionSamples {
           IdempotencySamples.LABEL,
           Samples.DAY,
           new IdRange(1_000, 1_015, 5),
-          2);
+          2,
+          DocumentDetails.NONE,
+          List.of(),
+          DocumentIndex.NO_SERIAL);
   private static final TransactionItem PROMISE =
       new TransactionItem(
           Samples.ORDERS,
@@ -50,7 +55,10 @@ final class TransactionSamples {
           IdempotencySamples.LABEL,
           Samples.DAY,
           TransactionItem.NONE,
-          0);
+          0,
+          DocumentDetails.NONE,
+          List.of(),
+          DocumentIndex.NO_SERIAL);
 
   static final TransactionRecord RECORD = record(TransactionState.COMMITTED);
 

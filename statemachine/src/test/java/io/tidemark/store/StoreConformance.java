@@ -23,6 +23,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -382,7 +383,7 @@ abstract class StoreConformance {
   }
 
   static LineRecord mark(long value) {
-    return new LineRecord(value, 0, 0, 0, IncarnationNumber.NONE);
+    return new LineRecord(value, 0, 0, 0, IncarnationNumber.NONE, TimeWindow.EMPTY);
   }
 
   private static RangeRecord range(long end) {

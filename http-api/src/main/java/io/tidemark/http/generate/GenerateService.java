@@ -76,15 +76,6 @@ final class GenerateService {
       RequestContexts contexts,
       RequestIds requestIds,
       BlockingExecutor executor,
-      CorsPolicy crossOrigin) {
-    this(issuing, contexts, requestIds, executor, crossOrigin, null);
-  }
-
-  GenerateService(
-      IdIssuing issuing,
-      RequestContexts contexts,
-      RequestIds requestIds,
-      BlockingExecutor executor,
       CorsPolicy crossOrigin,
       @Nullable Forwarder forwarder) {
     this.forwarder = forwarder;

@@ -118,7 +118,8 @@ final class RepeatedRequestsTest {
               contexts,
               new RequestIds(RandomGenerator.of("L64X128MixRandom")),
               new BlockingExecutor(new BlockingLimit(1)),
-              CorsPolicy.NONE);
+              CorsPolicy.NONE,
+              null);
       GenerateHandler handler =
           new GenerateHandler(service, new ResponseQueue(dates, () -> 0), decoded, () -> 0);
       channel = new EmbeddedChannel(new WriteCoalescer());

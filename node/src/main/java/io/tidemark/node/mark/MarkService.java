@@ -312,13 +312,7 @@ public final class MarkService {
    *
    * @param replayed whether the request was a replay and changed nothing
    */
-  public record Raised(long from, long to, boolean replayed) {
-
-    /** Creates the result of a request that is not a replay. */
-    public Raised(long from, long to) {
-      this(from, to, false);
-    }
-  }
+  public record Raised(long from, long to, boolean replayed) {}
 
   /**
    * Where a line ends.

@@ -314,19 +314,7 @@ public final class NamespaceService {
       NamespaceRecord namespace,
       OptionalLong highWaterMark,
       Optional<LineStatus> line,
-      boolean held) {
-
-    /** Creates the entry of a namespace that is not held. */
-    public Listed(
-        NamespaceRecord namespace, OptionalLong highWaterMark, Optional<LineStatus> line) {
-      this(namespace, highWaterMark, line, false);
-    }
-
-    /** Creates an entry without capacity information. */
-    public Listed(NamespaceRecord namespace, OptionalLong highWaterMark) {
-      this(namespace, highWaterMark, Optional.empty());
-    }
-  }
+      boolean held) {}
 
   /**
    * The remaining capacity of a line.

@@ -30,15 +30,6 @@ public final class Registration {
   private final CompletableFuture<IncarnationNumber> registered = new CompletableFuture<>();
   private volatile String trouble = "not registered yet";
 
-  /** Creates a registration that announces the latest feature level, without starting it. */
-  public Registration(
-      Proposer proposer,
-      ScheduledExecutorService scheduler,
-      String processNonce,
-      ClusterSecret offer) {
-    this(proposer, scheduler, processNonce, offer, LevelAnnouncement.LATEST);
-  }
-
   /**
    * Creates a registration without starting it.
    *

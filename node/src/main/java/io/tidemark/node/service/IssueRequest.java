@@ -49,12 +49,6 @@ public record IssueRequest(
     this(context, source, count, null, null);
   }
 
-  /** Creates a request for IDs of a document's date. */
-  public IssueRequest(
-      RequestContext context, Source source, int count, @Nullable DocumentDate date) {
-    this(context, source, count, date, null);
-  }
-
   /** Returns a copy with the given idempotency key or ref. */
   public IssueRequest withIdempotency(@Nullable Idempotency name) {
     return new IssueRequest(context, source, count, date, name, series);

@@ -42,16 +42,5 @@ public record TransactionStatus(
       Optional<String> period,
       List<String> ids,
       Optional<String> series,
-      Optional<String> date) {
-
-    /** Creates numbers without a series or a date. */
-    public Numbers(
-        NamespaceName namespace,
-        int count,
-        boolean early,
-        Optional<String> period,
-        List<String> ids) {
-      this(namespace, count, early, period, ids, Optional.empty(), Optional.empty());
-    }
-  }
+      Optional<String> date) {}
 }

@@ -19,6 +19,7 @@ import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.process.LevelAnnouncement;
 import io.tidemark.node.process.Registration;
 import io.tidemark.node.schedule.TestingScheduler;
 import java.security.SecureRandom;
@@ -56,7 +57,12 @@ final class AccessBootstrapTest {
   }
 
   private void register(Founder founder, String process) {
-    new Registration(founder.proposer(), scheduler, process, new ClusterSecret("ab".repeat(32)))
+    new Registration(
+            founder.proposer(),
+            scheduler,
+            process,
+            new ClusterSecret("ab".repeat(32)),
+            LevelAnnouncement.LATEST)
         .start()
         .join();
   }

@@ -134,7 +134,12 @@ final class ClockReportsTest {
   }
 
   private void reporting() {
-    new Registration(proposer, scheduler, "process-a", new ClusterSecret("ab".repeat(32)))
+    new Registration(
+            proposer,
+            scheduler,
+            "process-a",
+            new ClusterSecret("ab".repeat(32)),
+            LevelAnnouncement.LATEST)
         .start()
         .join();
     reports.start(scheduler);

@@ -36,7 +36,12 @@ final class RegistrationTest {
   }
 
   private Registration registration(Proposer through, String processNonce) {
-    return new Registration(through, scheduler, processNonce, new ClusterSecret("ab".repeat(32)));
+    return new Registration(
+        through,
+        scheduler,
+        processNonce,
+        new ClusterSecret("ab".repeat(32)),
+        LevelAnnouncement.LATEST);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static io.tidemark.node.issue.TestingNode.later;
 
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.document.RegisterEntry;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.EventText;
@@ -16,6 +17,7 @@ import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -150,7 +152,15 @@ final class SearchSpeed {
           .table(RefRecord.TABLE)
           .put(
               new RefKey(TenantId.DEFAULT, FIRST_NUMBER + i % NAMESPACES, RefKey.hashOf(ref)),
-              new RefRecord(ref, PeriodLabel.NONE, TimeWindow.EMPTY, 1 + i / NAMESPACES, 0, 0));
+              new RefRecord(
+                  ref,
+                  PeriodLabel.NONE,
+                  TimeWindow.EMPTY,
+                  1 + i / NAMESPACES,
+                  0,
+                  0,
+                  DocumentDetails.NONE,
+                  RegisterEntry.NONE));
     }
   }
 

@@ -11,6 +11,7 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.transaction.TransactionDeadline;
@@ -18,6 +19,7 @@ import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -175,7 +177,17 @@ final class TransactionQueryTest {
   private static TransactionRecord open(String id, NamespaceName namespace) {
     TransactionItem item =
         new TransactionItem(
-            namespace, 1, 1, false, PeriodLabel.NONE, TimeWindow.EMPTY, TransactionItem.NONE, 0);
+            namespace,
+            1,
+            1,
+            false,
+            PeriodLabel.NONE,
+            TimeWindow.EMPTY,
+            TransactionItem.NONE,
+            0,
+            DocumentDetails.NONE,
+            List.of(),
+            DocumentIndex.NO_SERIAL);
     return new TransactionRecord(id, TransactionState.OPEN, List.of(item), "", 1, 1_000, 0, "", "");
   }
 }

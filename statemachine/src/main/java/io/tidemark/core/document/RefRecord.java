@@ -32,12 +32,6 @@ public record RefRecord(
   public static final TableId<RefKey, RefRecord> TABLE =
       new TableId<>("refs", 22, FeatureLevel.ACCESS, 20_000_000);
 
-  /** Creates a record as it is stored below feature level 6. */
-  public RefRecord(
-      String ref, PeriodLabel label, TimeWindow period, long value, long boundMillis, long epoch) {
-    this(ref, label, period, value, boundMillis, epoch, DocumentDetails.NONE, RegisterEntry.NONE);
-  }
-
   public boolean isCancelled() {
     return entry.cancelReason() != null;
   }

@@ -24,23 +24,7 @@ public sealed interface LineOutcome extends Outcome {
       long generation,
       TimeWindow period,
       DocumentDetails details)
-      implements LineOutcome {
-
-    /** A range whose IDs print only their period and value. */
-    public RangeReserved(
-        long namespaceNumber,
-        PeriodLabel label,
-        IdRange range,
-        long generation,
-        TimeWindow period) {
-      this(namespaceNumber, label, range, generation, period, DocumentDetails.NONE);
-    }
-
-    /** A range of a line that never resets. */
-    public RangeReserved(long namespaceNumber, PeriodLabel label, IdRange range, long generation) {
-      this(namespaceNumber, label, range, generation, TimeWindow.EMPTY);
-    }
-  }
+      implements LineOutcome {}
 
   /** The used part of the range was recorded. */
   record RangeSealed() implements LineOutcome {}

@@ -40,16 +40,6 @@ public record LineRecord(
     this(highWaterMark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, "");
   }
 
-  /** A line that never resets. */
-  public LineRecord(
-      long highWaterMark,
-      long reservedTotal,
-      int rangesKept,
-      long raiseNonce,
-      IncarnationNumber raiseIncarnation) {
-    this(highWaterMark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, TimeWindow.EMPTY);
-  }
-
   LineRecord withRangesKept(int count) {
     return new LineRecord(
         highWaterMark, reservedTotal, count, raiseNonce, raiseIncarnation, period, lastDay);

@@ -47,30 +47,6 @@ public record TransactionItem(
     ids = List.copyOf(ids);
   }
 
-  /** Creates an item of a sequence without series or dates. */
-  public TransactionItem(
-      NamespaceName namespace,
-      long namespaceNumber,
-      int count,
-      boolean early,
-      PeriodLabel label,
-      TimeWindow period,
-      IdRange range,
-      long epoch) {
-    this(
-        namespace,
-        namespaceNumber,
-        count,
-        early,
-        label,
-        period,
-        range,
-        epoch,
-        DocumentDetails.NONE,
-        List.of(),
-        DocumentIndex.NO_SERIAL);
-  }
-
   /** Creates an item without IDs. */
   static TransactionItem of(NamespaceRecord namespace, TransactionCommand.Wanted wanted) {
     TransactionCommand.Place place = wanted.place();

@@ -19,6 +19,7 @@ import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -107,7 +108,13 @@ final class LineFaultsTest {
                 .table(LineRecord.TABLE)
                 .put(
                     line,
-                    new LineRecord(11, 10, RangeHistory.RANGES_KEPT_MAX, 0, n1.incarnation()));
+                    new LineRecord(
+                        11,
+                        10,
+                        RangeHistory.RANGES_KEPT_MAX,
+                        0,
+                        n1.incarnation(),
+                        TimeWindow.EMPTY));
             tables.table(RangeRecord.TABLE).delete(new RangeKey(line, 1));
           });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));

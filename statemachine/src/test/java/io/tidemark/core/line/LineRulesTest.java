@@ -28,6 +28,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.TimeWindow;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
@@ -49,7 +50,7 @@ final class LineRulesTest {
       assertEquals(new IdRange(1, 11, 1), n1.reserve(orders, 10));
       assertEquals(new IdRange(11, 16, 1), n2.reserve(orders, 5));
       assertEquals(new IdRange(16, 17, 1), n1.reserve(orders, 1));
-      assertEquals(new LineRecord(17, 16, 3, 0, IncarnationNumber.NONE), line());
+      assertEquals(new LineRecord(17, 16, 3, 0, IncarnationNumber.NONE, TimeWindow.EMPTY), line());
     }
 
     @Test

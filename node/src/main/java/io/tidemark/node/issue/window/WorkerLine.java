@@ -41,11 +41,6 @@ public final class WorkerLine extends WindowLine {
   private long claimNonce;
   private long grantedEndMillis; // Accessed by one reservation at a time.
 
-  /** Creates the line for one worker class. */
-  public WorkerLine(IssuingContext context, WorkerClass workerClass) {
-    this(context, workerClass, null);
-  }
-
   /** Creates the line for a range of a worker class; null is the whole class. */
   public WorkerLine(
       IssuingContext context, WorkerClass workerClass, @Nullable WorkerRange workers) {

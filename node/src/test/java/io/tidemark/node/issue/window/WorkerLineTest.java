@@ -37,7 +37,7 @@ final class WorkerLineTest {
   private final TestingCluster cluster = new TestingCluster();
 
   private static WorkerLine line(TestingNode on) {
-    return new WorkerLine(on.context, WorkerClass.of(TWO_WORKERS));
+    return new WorkerLine(on.context, WorkerClass.of(TWO_WORKERS), null);
   }
 
   private static List<Long> issue(TestingNode on, WorkerLine line, int count) {
