@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The main class of a node. It needs nothing of the CLI, whose {@code tidemark} command hands
+ * The command line of a node. It needs nothing of the CLI, whose {@code tidemark} command hands
  * {@code server} and {@code issuer} to it.
  */
 public final class TidemarkServer {
@@ -16,12 +16,6 @@ public final class TidemarkServer {
   public static final List<String> COMMANDS = List.of("server", "issuer");
 
   private TidemarkServer() {}
-
-  /** Runs a node until it is stopped, and exits with its code. */
-  public static void main(String[] args) {
-    CommandSetup.prepareProcess();
-    System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
-  }
 
   /** Returns a command line with only the command that the first argument names, or with both. */
   public static CommandLine commandLine(
