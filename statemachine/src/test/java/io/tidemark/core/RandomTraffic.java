@@ -303,7 +303,7 @@ public final class RandomTraffic {
     String holder = "h" + random.nextInt(4);
     return switch (random.nextInt(4)) {
       case 0 -> new LeaseCommand.Release(name, random.nextLong());
-      case 1 -> new LeaseCommand.ClaimNumber(name, holder, 1 + random.nextInt(2), 30_000);
+      case 1 -> new LeaseCommand.ClaimNumber(name, holder, 1 + random.nextInt(2), 30_000, null);
       default -> new LeaseCommand.Acquire(name, holder, 1_000 + random.nextInt(30_000));
     };
   }

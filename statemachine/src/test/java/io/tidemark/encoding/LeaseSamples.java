@@ -49,7 +49,7 @@ final class LeaseSamples {
     return List.of(
         new LeaseCommand.Acquire(Samples.ORDERS, "Kasse 7 / für", 30_000),
         new LeaseCommand.Release(Samples.ORDERS, 1_800_000_000_000_001L),
-        new LeaseCommand.ClaimNumber(Samples.ORDERS, "pod-7", 10, 60_000));
+        new LeaseCommand.ClaimNumber(Samples.ORDERS, "pod-7", 10, 60_000, null));
   }
 
   /** The commands that carry a range of worker numbers. */

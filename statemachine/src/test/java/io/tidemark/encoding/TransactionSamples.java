@@ -93,7 +93,9 @@ final class TransactionSamples {
           "timed out",
           "key:cxwk7qccmf3984eq",
           "",
-          List.of(SCOPE, new IssueScope(List.of(new NamePattern("parcels")))));
+          List.of(SCOPE, new IssueScope(List.of(new NamePattern("parcels")))),
+          TransactionRecord.Origin.EARLY_VOID,
+          null);
 
   private TransactionSamples() {}
 

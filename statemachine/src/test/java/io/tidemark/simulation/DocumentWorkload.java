@@ -136,7 +136,7 @@ final class DocumentWorkload {
   private Command lease() {
     String holder = "h" + chance.between(1, 5);
     return switch (chance.between(0, 3)) {
-      case 0 -> new LeaseCommand.ClaimNumber(TILL, holder, 1, chance.between(1_000L, 4_000L));
+      case 0 -> new LeaseCommand.ClaimNumber(TILL, holder, 1, chance.between(1_000L, 4_000L), null);
       case 1 -> new EventCommand.ErasePerson("person:nobody");
       default -> new LeaseCommand.Acquire(TILL, holder, chance.between(1_000L, 4_000L));
     };

@@ -165,7 +165,7 @@ final class StoresAgreeTest {
       commands.add(new TransactionCommand.Reserve(name, List.of(one), "", 10_000, List.of()));
       commands.add(new LeaseCommand.Acquire(new NamespaceName(name), "holder", 10_000));
       commands.add(
-          new LeaseCommand.ClaimNumber(new NamespaceName("pool-" + i % 3), name, 3, 30_000));
+          new LeaseCommand.ClaimNumber(new NamespaceName("pool-" + i % 3), name, 3, 30_000, null));
     }
     return new Entry(commands.stream().map(command -> withCommand(sender, command)).toList());
   }

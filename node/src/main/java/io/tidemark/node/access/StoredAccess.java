@@ -24,11 +24,6 @@ public record StoredAccess(StateReader state, boolean beginsClosed) implements A
 
   private static final AccessRecord CLOSED = new AccessRecord(AccessMode.ENFORCE, 0, List.of());
 
-  /** Creates the view for a cluster that starts with access control off. */
-  public StoredAccess(StateReader state) {
-    this(state, false);
-  }
-
   @Override
   public AccessRecord access() {
     return state.read(view -> of(view, beginsClosed));

@@ -117,6 +117,6 @@ final class AccessBootstrapTest {
   void aFounderEnforcesAccessUntilTheReplicatedStateDecides() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1");
     assertEquals(AccessMode.ENFORCE, new StoredAccess(state(log), true).access().mode());
-    assertEquals(AccessMode.OFF, new StoredAccess(state(log)).access().mode());
+    assertEquals(AccessMode.OFF, new StoredAccess(state(log), false).access().mode());
   }
 }

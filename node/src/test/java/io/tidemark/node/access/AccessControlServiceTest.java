@@ -75,7 +75,7 @@ final class AccessControlServiceTest {
     Supplier<@Nullable Problem> read = () -> quorum.confirm(node.sight.deadlineNanos());
     authorizer =
         new Authorizer(
-            new StoredAccess(state),
+            new StoredAccess(state, false),
             new StoredTokens(state),
             read,
             new FakeAccessState(),
@@ -215,7 +215,7 @@ final class AccessControlServiceTest {
   void keyUsageIsReportedOnceAnHour() {
     KeyText key = create(root, ISSUER).key();
     KeyUsageReporter use =
-        new KeyUsageReporter(authorizer, new StoredAccess(stored()), node.proposer);
+        new KeyUsageReporter(authorizer, new StoredAccess(stored(), false), node.proposer);
     Caller caller = by(key).caller();
     assertEquals(key.id(), caller.principal().key().orElseThrow());
     use.report();
@@ -255,7 +255,7 @@ final class AccessControlServiceTest {
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
     assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(there, operator)).code());
 
-    StoredAccess access = new StoredAccess(stored());
+    StoredAccess access = new StoredAccess(stored(), false);
     KeyText old = new ApiKeyGenerator(Objects.requireNonNull(access.secret()), random).generate();
     node.proposer
         .propose(

@@ -47,7 +47,7 @@ final class TokenCluster {
       };
 
   private final SecureRandom random = new SecureRandom();
-  private final StoredAccess access = new StoredAccess(state);
+  private final StoredAccess access = new StoredAccess(state, false);
 
   TokenCluster() {
     node.outcomeOf(new IncarnationCommand.ReportClock());

@@ -185,7 +185,7 @@ final class TokensTest {
   void anUnknownSigningKeyIsLookedUpBeforeATokenIsRejected() throws JOSEException, ParseException {
     JWTClaimsSet claims =
         SignedJWT.parse(token(cluster.key(0), Duration.ofHours(1)).text()).getJWTClaimsSet();
-    ClusterSecret secret = new StoredAccess(cluster.state).secret();
+    ClusterSecret secret = new StoredAccess(cluster.state, false).secret();
     String kid = ApiKeyGenerator.signingKeyId(secret, new SecureRandom()).value();
     String text = signed(new ECKeyGenerator(Curve.P_256).keyID(kid).generate(), claims);
     assertEquals(null, authorizer.authenticateCached(present(text)));

@@ -184,7 +184,7 @@ final class ServedNode {
     Supplier<@Nullable Problem> confirm = () -> read.confirm(leader.deadlineNanos());
     authorizer =
         new Authorizer(
-            new StoredAccess(log),
+            new StoredAccess(log, false),
             new StoredTokens(log),
             confirm,
             new FakeAccessState(),

@@ -49,10 +49,6 @@ public sealed interface LeaseCommand extends Command {
       NamespaceName pool, String holder, int bits, long ttlMillis, @Nullable WorkerRange workers)
       implements LeaseCommand {
 
-    public ClaimNumber(NamespaceName pool, String holder, int bits, long ttlMillis) {
-      this(pool, holder, bits, ttlMillis, null);
-    }
-
     @Override
     public int featureLevel() {
       return WorkerRange.featureLevel(workers, FeatureLevel.ACCESS);

@@ -70,17 +70,9 @@ public record SequenceRule(
 
   private static final RecentTemplates TEMPLATES = new RecentTemplates();
 
-  /** Creates a rule that uses calendar years. */
+  /** Creates a rule that prints plain decimal numbers and never resets. */
   public SequenceRule(
-      SequenceMode mode,
-      long start,
-      long step,
-      long max,
-      long rangeSizeMin,
-      long rangeSizeMax,
-      @Nullable String template,
-      Reset reset,
-      String zone) {
+      SequenceMode mode, long start, long step, long max, long rangeSizeMin, long rangeSizeMax) {
     this(
         mode,
         start,
@@ -88,18 +80,12 @@ public record SequenceRule(
         max,
         rangeSizeMin,
         rangeSizeMax,
-        template,
-        reset,
-        zone,
+        null,
+        Reset.NONE,
+        ZONE_DEFAULT,
         YearStart.JANUARY_1,
         0,
         Numbering.DEFAULT);
-  }
-
-  /** Creates a rule that prints plain decimal numbers and never resets. */
-  public SequenceRule(
-      SequenceMode mode, long start, long step, long max, long rangeSizeMin, long rangeSizeMax) {
-    this(mode, start, step, max, rangeSizeMin, rangeSizeMax, null, Reset.NONE, ZONE_DEFAULT);
   }
 
   /** Returns a copy with another mode. */

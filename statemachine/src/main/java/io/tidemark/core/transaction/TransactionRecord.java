@@ -84,7 +84,7 @@ public record TransactionRecord(
     voidScopes = List.copyOf(voidScopes);
   }
 
-  /** A transaction without void scopes. */
+  /** A transaction without void scopes, whose origin follows from its items. */
   public TransactionRecord(
       String id,
       TransactionState state,
@@ -96,22 +96,6 @@ public record TransactionRecord(
       String reason,
       String by,
       String saga) {
-    this(id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, saga, List.of());
-  }
-
-  /** A transaction whose origin follows from its items. */
-  public TransactionRecord(
-      String id,
-      TransactionState state,
-      List<TransactionItem> items,
-      String ref,
-      long openedMillis,
-      long endMillis,
-      long endedMillis,
-      String reason,
-      String by,
-      String saga,
-      List<IssueScope> voidScopes) {
     this(
         id,
         state,
@@ -123,7 +107,7 @@ public record TransactionRecord(
         reason,
         by,
         saga,
-        voidScopes,
+        List.of(),
         Origin.impliedBy(items),
         null);
   }

@@ -39,7 +39,7 @@ final class LeaseRulesTest {
   private LeaseOutcome.NumberClaimed claimed(String holder) {
     return n1.granted(
         LeaseOutcome.NumberClaimed.class,
-        new LeaseCommand.ClaimNumber(TILL, holder, 1, 60 * SECOND));
+        new LeaseCommand.ClaimNumber(TILL, holder, 1, 60 * SECOND, null));
   }
 
   @Test
@@ -115,7 +115,7 @@ final class LeaseRulesTest {
     assertRejected(RejectionReason.NO_WORKER_FREE, n1.propose(claim("c", 2, 3)));
     assertRejected(RejectionReason.RULE_INVALID, n1.propose(claim("a", 0, 1)));
     assertRejected(RejectionReason.RULE_INVALID, n1.propose(claim("c", 2, 4)));
-    assertEquals(0, number(new LeaseCommand.ClaimNumber(TILL, "d", 2, SECOND)));
+    assertEquals(0, number(new LeaseCommand.ClaimNumber(TILL, "d", 2, SECOND, null)));
     assertEquals(1, number(claim("e", 1, 3)));
     cluster.passMillis(30 * SECOND);
     assertRejected(RejectionReason.NO_WORKER_FREE, n1.propose(claim("c", 2, 3)));
@@ -130,7 +130,7 @@ final class LeaseRulesTest {
     assertEquals(Set.of(0, 1), new HashSet<>(Set.of(a.number(), b.number())));
     assertRejected(
         RejectionReason.NO_WORKER_FREE,
-        n1.propose(new LeaseCommand.ClaimNumber(TILL, "c", 1, 60 * SECOND)));
+        n1.propose(new LeaseCommand.ClaimNumber(TILL, "c", 1, 60 * SECOND, null)));
     cluster.passMillis(30 * SECOND);
     LeaseOutcome.NumberClaimed renewed = claimed("a");
     assertEquals(a.number(), renewed.number());
@@ -141,7 +141,7 @@ final class LeaseRulesTest {
     assertEquals(b.number(), c.number());
     assertTrue(c.window().startMillis() >= b.window().endMillis());
     assertTrue(c.token() > b.token());
-    Command larger = new LeaseCommand.ClaimNumber(TILL, "d", 2, 60 * SECOND);
+    Command larger = new LeaseCommand.ClaimNumber(TILL, "d", 2, 60 * SECOND, null);
     assertRejected(RejectionReason.RULE_INVALID, n1.propose(larger));
     cluster.passMillis(30 * SECOND);
     assertRejected(RejectionReason.RULE_INVALID, n1.propose(larger));
