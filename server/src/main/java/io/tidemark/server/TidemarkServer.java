@@ -17,14 +17,11 @@ public final class TidemarkServer {
 
   private TidemarkServer() {}
 
-  /** Returns a command line with only the command that the first argument names, or with both. */
+  /** Returns a command line with only the command that the first argument names. */
   public static CommandLine commandLine(
       Member.Start start, Map<String, String> environment, String[] arguments) {
-    boolean named = arguments.length > 0 && COMMANDS.contains(arguments[0]);
     CommandLine top = new CommandLine(CommandSpec.create().name("tidemark"));
-    for (String name : named ? List.of(arguments[0]) : COMMANDS) {
-      top.addSubcommand(subcommand(name, start, environment));
-    }
+    top.addSubcommand(subcommand(arguments[0], start, environment));
     return CommandSetup.configure(top);
   }
 
