@@ -14,6 +14,7 @@ import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
@@ -205,7 +206,8 @@ public final class TestCluster {
                     c.clockMillis(),
                     c.current(),
                     c.secret(),
-                    c.lineage())));
+                    c.lineage(),
+                    EpochFloor.NONE)));
   }
 
   public void changeNextIncarnation(long next) {
@@ -227,7 +229,8 @@ public final class TestCluster {
                     c.clockMillis(),
                     c.current(),
                     c.secret(),
-                    c.lineage())));
+                    c.lineage(),
+                    EpochFloor.NONE)));
   }
 
   private void changeCluster(long rows, long rowsMax) {
@@ -249,7 +252,8 @@ public final class TestCluster {
                     c.clockMillis(),
                     c.current(),
                     c.secret(),
-                    c.lineage())));
+                    c.lineage(),
+                    EpochFloor.NONE)));
   }
 
   public static void assertRejected(RejectionReason reason, Outcome outcome) {

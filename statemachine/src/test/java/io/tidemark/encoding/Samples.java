@@ -113,7 +113,8 @@ final class Samples {
               Map.of(
                   new NodeName("n2"), new IncarnationNumber(76), new NodeName("n3"), INCARNATION)),
           null,
-          "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab");
+          "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab",
+          EpochFloor.NONE);
 
   static final ClusterSecret SECRET = new ClusterSecret("0123456789abcdef".repeat(4));
 
@@ -133,7 +134,8 @@ final class Samples {
           CLUSTER.clockMillis(),
           CLUSTER.current(),
           SECRET,
-          CLUSTER.lineage());
+          CLUSTER.lineage(),
+          EpochFloor.NONE);
 
   /** A cluster with the addresses of its current and former members. */
   static final ClusterRecord LOCATED =
@@ -160,7 +162,8 @@ final class Samples {
           CLUSTER.clockMillis(),
           CLUSTER.current(),
           SECRET,
-          CLUSTER.lineage());
+          CLUSTER.lineage(),
+          EpochFloor.NONE);
 
   /** A cluster that a later version restored, with a floor. */
   static final ClusterRecord FLOORED =

@@ -26,6 +26,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecordKey;
@@ -556,6 +557,7 @@ final class BrokenCore {
         clockMillis,
         current,
         cluster.secret(),
-        cluster.lineage());
+        cluster.lineage(),
+        EpochFloor.NONE);
   }
 }

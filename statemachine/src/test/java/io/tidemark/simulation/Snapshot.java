@@ -2,6 +2,7 @@ package io.tidemark.simulation;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.LogPosition;
 
 /**
@@ -35,7 +36,8 @@ record Snapshot(long index, SimulatedStore rows) {
                   begun.clockMillis(),
                   begun.current(),
                   begun.secret(),
-                  begun.lineage()));
+                  begun.lineage(),
+                  EpochFloor.NONE));
         });
     return new Snapshot(begunIndex(rows), rows);
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
@@ -77,6 +78,7 @@ class MissedChangeMoveTest {
         genesis.clockMillis(),
         genesis.current(),
         genesis.secret(),
-        genesis.lineage());
+        genesis.lineage(),
+        EpochFloor.NONE);
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ class OwnIncarnationTest {
         genesis.clockMillis(),
         new TreeMap<>(Map.of(new NodeName("n1"), new IncarnationNumber(number))),
         genesis.secret(),
-        genesis.lineage());
+        genesis.lineage(),
+        EpochFloor.NONE);
   }
 }

@@ -58,40 +58,6 @@ public record ClusterRecord(
     current = Collections.unmodifiableSortedMap(new TreeMap<>(current));
   }
 
-  /** Creates the record of a cluster that was never restored. */
-  public ClusterRecord(
-      String clusterId,
-      long epoch,
-      int featureLevel,
-      LogPosition applied,
-      long replicatedTimeMillis,
-      long nextIncarnation,
-      long nextNamespaceNumber,
-      long rows,
-      long rowsMax,
-      Membership members,
-      SortedMap<NodeName, Long> clockMillis,
-      SortedMap<NodeName, IncarnationNumber> current,
-      @Nullable ClusterSecret secret,
-      String lineage) {
-    this(
-        clusterId,
-        epoch,
-        featureLevel,
-        applied,
-        replicatedTimeMillis,
-        nextIncarnation,
-        nextNamespaceNumber,
-        rows,
-        rowsMax,
-        members,
-        clockMillis,
-        current,
-        secret,
-        lineage,
-        EpochFloor.NONE);
-  }
-
   /** Returns the initial record of a new cluster. */
   public static ClusterRecord genesis(String clusterId) {
     return new ClusterRecord(
@@ -108,7 +74,8 @@ public record ClusterRecord(
         new TreeMap<>(),
         new TreeMap<>(),
         null,
-        clusterId);
+        clusterId,
+        EpochFloor.NONE);
   }
 
   /** Returns the voters, whose clocks determine replicated time. */
