@@ -11,7 +11,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.feed.StateChange;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.process.ClockReports;
 import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.replica.AppliedListener;
@@ -30,7 +30,7 @@ final class AppliedWatch implements AppliedListener {
   private volatile @Nullable Authorizer activeAuthorizer;
 
   /** The components that react to applied entries. */
-  private record Watching(Issuers issuers, ClockReports clock, OwnIncarnation own) {}
+  private record Watching(IdGenerators generators, ClockReports clock, OwnIncarnation own) {}
 
   /** Refreshes the given authorizer now, and after every later change of access control. */
   void setAuthorizer(Authorizer next) {
@@ -38,9 +38,9 @@ final class AppliedWatch implements AppliedListener {
     next.renew(); // Picks up the changes that were applied earlier.
   }
 
-  /** Starts notifying these components. The issuers must reflect everything applied so far. */
-  void startNotifying(Issuers issuers, ClockReports clock, OwnIncarnation own) {
-    watching = new Watching(issuers, clock, own);
+  /** Starts notifying these components. The generators must reflect everything applied so far. */
+  void startNotifying(IdGenerators generators, ClockReports clock, OwnIncarnation own) {
+    watching = new Watching(generators, clock, own);
   }
 
   @Override
@@ -64,8 +64,8 @@ final class AppliedWatch implements AppliedListener {
     switch (change) {
       case StateChange.Access _ when authorizer != null -> authorizer.renew();
       case StateChange.Rule rule when now != null ->
-          now.issuers().ruleChanged(rule.namespace(), rule.generation());
-      case StateChange.Mark mark when now != null -> now.issuers().dropHeld(mark.namespace());
+          now.generators().ruleChanged(rule.namespace(), rule.generation());
+      case StateChange.Mark mark when now != null -> now.generators().dropHeld(mark.namespace());
       default -> {} // Nothing is cached yet.
     }
   }
@@ -88,7 +88,7 @@ final class AppliedWatch implements AppliedListener {
     }
     Watching now = watching;
     if (now != null) {
-      now.issuers().allChanged();
+      now.generators().allChanged();
       now.own().compareWith(cluster);
     }
   }

@@ -5,7 +5,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.AppliedState;
@@ -55,7 +55,7 @@ final class Issuance implements DrainService.Work {
   private final PeriodClock periodClock;
   private final IssuingService service;
   private final IssuingMeters meters;
-  private volatile @Nullable Issuers issuers;
+  private volatile @Nullable IdGenerators generators;
 
   /**
    * @param holdMillisMax how long a confirmation lasts
@@ -107,10 +107,10 @@ final class Issuance implements DrainService.Work {
   }
 
   /**
-   * Creates the issuers of the registered process. They must learn of every change before {@link
+   * Creates the generators of the registered process. They must learn of every change before {@link
    * #open} is called.
    */
-  Issuers createIssuers(
+  IdGenerators createGenerators(
       ClusterRecord cluster,
       Function<NamespaceKey, @Nullable NamespaceRecord> rules,
       TenantShares shares,
@@ -135,15 +135,15 @@ final class Issuance implements DrainService.Work {
             new SecureRandomBits(),
             new FailedReservations(),
             meters);
-    return new Issuers(context, rules, cluster.replicatedTimeMillis());
+    return new IdGenerators(context, rules, cluster.replicatedTimeMillis());
   }
 
   /**
    * Starts reserving, and accepting requests.
    *
-   * @param claimWorkers see {@link Issuers#replenish(boolean)}
+   * @param claimWorkers see {@link IdGenerators#replenish(boolean)}
    */
-  void open(Issuers opened, boolean claimWorkers, ScheduledExecutorService scheduler) {
+  void open(IdGenerators opened, boolean claimWorkers, ScheduledExecutorService scheduler) {
     new ServingMeters(opened, periodClock, environment.wall())
         .register(environment.registry(), proposer.incarnation(), confirmation);
     Recurring.run(scheduler, "check replicated time", CLOCK_CHECK_MILLIS, periodClock::sample);
@@ -152,23 +152,23 @@ final class Issuance implements DrainService.Work {
     Recurring.run(scheduler, "drop expired holdings", SWEEP_MILLIS, opened::sweep);
     Recurring.run(scheduler, "total the issued IDs", IssuingMeters.COLLECT_MILLIS, meters::collect);
     service.open(opened);
-    issuers = opened; // Last, so that a concurrent drain never sees a half-open node.
+    generators = opened; // Last, so that a concurrent drain never sees a half-open node.
   }
 
   @Override
   public boolean isOpen() {
-    return issuers != null;
+    return generators != null;
   }
 
   /** Returns whether the process has ever been granted a time window. */
   boolean hasWindow() {
-    Issuers open = issuers;
+    IdGenerators open = generators;
     return open != null && open.timeLine().hasStarted();
   }
 
   /** Returns whether IDs could be stamped without a new window. */
   boolean isStampable() {
-    Issuers open = issuers;
+    IdGenerators open = generators;
     return open != null && open.timeLine().isStampable();
   }
 
@@ -177,7 +177,7 @@ final class Issuance implements DrainService.Work {
   public boolean pause(Problem why, long millisMax) throws InterruptedException {
     service.close(why);
     boolean quiet = service.awaitIdle(millisMax);
-    Issuers open = issuers;
+    IdGenerators open = generators;
     if (open != null) {
       open.burn();
     }
@@ -186,7 +186,7 @@ final class Issuance implements DrainService.Work {
 
   @Override
   public void resume() {
-    Issuers open = issuers;
+    IdGenerators open = generators;
     if (open != null) {
       service.open(open);
     }
@@ -201,7 +201,7 @@ final class Issuance implements DrainService.Work {
   boolean stop(long millisMax) throws InterruptedException {
     service.close(STOPPING);
     boolean quiet = service.awaitIdle(millisMax);
-    Issuers open = issuers;
+    IdGenerators open = generators;
     if (open != null) {
       open.drop();
     }

@@ -14,14 +14,14 @@ import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.node.config.IssuerConfig;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.issuer.CachedState;
-import io.tidemark.node.issuer.IssuerLease;
-import io.tidemark.node.issuer.LocalIssuing;
-import io.tidemark.node.issuer.RemoteLog;
-import io.tidemark.node.issuer.VoterWatch;
-import io.tidemark.node.issuer.Voters;
+import io.tidemark.node.issuernode.CachedState;
+import io.tidemark.node.issuernode.IssuerLease;
+import io.tidemark.node.issuernode.LocalIssuing;
+import io.tidemark.node.issuernode.RemoteLog;
+import io.tidemark.node.issuernode.VoterWatch;
+import io.tidemark.node.issuernode.Voters;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog;
@@ -187,19 +187,19 @@ public final class IssuerNode implements NodeServices {
                 issuance.confirmation(),
                 environment.nanos(),
                 environment.wall()));
-    Issuers issuers =
-        issuance.createIssuers(
+    IdGenerators generators =
+        issuance.createGenerators(
             state.cluster(),
             state::namespace,
             new TenantShares(IssuerNode::noHistory, environment.nanos(), Runnable::run),
             () -> LocalIssuing.FOR_VOTERS);
-    state.notifyOfChanges(new Invalidation(issuers, access.authorizer()));
+    state.notifyOfChanges(new Invalidation(generators, access.authorizer()));
     access.authorizer().renew();
     access.warnIfOpen(config.http());
     access.start(scheduler, proposer);
     watch.reportStale(access::takeStaleTokenIssuers);
     watch.reportTraffic(issuance::traffic);
-    issuance.open(issuers, false, scheduler);
+    issuance.open(generators, false, scheduler);
     return new Open(
         issuance,
         access.authorizer(),
@@ -210,16 +210,16 @@ public final class IssuerNode implements NodeServices {
     throw new IllegalStateException("an issuer has no history to run %s on".formatted(query));
   }
 
-  private record Invalidation(Issuers issuers, Authorizer authorizer)
+  private record Invalidation(IdGenerators generators, Authorizer authorizer)
       implements CachedState.Listener {
     @Override
     public void namespaceChanged(NamespaceKey key) {
-      issuers.dropHeld(key);
+      generators.dropHeld(key);
     }
 
     @Override
     public void allNamespacesChanged() {
-      issuers.allChanged();
+      generators.allChanged();
     }
 
     @Override

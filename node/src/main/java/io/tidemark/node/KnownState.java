@@ -5,7 +5,7 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.node.issue.support.AppliedState;
 import io.tidemark.node.log.StateReader;
 
-/** Gives issuers access to this node's copy of the replicated state. */
+/** Gives generators access to this node's copy of the replicated state. */
 record KnownState(StateReader state) implements AppliedState {
 
   @Override

@@ -29,7 +29,7 @@ import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
 import io.tidemark.node.imports.ImportService;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
@@ -264,7 +264,7 @@ public final class Serving implements IdIssuing {
             new BackupRecorder(commands, nanos)),
         access.accessControl(),
         access.tokens(),
-        access.issuers(),
+        access.tokenIssuers(),
         new GuardedCompensations(
             new CompensationService(commands, cluster), transactions, access.authorizer()),
         new DestinationService(commands, cluster, random));
@@ -413,8 +413,8 @@ public final class Serving implements IdIssuing {
   }
 
   private void open(IncarnationNumber number) {
-    Issuers opened =
-        issuance.createIssuers(state.read(View::cluster), this::liveNamespace, shares, disk);
+    IdGenerators opened =
+        issuance.createGenerators(state.read(View::cluster), this::liveNamespace, shares, disk);
     OwnIncarnation own = new OwnIncarnation(name, number, faults);
     applied.startNotifying(opened, clockReports, own);
     own.compareWith(state.read(View::cluster));

@@ -1,7 +1,7 @@
 package io.tidemark.node;
 
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.state.Store;
@@ -109,7 +109,7 @@ public final class InMemoryMember implements LocalMember {
   }
 
   @Override
-  public boolean takeStale(IssuerName tokenIssuer) {
+  public boolean takeStale(TokenIssuerName tokenIssuer) {
     return false;
   }
 }

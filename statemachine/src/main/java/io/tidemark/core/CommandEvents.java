@@ -147,7 +147,12 @@ final class CommandEvents {
       case AccessOutcome.TenantDeleted o ->
           add(transition, actor, "tenant.deleted", o.tenant(), none());
       case TokenOutcome.TokenIssuerStored o ->
-          add(transition, actor, "token_issuer." + changed(o.created()), o.issuer().name(), none());
+          add(
+              transition,
+              actor,
+              "token_issuer." + changed(o.created()),
+              o.tokenIssuer().name(),
+              none());
       case TokenOutcome.TokenIssuerDeleted o ->
           add(transition, actor, "token_issuer.deleted", o.name(), none());
       case AccessOutcome.KeyUseNoted ignored -> {}

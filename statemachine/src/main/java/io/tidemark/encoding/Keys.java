@@ -5,7 +5,7 @@ import static io.tidemark.encoding.KeyCodec.concat;
 import static io.tidemark.encoding.KeyCodec.unsigned;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.document.IdKey;
@@ -100,8 +100,8 @@ final class Keys {
   static final KeyCodec<Long> CLUSTER_NUMBER = clusterWide(LONG);
   static final KeyCodec<String> CLUSTER_NAME = clusterWide(ASCII);
   static final KeyCodec<KeyId> KEY_ID = CLUSTER_NAME.map(KeyId::new, KeyId::value);
-  static final KeyCodec<IssuerName> TOKEN_ISSUER =
-      CLUSTER_NAME.map(IssuerName::new, IssuerName::value);
+  static final KeyCodec<TokenIssuerName> TOKEN_ISSUER =
+      CLUSTER_NAME.map(TokenIssuerName::new, TokenIssuerName::value);
   static final KeyCodec<IncarnationNumber> INCARNATION =
       clusterWide(unsigned(4).map(IncarnationNumber::new, IncarnationNumber::value));
   static final KeyCodec<WorkerKey> WORKER =

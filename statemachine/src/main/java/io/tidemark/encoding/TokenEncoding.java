@@ -8,13 +8,13 @@ import static io.tidemark.encoding.ValueEncoding.KEY_ID;
 import static io.tidemark.encoding.ValueEncoding.TENANT;
 
 import io.tidemark.access.KeyId;
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenCommand.DeleteTokenIssuer;
 import io.tidemark.core.access.TokenCommand.PutTokenIssuer;
 import io.tidemark.core.access.TokenCommand.RegisterSigningKey;
-import io.tidemark.core.access.TokenCommand.RenewIssuerKeys;
+import io.tidemark.core.access.TokenCommand.RenewTokenIssuerKeys;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.access.TokenOutcome.SigningKeyRegistered;
 import io.tidemark.core.access.TokenOutcome.TokenIssuerDeleted;
@@ -25,7 +25,8 @@ import io.tidemark.core.command.Outcome;
 /** Encodes the commands, outcomes and records of tokens. */
 final class TokenEncoding {
 
-  private static final Codec<IssuerName> ISSUER_NAME = TEXT.map(IssuerName::new, IssuerName::value);
+  private static final Codec<TokenIssuerName> TOKEN_ISSUER_NAME =
+      TEXT.map(TokenIssuerName::new, TokenIssuerName::value);
 
   private static final Codec<TokenIssuer> TRUSTED =
       array(
@@ -51,7 +52,7 @@ final class TokenEncoding {
       versioned(
           f ->
               new TokenIssuerRecord(
-                  f.field(ISSUER_NAME, TokenIssuerRecord::name),
+                  f.field(TOKEN_ISSUER_NAME, TokenIssuerRecord::name),
                   f.field(TENANT, TokenIssuerRecord::tenant),
                   f.field(TRUSTED, TokenIssuerRecord::trusted),
                   f.list(TEXT, TokenIssuerRecord::keys),
@@ -61,7 +62,7 @@ final class TokenEncoding {
   static final TableEncoding<KeyId, SigningKeyRecord> SIGNING_KEYS =
       new TableEncoding<>(SigningKeyRecord.TABLE, Keys.KEY_ID, SIGNING_KEY);
 
-  static final TableEncoding<IssuerName, TokenIssuerRecord> ISSUERS =
+  static final TableEncoding<TokenIssuerName, TokenIssuerRecord> ISSUERS =
       new TableEncoding<>(TokenIssuerRecord.TABLE, Keys.TOKEN_ISSUER, ISSUER);
 
   private TokenEncoding() {}
@@ -78,21 +79,21 @@ final class TokenEncoding {
         PutTokenIssuer.class,
         f ->
             new PutTokenIssuer(
-                f.field(ISSUER_NAME, PutTokenIssuer::name),
+                f.field(TOKEN_ISSUER_NAME, PutTokenIssuer::name),
                 f.field(TRUSTED, PutTokenIssuer::trusted),
                 f.list(TEXT, PutTokenIssuer::keys)));
     union.add(
         "delete_token_issuer",
         DeleteTokenIssuer.class,
-        f -> new DeleteTokenIssuer(f.field(ISSUER_NAME, DeleteTokenIssuer::name)));
+        f -> new DeleteTokenIssuer(f.field(TOKEN_ISSUER_NAME, DeleteTokenIssuer::name)));
     union.add(
         "issuer_keys",
-        RenewIssuerKeys.class,
+        RenewTokenIssuerKeys.class,
         f ->
-            new RenewIssuerKeys(
-                f.field(ISSUER_NAME, RenewIssuerKeys::name),
-                f.number(RenewIssuerKeys::revision),
-                f.list(TEXT, RenewIssuerKeys::keys)));
+            new RenewTokenIssuerKeys(
+                f.field(TOKEN_ISSUER_NAME, RenewTokenIssuerKeys::name),
+                f.number(RenewTokenIssuerKeys::revision),
+                f.list(TEXT, RenewTokenIssuerKeys::keys)));
   }
 
   static void addOutcomes(Union<Outcome> union) {
@@ -105,10 +106,11 @@ final class TokenEncoding {
         TokenIssuerStored.class,
         f ->
             new TokenIssuerStored(
-                f.field(ISSUER, TokenIssuerStored::issuer), f.flag(TokenIssuerStored::created)));
+                f.field(ISSUER, TokenIssuerStored::tokenIssuer),
+                f.flag(TokenIssuerStored::created)));
     union.add(
         "token_issuer_deleted",
         TokenIssuerDeleted.class,
-        f -> new TokenIssuerDeleted(f.field(ISSUER_NAME, TokenIssuerDeleted::name)));
+        f -> new TokenIssuerDeleted(f.field(TOKEN_ISSUER_NAME, TokenIssuerDeleted::name)));
   }
 }

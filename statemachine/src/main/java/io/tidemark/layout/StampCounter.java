@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>The only state is the last stamp, updated lock-free with one compare-and-set per block. An
  * incarnation (or a worker number) must use one counter for all its windows. To reduce contention,
- * an issuer may give each thread a narrower counter and put the stripe number into the low bits of
- * the layout's counter. Stamps then increase per stripe instead of per node.
+ * a generator may give each thread a narrower counter and put the stripe number into the low bits
+ * of the layout's counter. Stamps then increase per stripe instead of per node.
  */
 public final class StampCounter {
 

@@ -10,13 +10,13 @@ import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.KeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Command;
@@ -67,7 +67,7 @@ final class AccessSamples {
       new SigningKeyRecord(
           KEY, Samples.INCARNATION, "{\"kty\":\"EC\",\"crv\":\"P-256\"}", 1_800_172_800_789L);
 
-  static final IssuerName ISSUER = new IssuerName("corp");
+  static final TokenIssuerName ISSUER = new TokenIssuerName("corp");
 
   static final TokenIssuer TRUSTED =
       new TokenIssuer(
@@ -105,7 +105,7 @@ final class AccessSamples {
         new TokenCommand.RegisterSigningKey(KEY, SIGNING_KEY_RECORD.publicKey()),
         new TokenCommand.PutTokenIssuer(ISSUER, TRUSTED, ISSUER_RECORD.keys()),
         new TokenCommand.DeleteTokenIssuer(ISSUER),
-        new TokenCommand.RenewIssuerKeys(ISSUER, 4, ISSUER_RECORD.keys()));
+        new TokenCommand.RenewTokenIssuerKeys(ISSUER, 4, ISSUER_RECORD.keys()));
   }
 
   static List<Outcome> outcomes() {

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.tidemark.core.Subtypes;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -611,6 +612,7 @@ final class GoldenFilesTest {
       case EventCommand.RecordDenials _ -> "tellrefusals";
       case IdempotentCommand.Execute _ -> "once";
       case IdempotentOutcome.Executed _ -> "answered";
+      case TokenCommand.RenewTokenIssuerKeys _ -> "renewissuerkeys";
       default -> value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     };
   }

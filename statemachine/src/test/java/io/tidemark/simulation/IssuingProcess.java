@@ -41,12 +41,12 @@ final class IssuingProcess {
   /** Null in a member. */
   private final @Nullable VoterLink link;
 
-  private final RangeIssuer ranges;
-  private final MonotonicIssuer monotonic;
+  private final RangeGenerator ranges;
+  private final MonotonicGenerator monotonic;
   private final Deque<Runnable> deferred = new ArrayDeque<>();
-  private final Map<WorkerClass, SnowflakeIssuer> snowflakes = new TreeMap<>();
+  private final Map<WorkerClass, SnowflakeGenerator> snowflakes = new TreeMap<>();
   private IncarnationNumber incarnation = IncarnationNumber.NONE;
-  private @Nullable StampIssuer stamps;
+  private @Nullable StampGenerator stamps;
   private long knownReplicatedMillis;
   private @Nullable HeldSince confirmed;
   private boolean confirming;
@@ -59,8 +59,8 @@ final class IssuingProcess {
     this.member = member;
     this.processNonce = Long.toHexString(world.chance.anyLong());
     this.proposer = new Proposer(world, this);
-    this.ranges = new RangeIssuer(world, this);
-    this.monotonic = new MonotonicIssuer(world, this, ranges);
+    this.ranges = new RangeGenerator(world, this);
+    this.monotonic = new MonotonicGenerator(world, this, ranges);
     this.link = member.isIssuer() ? new VoterLink(world, this) : null;
   }
 
@@ -86,7 +86,7 @@ final class IssuingProcess {
   }
 
   /** Registers the process, and then starts serving. */
-  void begin(List<RangeIssuer.Holding> kept) {
+  void begin(List<RangeGenerator.Holding> kept) {
     if (link != null) {
       link.register(processNonce, number -> serveAs(number, kept));
       return;
@@ -96,7 +96,7 @@ final class IssuingProcess {
         OutcomeCallback.of(outcome -> registered(outcome, kept), () -> begin(kept)));
   }
 
-  private void registered(Outcome outcome, List<RangeIssuer.Holding> kept) {
+  private void registered(Outcome outcome, List<RangeGenerator.Holding> kept) {
     if (outcome
         instanceof
         IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long ignored)) {
@@ -104,10 +104,10 @@ final class IssuingProcess {
     }
   }
 
-  private void serveAs(IncarnationNumber number, List<RangeIssuer.Holding> kept) {
+  private void serveAs(IncarnationNumber number, List<RangeGenerator.Holding> kept) {
     world.trace.note("%s is incarnation %s", this, number);
     incarnation = number;
-    stamps = new StampIssuer(world, this);
+    stamps = new StampGenerator(world, this);
     ranges.keep(kept);
   }
 
@@ -154,19 +154,19 @@ final class IssuingProcess {
   void drain() {
     draining = true;
     ranges.sealAll();
-    snowflakes.values().forEach(SnowflakeIssuer::release);
+    snowflakes.values().forEach(SnowflakeGenerator::release);
     if (link != null) {
       proposer.propose(new IssuerCommand.Leave(), OutcomeCallback.IGNORED);
     }
     later(DRAIN_MILLIS_MAX, () -> member.halted(this));
   }
 
-  private SnowflakeIssuer snowflake(WorkerClass workerClass) {
+  private SnowflakeGenerator snowflake(WorkerClass workerClass) {
     return snowflakes.computeIfAbsent(
-        workerClass, absent -> new SnowflakeIssuer(world, this, absent));
+        workerClass, absent -> new SnowflakeGenerator(world, this, absent));
   }
 
-  List<RangeIssuer.Holding> rangesHeld() {
+  List<RangeGenerator.Holding> rangesHeld() {
     return ranges.held();
   }
 

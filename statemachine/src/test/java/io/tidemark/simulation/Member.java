@@ -14,7 +14,7 @@ final class Member {
   private final World world;
   private final NodeName name;
   private final SimulatedClock clock;
-  private final List<RangeIssuer.Holding> keptOverRestart = new ArrayList<>();
+  private final List<RangeGenerator.Holding> keptOverRestart = new ArrayList<>();
   private Snapshot disk;
   private @Nullable Replica replica;
   private @Nullable IssuingProcess process;

@@ -30,7 +30,7 @@ final class TokenDistrustCommand implements Callable<Integer> {
   public Integer call() {
     return consent.confirm("Tokens issued by %s will be rejected.".formatted(name), name)
         ? Fields.print(
-            spec, client, client.call(ApiCall.mutation("DELETE", IssuerPath.of(name), null)))
+            spec, client, client.call(ApiCall.mutation("DELETE", TokenIssuerPath.of(name), null)))
         : ExitCode.FAILED.code();
   }
 }

@@ -29,7 +29,7 @@ final class TokenIssuersCommand implements Callable<Integer> {
     return WarnedList.print(
         spec,
         client,
-        IssuerPath.ALL,
+        TokenIssuerPath.ALL,
         TokenIssuerList.class,
         HEADER,
         TokenIssuersCommand::row,

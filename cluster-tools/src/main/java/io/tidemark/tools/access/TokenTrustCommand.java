@@ -127,7 +127,7 @@ final class TokenTrustCommand implements Callable<Integer> {
             keys.uri,
             jwks);
     return Fields.print(
-        spec, client, client.call(ApiCall.mutation("PUT", IssuerPath.of(name), body)));
+        spec, client, client.call(ApiCall.mutation("PUT", TokenIssuerPath.of(name), body)));
   }
 
   private int fail(String line) {

@@ -28,7 +28,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    ISSUE + "sequence/RangeIssuer.java",
+                    ISSUE + "sequence/RangeGenerator.java",
                     """
                         return context
                             .proposer()
@@ -46,7 +46,7 @@ final class Mutants {
                             .thenApply(proposal -> new ReservationResult.Held());
                     """),
                 new Edit(
-                    ISSUE + "sequence/RangeIssuer.java",
+                    ISSUE + "sequence/RangeGenerator.java",
                     "import io.tidemark.core.line.LineCommand;",
                     "import io.tidemark.core.line.LineCommand;\n"
                         + "import io.tidemark.core.value.IdRange;"))),
@@ -142,7 +142,7 @@ final class Mutants {
             true,
             List.of(
                 new Edit(
-                    ISSUE + "sequence/RangeIssuer.java",
+                    ISSUE + "sequence/RangeGenerator.java",
                     "reserved.range(), reserved.namespaceNumber()",
                     "new io.tidemark.core.value.IdRange(reserved.range().first(),"
                         + " reserved.range().end() + reserved.range().step(),"
@@ -165,7 +165,11 @@ final class Mutants {
             List.of(),
             "monotonic",
             true,
-            List.of(new Edit(ISSUE + "Issuers.java", "new MonotonicIssuer(", "new RangeIssuer("))),
+            List.of(
+                new Edit(
+                    ISSUE + "IdGenerators.java",
+                    "new MonotonicGenerator(",
+                    "new RangeGenerator("))),
         new Mutant(
             "raft-call-id-used-twice",
             "monotonic",
@@ -290,7 +294,7 @@ final class Mutants {
             false,
             List.of(
                 new Edit(
-                    ISSUE + "sequence/RangeIssuer.java",
+                    ISSUE + "sequence/RangeGenerator.java",
                     "      line.granted(reserved.period());\n",
                     """
                           line.granted(reserved.period());
@@ -302,7 +306,7 @@ final class Mutants {
                           }
                     """),
                 new Edit(
-                    ISSUE + "sequence/RangeIssuer.java",
+                    ISSUE + "sequence/RangeGenerator.java",
                     "  @Override\n  public Kind kind() {",
                     """
                       private java.nio.file.Path kept() {
@@ -337,7 +341,7 @@ final class Mutants {
                       public Kind kind() {\
                     """),
                 new Edit(
-                    ISSUE + "sequence/RangeIssuer.java",
+                    ISSUE + "sequence/RangeGenerator.java",
                     "span -> new OpenLine(span, rule.start(), this::seal));",
                     "span -> new OpenLine(span, rule.start(), this::seal));"
                         + " takeUpWhatWasKept();"))));

@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.issue.support.Confirmation;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /** Wires together the access control components of a serving node. */
 public final class AccessComponents {
 
-  private static final long ISSUERS_MILLIS = 5_000;
+  private static final long TOKEN_ISSUERS_MILLIS = 5_000;
 
   private final HostPort http;
 
@@ -34,8 +34,8 @@ public final class AccessComponents {
   private final Authorizer authorizer;
   private final AccessControlService accessControl;
   private final TokenService tokens;
-  private final TokenIssuerService issuers;
-  private final Function<Proposer, IssuerKeys> issuerKeys;
+  private final TokenIssuerService tokenIssuers;
+  private final Function<Proposer, TokenIssuerKeys> tokenIssuerKeys;
 
   /**
    * Creates the components. Background work begins with {@link #start}.
@@ -78,11 +78,11 @@ public final class AccessComponents {
             wall);
     this.tokens = new TokenService(commands, known, tokenState, authorizer, random, wall);
     KeyFetcher fetch = new KeyFetcher(new OutboundTrust(config.outboundCaFile()));
-    this.issuers =
+    this.tokenIssuers =
         new TokenIssuerService(commands, tokenState, cluster, accessControl::inForce, fetch);
-    this.issuerKeys =
+    this.tokenIssuerKeys =
         proposer ->
-            new IssuerKeys(
+            new TokenIssuerKeys(
                 tokenState,
                 authorizer.externalTokens(),
                 () -> config.name().equals(log.leader()),
@@ -103,8 +103,8 @@ public final class AccessComponents {
     return tokens;
   }
 
-  public TokenIssuerService issuers() {
-    return issuers;
+  public TokenIssuerService tokenIssuers() {
+    return tokenIssuers;
   }
 
   /**
@@ -113,12 +113,14 @@ public final class AccessComponents {
    * @param staleElsewhere whether an issuer node has seen an unknown key of a token issuer
    */
   public void start(
-      ScheduledExecutorService scheduler, Proposer proposer, Predicate<IssuerName> staleElsewhere) {
+      ScheduledExecutorService scheduler,
+      Proposer proposer,
+      Predicate<TokenIssuerName> staleElsewhere) {
     authorization.warnIfOpen(http);
     authorization.start(scheduler, proposer);
-    IssuerKeys keys = issuerKeys.apply(proposer);
+    TokenIssuerKeys keys = tokenIssuerKeys.apply(proposer);
     Recurring.run(
-        scheduler, "refresh issuer keys", ISSUERS_MILLIS, () -> keys.poll(staleElsewhere));
+        scheduler, "refresh issuer keys", TOKEN_ISSUERS_MILLIS, () -> keys.poll(staleElsewhere));
   }
 
   private static DiskProof proof(NodeConfig config, SecureRandom random) {

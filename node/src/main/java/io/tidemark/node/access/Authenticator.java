@@ -204,7 +204,7 @@ final class Authenticator {
       case Verification.Invalid(String fault) -> cache(text, invalid(now, open, fault));
       case Verification.UnknownKey(String fault) ->
           certain ? cache(text, invalid(now, open, fault)) : null;
-      case Verification.OfIssuer token -> cache(text, ofIssuer(token, now));
+      case Verification.OfTokenIssuer token -> cache(text, ofIssuer(token, now));
       case Verification.OfKey token -> {
         KeyRecord stored = state.key(token.key());
         long endMillis = stored == null ? 0 : token.endOf(stored);
@@ -224,14 +224,14 @@ final class Authenticator {
     };
   }
 
-  private Cached ofIssuer(Verification.OfIssuer token, Settings now) {
+  private Cached ofIssuer(Verification.OfTokenIssuer token, Settings now) {
     trackExpiry(token.endMillis());
-    TenantRecord tenant = state.tenant(token.issuer().tenant());
+    TenantRecord tenant = state.tenant(token.tokenIssuer().tenant());
     return new Cached(
         caller(
-            Principal.ofToken(token.issuer().name().value(), token.subject()),
-            token.issuer().tenant(),
-            token.issuer().trusted().grants(),
+            Principal.ofToken(token.tokenIssuer().name().value(), token.subject()),
+            token.tokenIssuer().tenant(),
+            token.tokenIssuer().trusted().grants(),
             tenant == null ? IdQuota.UNLIMITED : allowances.of(tenant),
             now),
         List.of(),

@@ -3,7 +3,7 @@ package io.tidemark.node.access;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
-import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
@@ -85,7 +85,7 @@ public final class Authorization {
   }
 
   /** Returns the token issuers of which an unknown key was seen since the last call. */
-  public Set<IssuerName> takeStaleTokenIssuers() {
+  public Set<TokenIssuerName> takeStaleTokenIssuers() {
     return authorizer.externalTokens().takeWanted();
   }
 

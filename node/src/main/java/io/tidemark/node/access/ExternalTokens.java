@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.node.access.TokenVerifier.Verification;
 import io.tidemark.node.access.jwt.PublishedKeys;
@@ -21,26 +21,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExternalTokens {
 
-  /** The tolerated clock skew of an issuer. */
+  /** The tolerated clock skew of a token issuer. */
   private static final long SKEW_MILLIS = 60_000;
 
   private final TokenState tokens;
-  private final Set<IssuerName> wanted = ConcurrentHashMap.newKeySet();
+  private final Set<TokenIssuerName> wanted = ConcurrentHashMap.newKeySet();
 
   ExternalTokens(TokenState tokens) {
     this.tokens = tokens;
   }
 
   /** Returns the issuers whose tokens named unknown keys since the last call. */
-  Set<IssuerName> takeWanted() {
-    Set<IssuerName> taken = Set.copyOf(wanted);
+  Set<TokenIssuerName> takeWanted() {
+    Set<TokenIssuerName> taken = Set.copyOf(wanted);
     wanted.removeAll(taken);
     return taken;
   }
 
   Verification read(SignedToken token, long nowMillis) {
     List<TokenIssuerRecord> known =
-        tokens.issuers().stream()
+        tokens.tokenIssuers().stream()
             .filter(entry -> entry.trusted().issuer().equals(token.issuer()))
             .filter(entry -> token.audience().contains(entry.trusted().audience()))
             .toList();
@@ -56,12 +56,12 @@ final class ExternalTokens {
         || matching.isEmpty()) {
       return new Verification.Invalid("the token's issuer is not trusted for its subject");
     }
-    TokenIssuerRecord issuer = choose(matching, subject);
-    return issuer == null
+    TokenIssuerRecord tokenIssuer = choose(matching, subject);
+    return tokenIssuer == null
         ? new Verification.Invalid(
             "the token matches several trusted issuers that grant different access; an"
                 + " administrator must narrow or remove one (tidemark token issuers)")
-        : verify(token, issuer, nowMillis);
+        : verify(token, tokenIssuer, nowMillis);
   }
 
   /**
@@ -85,8 +85,8 @@ final class ExternalTokens {
     return best;
   }
 
-  private Verification verify(SignedToken token, TokenIssuerRecord issuer, long nowMillis) {
-    TokenIssuer trusted = issuer.trusted();
+  private Verification verify(SignedToken token, TokenIssuerRecord tokenIssuer, long nowMillis) {
+    TokenIssuer trusted = tokenIssuer.trusted();
     if (!trusted.algorithms().contains(token.algorithm())) {
       return new Verification.Invalid(
           "the token is signed by another algorithm than "
@@ -98,24 +98,27 @@ final class ExternalTokens {
     if (token.beginMillis() - SKEW_MILLIS > nowMillis) {
       return new Verification.Invalid("the token is not valid yet");
     }
-    return signed(token, issuer);
+    return signed(token, tokenIssuer);
   }
 
   /**
    * Checks the signature. An unknown key only schedules a rate-limited fetch, so that clients can't
    * make a node send requests at will.
    */
-  private Verification signed(SignedToken token, TokenIssuerRecord issuer) {
+  private Verification signed(SignedToken token, TokenIssuerRecord tokenIssuer) {
     List<String> named =
-        issuer.keys().stream().filter(key -> PublishedKeys.isNamed(key, token.keyId())).toList();
+        tokenIssuer.keys().stream()
+            .filter(key -> PublishedKeys.isNamed(key, token.keyId()))
+            .toList();
     if (named.isEmpty()) {
-      wanted.add(issuer.name());
+      wanted.add(tokenIssuer.name());
       return new Verification.Invalid(
           "the token is signed by a key that issuer %s has not published, or published only just now"
-              .formatted(issuer.name()));
+              .formatted(tokenIssuer.name()));
     }
     return named.stream().anyMatch(token::isSignedBy)
-        ? new Verification.OfIssuer(issuer, token.subject(), token.endMillis() + SKEW_MILLIS)
+        ? new Verification.OfTokenIssuer(
+            tokenIssuer, token.subject(), token.endMillis() + SKEW_MILLIS)
         : new Verification.Invalid("the signature of the token is wrong");
   }
 }

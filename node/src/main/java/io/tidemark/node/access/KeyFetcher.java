@@ -19,10 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Fetches the public keys of an issuer over HTTPS, or over HTTP from localhost. It follows no
+ * Fetches the public keys of a token issuer over HTTPS, or over HTTP from localhost. It follows no
  * redirects, and limits the size and duration of the response.
  */
-final class KeyFetcher implements IssuerKeys.Source {
+final class KeyFetcher implements TokenIssuerKeys.Source {
 
   private static final Duration TIME_MAX = Duration.ofSeconds(5);
   private static final long BYTES_MAX = 256 << 10;

@@ -36,7 +36,7 @@ public record StoredTokens(StateReader state) implements TokenState {
   }
 
   @Override
-  public List<TokenIssuerRecord> issuers() {
+  public List<TokenIssuerRecord> tokenIssuers() {
     return all(TokenIssuerRecord.TABLE);
   }
 

@@ -1,10 +1,10 @@
 package io.tidemark.node.access;
 
 import io.tidemark.core.access.ClusterRoles;
-import io.tidemark.core.access.IssuerName;
-import io.tidemark.core.access.IssuerOverlaps;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.access.TokenIssuerOverlaps;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -51,12 +51,12 @@ public final class TokenIssuerService {
   }
 
   /**
-   * Trusts an issuer, replacing any entry with the same name.
+   * Trusts a token issuer, replacing any entry with the same name.
    *
    * @param given a JWK set; empty to fetch the keys from the issuer
    */
   public Changed<Entry> put(
-      RequestContext context, IssuerName name, TokenIssuer trusted, String given) {
+      RequestContext context, TokenIssuerName name, TokenIssuer trusted, String given) {
     int level = tokens.featureLevel();
     GrantCheck.requireAllowed(context.tenant(), trusted.grants(), level);
     if (level < FeatureLevel.REGISTRY) {
@@ -85,12 +85,12 @@ public final class TokenIssuerService {
             new TokenCommand.PutTokenIssuer(name, trusted, selection.keys()),
             TokenOutcome.TokenIssuerStored.class);
     return new Changed<>(
-        new Entry(committed.outcome().issuer(), selection.warnings()),
+        new Entry(committed.outcome().tokenIssuer(), selection.warnings()),
         inForce.apply(committed.position()));
   }
 
-  /** Stops trusting an issuer. */
-  public Changed<IssuerName> delete(RequestContext context, IssuerName name) {
+  /** Stops trusting a token issuer. */
+  public Changed<TokenIssuerName> delete(RequestContext context, TokenIssuerName name) {
     var committed =
         commands.untilDecided(
             context,
@@ -102,30 +102,33 @@ public final class TokenIssuerService {
   /** Returns all trusted issuers, ordered by name. */
   public List<Entry> all() {
     state.catchUp();
-    List<TokenIssuerRecord> all = tokens.issuers();
-    return all.stream().map(issuer -> new Entry(issuer, warnings(issuer, all))).toList();
+    List<TokenIssuerRecord> all = tokens.tokenIssuers();
+    return all.stream()
+        .map(tokenIssuer -> new Entry(tokenIssuer, warnings(tokenIssuer, all)))
+        .toList();
   }
 
-  private List<String> warnings(TokenIssuerRecord issuer, List<TokenIssuerRecord> all) {
+  private List<String> warnings(TokenIssuerRecord tokenIssuer, List<TokenIssuerRecord> all) {
     List<String> warnings =
-        new ArrayList<>(ClusterRoles.warnings(issuer.tenant(), issuer.trusted().grants()));
-    for (String other : IssuerOverlaps.of(issuer.name(), issuer.trusted(), all)) {
+        new ArrayList<>(
+            ClusterRoles.warnings(tokenIssuer.tenant(), tokenIssuer.trusted().grants()));
+    for (String other : TokenIssuerOverlaps.of(tokenIssuer.name(), tokenIssuer.trusted(), all)) {
       warnings.add(
           "its subjects overlap with those of %s; narrow or remove one of them".formatted(other));
     }
     int level = tokens.featureLevel();
-    if (issuer.keys().size() >= TokenIssuerRecord.keysMax(level)) {
+    if (tokenIssuer.keys().size() >= TokenIssuerRecord.keysMax(level)) {
       warnings.add(
           "it is at the limit of %d keys, so further keys of its JWKS are ignored; %s"
-              .formatted(issuer.keys().size(), KeySelection.advice(level)));
+              .formatted(tokenIssuer.keys().size(), KeySelection.advice(level)));
     }
     return warnings;
   }
 
   /** Rejects overlapping subjects at feature levels where the state machine doesn't. */
-  private void requireNoOverlap(IssuerName name, TokenIssuer trusted) {
+  private void requireNoOverlap(TokenIssuerName name, TokenIssuer trusted) {
     state.catchUp();
-    Rejected overlap = IssuerOverlaps.refusal(name, trusted, tokens.issuers());
+    Rejected overlap = TokenIssuerOverlaps.refusal(name, trusted, tokens.tokenIssuers());
     if (overlap != null) {
       throw ProblemException.of(overlap);
     }
@@ -140,5 +143,5 @@ public final class TokenIssuerService {
    *
    * @param warnings what an operator should correct about it; usually none
    */
-  public record Entry(TokenIssuerRecord issuer, List<String> warnings) {}
+  public record Entry(TokenIssuerRecord tokenIssuer, List<String> warnings) {}
 }

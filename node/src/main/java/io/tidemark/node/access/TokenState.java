@@ -25,5 +25,5 @@ public interface TokenState {
   List<SigningKeyRecord> signingKeys();
 
   /** Returns all trusted external issuers. */
-  List<TokenIssuerRecord> issuers();
+  List<TokenIssuerRecord> tokenIssuers();
 }

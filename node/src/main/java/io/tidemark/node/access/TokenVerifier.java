@@ -74,7 +74,7 @@ final class TokenVerifier {
     }
 
     /** A token of an external issuer, which has the grants configured for that issuer. */
-    record OfIssuer(TokenIssuerRecord issuer, String subject, long endMillis)
+    record OfTokenIssuer(TokenIssuerRecord tokenIssuer, String subject, long endMillis)
         implements Verification {}
 
     /** An invalid token. */

@@ -50,15 +50,15 @@ public final class DatedNumbers {
   private static final long MINUTE_MILLIS = 60_000;
 
   private final IssuingContext context;
-  private final Issuers issuers;
+  private final IdGenerators generators;
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
 
   DatedNumbers(
       IssuingContext context,
-      Issuers issuers,
+      IdGenerators generators,
       Function<NamespaceKey, @Nullable NamespaceRecord> rules) {
     this.context = context;
-    this.issuers = issuers;
+    this.generators = generators;
     this.rules = rules;
   }
 
@@ -129,7 +129,7 @@ public final class DatedNumbers {
     return badSeries == null ? Placement.withoutPeriods(namespace.name()) : Problem.of(badSeries);
   }
 
-  /** Returns the current time as the issuers of the rule's mode see it. */
+  /** Returns the current time as the generators of the rule's mode see it. */
   private long presentMillis(SequenceRule rule) {
     return rule.mode() == SequenceMode.MONOTONIC
         ? context.periodClock().replicatedMillis()
@@ -164,7 +164,7 @@ public final class DatedNumbers {
     long begun = context.nanos().getAsLong();
     Proposal proposal =
         context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())).join();
-    if (issuers.isDropped()) {
+    if (generators.isDropped()) {
       return Result.failure(ReservationResult.dropped());
     }
     if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {

@@ -50,7 +50,7 @@ final class IdempotentRequest {
   private final IssuingContext context;
   private final IdempotentCommands commands;
   private final IdempotentOutcomes outcomes;
-  private final FreshIdGenerator generator;
+  private final FreshIds freshIds;
   private final QuorumRead quorumRead;
   private final long deadlineNanos;
 
@@ -60,13 +60,13 @@ final class IdempotentRequest {
   /** Whether this node has applied everything that was committed before the request arrived. */
   private boolean caughtUp;
 
-  IdempotentRequest(IssueRequest request, FreshIdGenerator generator) {
+  IdempotentRequest(IssueRequest request, FreshIds freshIds) {
     this.request = request;
-    this.context = generator.issuers().context();
-    this.commands = generator.issuers().idempotentCommands();
+    this.context = freshIds.generators().context();
+    this.commands = freshIds.generators().idempotentCommands();
     this.outcomes = new IdempotentOutcomes(context, request);
-    this.generator = generator;
-    this.quorumRead = generator.quorumRead();
+    this.freshIds = freshIds;
+    this.quorumRead = freshIds.quorumRead();
     this.deadlineNanos = context.sight().changeDeadlineNanos();
   }
 
@@ -96,7 +96,7 @@ final class IdempotentRequest {
     IdempotentStep step = commands.firstStep(request, namespace);
     if (step instanceof Generate generate
         && request.idempotency() instanceof Idempotency.ByRef
-        && generator.fromMemory(request, new IdText())
+        && freshIds.fromMemory(request, new IdText())
             instanceof Result.Success<IdText>(IdText text)) {
       step = commands.carrying(request, generate, text.ids());
     }
@@ -138,7 +138,7 @@ final class IdempotentRequest {
     }
     return switch (verdict) {
       case Finish(var result) -> result;
-      case CatchUp.TO_PROPOSE -> Result.failure(generator.unresolved(request));
+      case CatchUp.TO_PROPOSE -> Result.failure(freshIds.unresolved(request));
       case CatchUp.TO_FORMAT -> Result.failure(issuedUnderUnknownRule());
     };
   }
@@ -152,7 +152,7 @@ final class IdempotentRequest {
   }
 
   private Verdict generateAndPropose(Generate step) {
-    return switch (generator.generate(request)) {
+    return switch (freshIds.generate(request)) {
       case Result.Success<List<String>>(var ids) ->
           proposeIfRoom(commands.carrying(request, step, ids));
       case Result.Failure<List<String>>(var problem) -> Finish.with(withEffect(problem));

@@ -42,7 +42,7 @@ public final class IssuingService implements IdIssuing {
 
   private sealed interface State {}
 
-  private record Open(FreshIdGenerator generator) implements State {}
+  private record Open(FreshIds freshIds) implements State {}
 
   private record Closed(Problem why) implements State {}
 
@@ -58,8 +58,8 @@ public final class IssuingService implements IdIssuing {
   }
 
   /** Starts accepting requests, once the process is registered. */
-  public void open(Issuers registered) {
-    state = new Open(new FreshIdGenerator(registered, leaderTracker, quorumRead, this::refusal));
+  public void open(IdGenerators registered) {
+    state = new Open(new FreshIds(registered, leaderTracker, quorumRead, this::refusal));
   }
 
   /** Rejects all further requests with the given problem. */
@@ -88,21 +88,21 @@ public final class IssuingService implements IdIssuing {
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     return switch (state) {
-      case Open(var generator) -> request.isPlain() ? generator.fromMemory(request, text) : null;
+      case Open(var freshIds) -> request.isPlain() ? freshIds.fromMemory(request, text) : null;
       case Closed(var why) -> Result.failure(why);
     };
   }
 
   @Override
   public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
-    if (!(state instanceof Open(var generator)) || !waiters.tryAcquire()) {
+    if (!(state instanceof Open(var freshIds)) || !waiters.tryAcquire()) {
       // Read again: awaitIdle takes all permits once the service is closed.
       Problem why = refusal();
       return failed(why != null ? why : overloaded());
     }
     CompletableFuture<Result<IssuedIds>> issued = null;
     try {
-      issued = route(generator, request, blocking);
+      issued = route(freshIds, request, blocking);
       return issued.whenComplete((_, _) -> waiters.release());
     } finally {
       if (issued == null) {
@@ -112,27 +112,27 @@ public final class IssuingService implements IdIssuing {
   }
 
   private CompletableFuture<Result<IssuedIds>> route(
-      FreshIdGenerator generator, IssueRequest request, BlockingRunner blocking) {
+      FreshIds freshIds, IssueRequest request, BlockingRunner blocking) {
     if (request.idempotency() != null) {
-      return new IdempotentRequest(request, generator).start(blocking);
+      return new IdempotentRequest(request, freshIds).start(blocking);
     }
     if (!request.isPlain() && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
       NamespaceKey key = new NamespaceKey(request.tenant(), name);
-      return blocking.run(() -> IssuedIds.from(generator.generateDated(request, key)));
+      return blocking.run(() -> IssuedIds.from(freshIds.generateDated(request, key)));
     }
     if (!request.series().isEmpty()) {
       return failed(IdempotentCommands.needsNamespace("a series"));
     }
-    return afterReservation(generator, request, blocking);
+    return afterReservation(freshIds, request, blocking);
   }
 
   /** Waits for a reservation, without a thread if possible. */
   private CompletableFuture<Result<IssuedIds>> afterReservation(
-      FreshIdGenerator generator, IssueRequest request, BlockingRunner blocking) {
+      FreshIds freshIds, IssueRequest request, BlockingRunner blocking) {
     long deadline = leaderTracker.deadlineNanos();
     Supplier<Result<IssuedIds>> onThread =
-        () -> IssuedIds.from(generator.generate(request, deadline));
-    var reservation = generator.joinReservation(request);
+        () -> IssuedIds.from(freshIds.generate(request, deadline));
+    var reservation = freshIds.joinReservation(request);
     if (reservation.isEmpty()) {
       return blocking.run(onThread);
     }

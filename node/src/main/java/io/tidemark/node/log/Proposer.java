@@ -321,7 +321,7 @@ public final class Proposer {
           1 + c.scope().patterns().size() / 2 + weightOf(c.places(), place -> place.ids().size());
       case TransactionCommand c -> 1 + c.scope().patterns().size() / 2;
       case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
-      case TokenCommand.RenewIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
+      case TokenCommand.RenewTokenIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
       case RegistryCommand.Import c -> 1 + c.rows().size();
       case RegistryCommand.Resume c -> 1 + c.marks().size();
       case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;

@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.MembershipChanger;
@@ -31,5 +31,5 @@ public interface LocalMember extends ReplicatedLog, StateReader {
   LogicalBackup openBackup(Path work) throws IOException;
 
   /** Returns whether an issuer has seen an unknown key of this token issuer since the last call. */
-  boolean takeStale(IssuerName tokenIssuer);
+  boolean takeStale(TokenIssuerName tokenIssuer);
 }

@@ -21,7 +21,7 @@ import io.tidemark.node.exchange.ReadIndex;
 import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.ReportTraffic;
 import io.tidemark.node.exchange.TakeSnapshot;
-import io.tidemark.node.feed.IssuerService;
+import io.tidemark.node.feed.IssuerFeedService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.Submission;
@@ -65,7 +65,7 @@ final class MemberExchange implements PeerExchange {
       OnDemandSnapshots snapshot,
       CheckpointExchange checkpoints,
       KeyReporter keys,
-      IssuerService issuers) {}
+      IssuerFeedService issuers) {}
 
   /**
    * @param directory must have an identity

@@ -1,7 +1,7 @@
 package io.tidemark.node.member;
 
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerRecord;
@@ -15,7 +15,7 @@ import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.RaftResponderCheck;
 import io.tidemark.node.feed.ChangeFeed;
-import io.tidemark.node.feed.IssuerService;
+import io.tidemark.node.feed.IssuerFeedService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
@@ -92,7 +92,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final Leadership leadership;
   private final MemberChanges changes;
   private final Peers peers;
-  private final IssuerService issuers;
+  private final IssuerFeedService issuers;
   private final LeaderWatch leaders;
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
@@ -206,7 +206,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             new ExchangeClient(setup.transport(), setup.peerIdentity()));
     stateMachine.checkpointSender().connect(checkpoints);
     this.issuers =
-        new IssuerService(
+        new IssuerFeedService(
             setup.config(),
             this,
             stateMachine::read,
@@ -381,12 +381,12 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   }
 
   @Override
-  public boolean takeStale(IssuerName tokenIssuer) {
+  public boolean takeStale(TokenIssuerName tokenIssuer) {
     return issuers().takeStale(tokenIssuer);
   }
 
   /** Returns the service for issuer nodes. */
-  public IssuerService issuers() {
+  public IssuerFeedService issuers() {
     return issuers;
   }
 

@@ -3,7 +3,7 @@ package io.tidemark.node.meter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.namespace.NamespaceService.LineStatus;
 import io.tidemark.node.namespace.SequenceForecast;
@@ -16,13 +16,13 @@ public final class SequenceMeters {
   /** The most sequences whose remaining capacity one metrics scrape looks up. */
   private static final int SEQUENCES_MAX = 1_000;
 
-  private final Issuers opened;
+  private final IdGenerators opened;
   private final StateReader state;
   private final SequenceForecast outlook;
   private final InstantSource wall;
 
   public SequenceMeters(
-      Issuers opened, StateReader state, SequenceForecast outlook, InstantSource wall) {
+      IdGenerators opened, StateReader state, SequenceForecast outlook, InstantSource wall) {
     this.opened = opened;
     this.state = state;
     this.outlook = outlook;

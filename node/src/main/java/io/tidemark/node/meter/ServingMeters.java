@@ -3,7 +3,7 @@ package io.tidemark.node.meter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.value.IncarnationNumber;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.Confirmation;
 import java.time.InstantSource;
@@ -11,16 +11,16 @@ import java.time.InstantSource;
 /** Gauges for what a serving node has reserved, and how long it will last. */
 public final class ServingMeters {
 
-  private final Issuers opened;
+  private final IdGenerators opened;
   private final PeriodClock periodClock;
   private final InstantSource wall;
 
   /**
    * Creates the gauges of a registered process.
    *
-   * @param opened the node's issuers
+   * @param opened the node's generators
    */
-  public ServingMeters(Issuers opened, PeriodClock periodClock, InstantSource wall) {
+  public ServingMeters(IdGenerators opened, PeriodClock periodClock, InstantSource wall) {
     this.opened = opened;
     this.periodClock = periodClock;
     this.wall = wall;
@@ -33,14 +33,14 @@ public final class ServingMeters {
         .description(
             "Time for which this node may still use its cached rules without reaching a majority")
         .register(registry);
-    Gauge.builder("tidemark.buffer.values", opened, Issuers::sequenceValuesHeld)
+    Gauge.builder("tidemark.buffer.values", opened, IdGenerators::sequenceValuesHeld)
         .description("Sequence values that this node could issue from memory")
         .register(registry);
     Gauge.builder(
             "tidemark.buffer.window.seconds", opened, o -> o.timeLine().headroomMillis() / 1e3)
         .description("How far the granted time window lies ahead of the clock")
         .register(registry);
-    Gauge.builder("tidemark.namespaces.active", opened, Issuers::inUse)
+    Gauge.builder("tidemark.namespaces.active", opened, IdGenerators::inUse)
         .description("Namespaces that this node issues for")
         .register(registry);
     Gauge.builder(

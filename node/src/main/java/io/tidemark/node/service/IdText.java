@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A buffer that holds the IDs of one request as the UTF-8 text of the response. Issuers write
+ * A buffer that holds the IDs of one request as the UTF-8 text of the response. Generators write
  * directly into it, without creating strings. It is reusable, and not thread-safe.
  */
 public final class IdText {

@@ -12,8 +12,8 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.service.request.Caller;
@@ -35,8 +35,8 @@ final class AuthorizationServerTest {
           cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
           new KeyFetcher(new OutboundTrust(null)));
-  private final IssuerKeys keys =
-      new IssuerKeys(
+  private final TokenIssuerKeys keys =
+      new TokenIssuerKeys(
           stored,
           cluster.authorizer.externalTokens(),
           () -> true,
@@ -49,7 +49,7 @@ final class AuthorizationServerTest {
         () ->
             service.put(
                 cluster.rootContext(),
-                new IssuerName("corp"),
+                new TokenIssuerName("corp"),
                 new TokenIssuer(
                     discovery.path("issuer").asText(),
                     "shop",

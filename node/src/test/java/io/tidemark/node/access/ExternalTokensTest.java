@@ -22,8 +22,8 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.jwt.SignedToken;
 import io.tidemark.node.outbound.OutboundTrust;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 /** Tokens from a local issuer that signs them and publishes its keys. */
 final class ExternalTokensTest {
 
-  private static final IssuerName CORP = new IssuerName("corp");
+  private static final TokenIssuerName CORP = new TokenIssuerName("corp");
 
   private final TokenCluster cluster = new TokenCluster();
   private final Authorizer authorizer = cluster.authorizer;
@@ -54,25 +54,25 @@ final class ExternalTokensTest {
           cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
           new KeyFetcher(new OutboundTrust(null)));
-  private final IssuerKeys keys =
-      new IssuerKeys(
+  private final TokenIssuerKeys keys =
+      new TokenIssuerKeys(
           new StoredTokens(cluster.state),
           authorizer.externalTokens(),
           () -> true,
           new KeyFetcher(new OutboundTrust(null)),
           cluster.node.proposer,
           cluster.node.ticker);
-  private TestingIssuer issuer;
+  private TestingTokenIssuer tokenIssuer;
 
   @BeforeEach
   void trust() throws IOException, JOSEException {
-    issuer = new TestingIssuer();
-    assertDoesNotThrow(() -> put(issuer.address()));
+    tokenIssuer = new TestingTokenIssuer();
+    assertDoesNotThrow(() -> put(tokenIssuer.address()));
   }
 
   @AfterEach
   void close() {
-    issuer.close();
+    tokenIssuer.close();
   }
 
   private Object put(String keysFrom) {
@@ -80,8 +80,8 @@ final class ExternalTokensTest {
         cluster.rootContext(),
         CORP,
         new TokenIssuer(
-            issuer.address(),
-            TestingIssuer.AUDIENCE,
+            tokenIssuer.address(),
+            TestingTokenIssuer.AUDIENCE,
             List.of("RS256"),
             List.of("repo:acme/*"),
             keysFrom,
@@ -101,78 +101,86 @@ final class ExternalTokensTest {
 
   @Test
   void aTokenGetsThePermissionsGrantedToItsIssuer() throws JOSEException {
-    Caller caller = caller(authorizer, issuer.sign(issuer.claims(now())));
+    Caller caller = caller(authorizer, tokenIssuer.sign(tokenIssuer.claims(now())));
     assertEquals("token:corp:repo:acme/shop", caller.principal().text());
     assertTrue(caller.may(Permission.ISSUE, null));
     assertTrue(!caller.may(Permission.READ, null));
     assertDoesNotThrow(() -> service.delete(cluster.rootContext(), CORP));
-    assertWrong(issuer.sign(issuer.claims(now())), "issuer or audience is not trusted");
+    assertWrong(tokenIssuer.sign(tokenIssuer.claims(now())), "issuer or audience is not trusted");
   }
 
   /** Known attacks, including those in RFC 8725. */
   @Test
   void forgedTokensAreRefused() throws JOSEException {
-    assertWrong(new PlainJWT(issuer.claims(now()).build()).serialize(), "not a signed JWT");
+    assertWrong(new PlainJWT(tokenIssuer.claims(now()).build()).serialize(), "not a signed JWT");
     SignedJWT symmetric =
         new SignedJWT(
             new JWSHeader.Builder(JWSAlgorithm.HS256).keyID("k1").build(),
-            issuer.claims(now()).build());
-    symmetric.sign(new MACSigner(issuer.key.toRSAPublicKey().getEncoded()));
+            tokenIssuer.claims(now()).build());
+    symmetric.sign(new MACSigner(tokenIssuer.key.toRSAPublicKey().getEncoded()));
     assertWrong(symmetric.serialize(), "another algorithm");
     assertWrong(
-        issuer.sign(issuer.claims(now()).audience("others")), "issuer or audience is not trusted");
-    assertWrong(
-        issuer.sign(issuer.claims(now()).issuer("https://evil.example")),
+        tokenIssuer.sign(tokenIssuer.claims(now()).audience("others")),
         "issuer or audience is not trusted");
-    assertWrong(issuer.sign(issuer.claims(now()).subject("repo:evil/shop")), "subject");
-    assertWrong(issuer.sign(issuer.claims(now()).subject(null)), "subject");
-    assertWrong(issuer.sign(issuer.claims(now()).subject("repo:acme/a\nrefused: b")), "subject");
     assertWrong(
-        issuer.sign(
-            issuer.claims(now()).expirationTime(Date.from(Instant.ofEpochMilli(now() - 61_000)))),
+        tokenIssuer.sign(tokenIssuer.claims(now()).issuer("https://evil.example")),
+        "issuer or audience is not trusted");
+    assertWrong(tokenIssuer.sign(tokenIssuer.claims(now()).subject("repo:evil/shop")), "subject");
+    assertWrong(tokenIssuer.sign(tokenIssuer.claims(now()).subject(null)), "subject");
+    assertWrong(
+        tokenIssuer.sign(tokenIssuer.claims(now()).subject("repo:acme/a\nrefused: b")), "subject");
+    assertWrong(
+        tokenIssuer.sign(
+            tokenIssuer
+                .claims(now())
+                .expirationTime(Date.from(Instant.ofEpochMilli(now() - 61_000)))),
         "expired");
-    assertWrong(issuer.sign(issuer.claims(now()).expirationTime(null)), "expired");
+    assertWrong(tokenIssuer.sign(tokenIssuer.claims(now()).expirationTime(null)), "expired");
     assertWrong(
-        issuer.sign(
-            issuer.claims(now()).notBeforeTime(Date.from(Instant.ofEpochMilli(now() + 120_000)))),
+        tokenIssuer.sign(
+            tokenIssuer
+                .claims(now())
+                .notBeforeTime(Date.from(Instant.ofEpochMilli(now() + 120_000)))),
         "yet");
     assertWrong(
-        TestingIssuer.sign(TestingIssuer.generateSigningKey("k1"), issuer.claims(now())),
+        TestingTokenIssuer.sign(
+            TestingTokenIssuer.generateSigningKey("k1"), tokenIssuer.claims(now())),
         "signature");
   }
 
   @Test
   void unknownKeyIdsDoNotTriggerAFetchPerRequest() throws JOSEException {
-    int before = issuer.calls.get();
-    RSAKey own = TestingIssuer.generateSigningKey("x");
+    int before = tokenIssuer.calls.get();
+    RSAKey own = TestingTokenIssuer.generateSigningKey("x");
     for (int i = 0; i < 1_000; i++) {
       RSAKey named = new RSAKey.Builder(own).keyID("x" + i).build();
       Caller caller =
-          authorizer.authenticateCached(present(TestingIssuer.sign(named, issuer.claims(now()))));
+          authorizer.authenticateCached(
+              present(TestingTokenIssuer.sign(named, tokenIssuer.claims(now()))));
       assertTrue(caller != null && caller.fault().contains("has not published"));
       keys.poll();
     }
-    await().until(() -> issuer.calls.get() > before);
+    await().until(() -> tokenIssuer.calls.get() > before);
     keys.poll();
-    assertEquals(before + 1, issuer.calls.get());
+    assertEquals(before + 1, tokenIssuer.calls.get());
     assertEquals(0, cluster.linearizableReads.get());
   }
 
   @Test
   void aNewIssuerKeyIsPickedUpAndKnownKeysSurviveAnIssuerOutage() throws JOSEException {
-    String old = issuer.sign(issuer.claims(now()));
+    String old = tokenIssuer.sign(tokenIssuer.claims(now()));
     keys.poll();
     cluster.passMillis(61_000);
-    issuer.status = 500;
-    issuer.key = TestingIssuer.generateSigningKey("k2");
-    String young = issuer.sign(issuer.claims(now()));
+    tokenIssuer.status = 500;
+    tokenIssuer.key = TestingTokenIssuer.generateSigningKey("k2");
+    String young = tokenIssuer.sign(tokenIssuer.claims(now()));
     assertWrong(young, "has not published");
-    int before = issuer.calls.get();
+    int before = tokenIssuer.calls.get();
     keys.poll();
-    await().until(() -> issuer.calls.get() > before);
+    await().until(() -> tokenIssuer.calls.get() > before);
     assertEquals("token:corp:repo:acme/shop", caller(authorizer, old).principal().text());
 
-    issuer.status = 200;
+    tokenIssuer.status = 200;
     cluster.passMillis(61_000);
     assertWrong(young, "has not published");
     keys.poll();
@@ -193,11 +201,13 @@ final class ExternalTokensTest {
       assertEquals(Problem.Code.ISSUER_KEYS_MISSING, refused.code());
       assertTrue(refused.detail().contains("https only"), refused.detail());
     }
-    issuer.status = 302;
-    assertTrue(problemOf(() -> put(issuer.address())).detail().contains("did not return keys"));
-    issuer.status = 200;
-    issuer.padding = " ".repeat(300_000);
-    assertTrue(problemOf(() -> put(issuer.address())).detail().contains("did not return keys"));
+    tokenIssuer.status = 302;
+    assertTrue(
+        problemOf(() -> put(tokenIssuer.address())).detail().contains("did not return keys"));
+    tokenIssuer.status = 200;
+    tokenIssuer.padding = " ".repeat(300_000);
+    assertTrue(
+        problemOf(() -> put(tokenIssuer.address())).detail().contains("did not return keys"));
   }
 
   @Test

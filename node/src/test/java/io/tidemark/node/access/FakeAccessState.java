@@ -183,7 +183,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   }
 
   @Override
-  public List<TokenIssuerRecord> issuers() {
+  public List<TokenIssuerRecord> tokenIssuers() {
     return List.of();
   }
 

@@ -31,13 +31,13 @@ final class KeyFetcherTest {
     Path file = new TestingAuthority(directory.resolve("other")).file();
     String keys = new JWKSet(new ECKeyGenerator(Curve.P_256).generate()).toString();
     KeyFetcher fetch = new KeyFetcher(new OutboundTrust(file));
-    try (PrivateServer issuer = new PrivateServer(authority.https("127.0.0.1"), 200, keys)) {
-      assertFails(new KeyFetcher(new OutboundTrust(null)), issuer.url(), "outbound_ca_file");
-      assertFails(fetch, issuer.url(), "outbound_ca_file");
+    try (PrivateServer tokenIssuer = new PrivateServer(authority.https("127.0.0.1"), 200, keys)) {
+      assertFails(new KeyFetcher(new OutboundTrust(null)), tokenIssuer.url(), "outbound_ca_file");
+      assertFails(fetch, tokenIssuer.url(), "outbound_ca_file");
       Files.writeString(file, Files.readString(file) + Files.readString(authority.file()));
-      assertEquals(1, fetch.at(issuer.url()).size());
+      assertEquals(1, fetch.at(tokenIssuer.url()).size());
       Files.writeString(file, "damaged");
-      assertEquals(1, fetch.at(issuer.url()).size());
+      assertEquals(1, fetch.at(tokenIssuer.url()).size());
     }
   }
 
@@ -45,15 +45,16 @@ final class KeyFetcherTest {
   void eachFailureNamesItsCause() throws Exception {
     TestingAuthority authority = new TestingAuthority(directory);
     KeyFetcher fetch = new KeyFetcher(new OutboundTrust(authority.file()));
-    try (PrivateServer issuer = new PrivateServer(authority.https("other.example"), 200, "{}")) {
-      assertFails(fetch, issuer.url(), "No subject alternative names matching");
+    try (PrivateServer tokenIssuer =
+        new PrivateServer(authority.https("other.example"), 200, "{}")) {
+      assertFails(fetch, tokenIssuer.url(), "No subject alternative names matching");
     }
-    try (PrivateServer issuer = new PrivateServer(authority.https("127.0.0.1"), 403, "")) {
-      assertFails(fetch, issuer.url(), "status 403");
+    try (PrivateServer tokenIssuer = new PrivateServer(authority.https("127.0.0.1"), 403, "")) {
+      assertFails(fetch, tokenIssuer.url(), "status 403");
     }
     for (String body : new String[] {"<html>", "{}", "null", "{\"keys\":[null]}"}) {
-      try (PrivateServer issuer = new PrivateServer(authority.https("127.0.0.1"), 200, body)) {
-        assertFails(fetch, issuer.url(), "not a JWK set");
+      try (PrivateServer tokenIssuer = new PrivateServer(authority.https("127.0.0.1"), 200, body)) {
+        assertFails(fetch, tokenIssuer.url(), "not a JWK set");
       }
     }
     PrivateServer stopped = new PrivateServer(authority.https("127.0.0.1"), 200, "");

@@ -26,10 +26,10 @@ import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
 import io.tidemark.node.decode.Reading.Origin;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.support.ClusterKey;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
@@ -49,14 +49,15 @@ import org.junit.jupiter.api.Test;
 final class DecodingServiceTest {
 
   private final TestingNode node = new TestingNode();
-  private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
+  private final IdGenerators generators =
+      new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
   private final DecodingService service = new DecodingService(node.state, node.context.printing());
 
-  private String issued(@Nullable Issuer issuer) {
-    if (issuer == null) {
-      throw new AssertionError("no issuer");
+  private String issued(@Nullable IdGenerator generator) {
+    if (generator == null) {
+      throw new AssertionError("no generator");
     }
-    return id(node.issue(issuer, 1));
+    return id(node.issue(generator, 1));
   }
 
   private List<Reading> decode(String id, String namespace) {
@@ -99,9 +100,9 @@ final class DecodingServiceTest {
 
   @Test
   void aUlidASnowflakeAndAUuid4AreRecognized() {
-    assertEquals(Kind.ULID, readings(issued(issuers.ofKind(Kind.ULID)), "").getFirst().kind());
-    assertEquals(Kind.UUID4, readings(issued(issuers.ofKind(Kind.UUID4)), "").getFirst().kind());
-    List<Reading> number = readings(issued(issuers.ofKind(Kind.SNOWFLAKE)), "");
+    assertEquals(Kind.ULID, readings(issued(generators.ofKind(Kind.ULID)), "").getFirst().kind());
+    assertEquals(Kind.UUID4, readings(issued(generators.ofKind(Kind.UUID4)), "").getFirst().kind());
+    List<Reading> number = readings(issued(generators.ofKind(Kind.SNOWFLAKE)), "");
     assertEquals(
         List.of(Kind.SNOWFLAKE, Kind.SEQUENCE), number.stream().map(Reading::kind).toList());
     assertEquals(0, assertInstanceOf(Reading.Snowflake.class, number.getFirst()).worker());
@@ -119,13 +120,14 @@ final class DecodingServiceTest {
     assertEquals(Kind.KSUID, ksuid.kind());
     assertEquals(Instant.ofEpochMilli(TestingClock.START_MILLIS), ksuid.time());
     assertEquals(Optional.of(new NodeName("n1")), ksuid.node());
-    Reading.Stamped objectId = stamped(issued(issuers.ofKind(Kind.OBJECTID)));
+    Reading.Stamped objectId = stamped(issued(generators.ofKind(Kind.OBJECTID)));
     assertEquals(Kind.OBJECTID, objectId.kind());
     assertEquals(Instant.ofEpochMilli(TestingClock.START_MILLIS), objectId.time());
-    assertEquals(Kind.NANOID, readings(issued(issuers.ofKind(Kind.NANOID)), "").getFirst().kind());
+    assertEquals(
+        Kind.NANOID, readings(issued(generators.ofKind(Kind.NANOID)), "").getFirst().kind());
     assertEquals(
         List.of(Kind.SNOWFLAKE, Kind.SNOWFLAKE53, Kind.SEQUENCE),
-        readings(issued(issuers.ofKind(Kind.SNOWFLAKE53)), "").stream()
+        readings(issued(generators.ofKind(Kind.SNOWFLAKE53)), "").stream()
             .map(Reading::kind)
             .toList());
   }
@@ -134,7 +136,7 @@ final class DecodingServiceTest {
   void aTypeidIsDecodedWithItsPrefixAndRejectedByANamespaceWithAnotherPrefix() {
     node.put("users", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("user")));
     node.put("orders", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("order")));
-    String id = issued(issuers.ofNamespace(key("users")));
+    String id = issued(generators.ofNamespace(key("users")));
     assertEquals(List.of(Kind.TYPEID), readings(id, "").stream().map(Reading::kind).toList());
     assertEquals(Optional.of("user"), stamped(id).prefix());
     assertEquals(readings(id, ""), readings(id, "users"));
@@ -148,7 +150,7 @@ final class DecodingServiceTest {
         NamespaceRule.of(
             Kind.SNOWFLAKE,
             new Form.LaidOut(SnowflakeRule.of(SnowflakePreset.SONYFLAKE.layout()))));
-    List<Reading> readings = readings(issued(issuers.ofNamespace(key("flakes"))), "flakes");
+    List<Reading> readings = readings(issued(generators.ofNamespace(key("flakes"))), "flakes");
     assertEquals(
         List.of(
             new Reading.Snowflake(
@@ -159,9 +161,9 @@ final class DecodingServiceTest {
   @Test
   void aSequenceValueIsTracedToItsRange() {
     node.put("orders", new SequenceRule(SequenceMode.RANGE, 10, 10, 100_000, 5, 5));
-    Issuer issuer = issuers.ofNamespace(key("orders"));
+    IdGenerator generator = generators.ofNamespace(key("orders"));
     for (int i = 0; i < 6; i++) {
-      issued(issuer);
+      issued(generator);
     }
     Origin origin = value("60").origin().orElseThrow();
     assertEquals(60, value("60").value());
@@ -175,7 +177,7 @@ final class DecodingServiceTest {
   @Test
   void anIdFromOutsideTheNamespaceIsRejected() {
     node.put("orders", SequenceRule.DEFAULT);
-    String uuid = issued(issuers.ofKind(Kind.UUID7));
+    String uuid = issued(generators.ofKind(Kind.UUID7));
     assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode(uuid, "orders")).code());
     assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode("not an id", "")).code());
   }
@@ -218,8 +220,8 @@ final class DecodingServiceTest {
       either.put("orders", SequenceRule.DEFAULT);
       either.put("printed", templated);
     }
-    String plain = issued(issuers.ofNamespace(key("orders")));
-    String printed = issued(issuers.ofNamespace(key("printed")));
+    String plain = issued(generators.ofNamespace(key("orders")));
+    String printed = issued(generators.ofNamespace(key("printed")));
     int reads = 0;
     for (String namespace : List.of("orders", "printed", "")) {
       caughtUp.set(false);
@@ -250,7 +252,7 @@ final class DecodingServiceTest {
   @Test
   void anIdReservedLongAgoIsDecodedWithoutAQuorum() {
     node.put("orders", new SequenceRule(SequenceMode.RANGE, 10, 10, 100_000, 5, 5));
-    issued(issuers.ofNamespace(key("orders")));
+    issued(generators.ofNamespace(key("orders")));
     for (String id : List.of("10", "11", "5", "100010")) {
       assertEquals(id.equals("10"), value(id).origin().isPresent(), id);
     }

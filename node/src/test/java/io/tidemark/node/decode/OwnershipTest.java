@@ -20,7 +20,7 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.decode.Reading.Owner;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
@@ -56,7 +56,8 @@ final class OwnershipTest {
   private static final SequenceRule GAPLESS = SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS);
 
   private final TestingNode node = new TestingNode();
-  private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
+  private final IdGenerators generators =
+      new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
   private final IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
   private final DecodingService decoding = new DecodingService(node.state, node.context.printing());
 
@@ -71,7 +72,7 @@ final class OwnershipTest {
           request -> issuing.issue(request, BlockingRunner.CALLING_THREAD).join().orThrow());
 
   OwnershipTest() {
-    issuing.open(issuers);
+    issuing.open(generators);
   }
 
   @ParameterizedTest

@@ -23,9 +23,9 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.decode.Reading.Printed;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingNode;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.TestingClock;
@@ -63,7 +63,8 @@ class TemplateDecodingTest {
       SequenceRule.DEFAULT.withTemplate("V-{opaque:8}", Reset.NONE, "UTC");
 
   private final TestingNode node = new TestingNode();
-  private final Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
+  private final IdGenerators generators =
+      new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
   private final DecodingService service = new DecodingService(node.state, node.context.printing());
   private final NamespaceService namespaces =
       new NamespaceService(
@@ -76,11 +77,11 @@ class TemplateDecodingTest {
           node.context.printing());
 
   private List<String> issued(int count) {
-    Issuer issuer = issuers.ofNamespace(key("orders"));
-    if (issuer == null) {
-      throw new AssertionError("no issuer");
+    IdGenerator generator = generators.ofNamespace(key("orders"));
+    if (generator == null) {
+      throw new AssertionError("no generator");
     }
-    return ids(node.issue(issuer, count));
+    return ids(node.issue(generator, count));
   }
 
   private List<Reading> readings(String id, Optional<NamespaceName> namespace) {

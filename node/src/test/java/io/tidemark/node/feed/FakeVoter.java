@@ -61,7 +61,7 @@ public final class FakeVoter {
   public final FakeLog log = new FakeLog(ticker, "n1");
   public final ClusterSecret secret = new ClusterSecret("ab".repeat(32));
   public final ChangeFeed feed = new ChangeFeed(new Ignoring());
-  public final IssuerService service;
+  public final IssuerFeedService service;
   private final Proposer proposer =
       new Proposer(log, N1, clock, NodeLimits.DEFAULT, new RecordedFaults(), 1);
 
@@ -108,7 +108,8 @@ public final class FakeVoter {
             new TreeMap<>(Map.of(N1, address)),
             null,
             NodeLimits.DEFAULT);
-    service = new IssuerService(config, log, log.store()::read, feed, false, () -> true, ticker);
+    service =
+        new IssuerFeedService(config, log, log.store()::read, feed, false, () -> true, ticker);
   }
 
   public ClusterRecord cluster() {

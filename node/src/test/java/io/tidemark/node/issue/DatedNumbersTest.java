@@ -10,7 +10,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.issue.sequence.Demand;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.DocumentDate;
@@ -35,12 +35,12 @@ class DatedNumbersTest {
   private static final long DECEMBER = Instant.parse("2026-12-01T00:00:00Z").toEpochMilli();
 
   private final TestingCluster cluster = new TestingCluster();
-  private final List<Issuers> issuers = new ArrayList<>();
+  private final List<IdGenerators> generators = new ArrayList<>();
   private long nowMillis = TestingClock.START_MILLIS;
 
   DatedNumbersTest() {
     for (TestingNode node : cluster.nodes) {
-      issuers.add(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
+      generators.add(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     }
   }
 
@@ -57,7 +57,7 @@ class DatedNumbersTest {
   }
 
   private @Nullable Result<List<String>> issueDated(int node, String date) {
-    Issuers target = issuers.get(node - 1);
+    IdGenerators target = generators.get(node - 1);
     DocumentDate day = DocumentDate.parse(date).orElseThrow();
     return TestingNode.get(
         TestingNode.later(
@@ -65,11 +65,11 @@ class DatedNumbersTest {
   }
 
   private Result<List<String>> issueUndated(int node) {
-    Issuer issuer = issuers.get(node - 1).ofNamespace(INVOICES);
-    if (issuer == null) {
+    IdGenerator generator = generators.get(node - 1).ofNamespace(INVOICES);
+    if (generator == null) {
       throw new AssertionError("no such namespace");
     }
-    return cluster.node(node).issue(issuer, 1);
+    return cluster.node(node).issue(generator, 1);
   }
 
   private String issued(int node, String date) {
@@ -206,13 +206,13 @@ class DatedNumbersTest {
     assertEquals(
         Problem.Code.WRONG_KIND,
         TestingNode.problem(
-                issuers
+                generators
                     .getFirst()
                     .dated()
                     .issue(TestingNode.key("plain"), day, "", 1, () -> issueUndated(1)))
             .code());
     assertNull(
-        issuers
+        generators
             .getFirst()
             .dated()
             .issue(TestingNode.key("nobody"), day, "", 1, () -> issueUndated(1)));

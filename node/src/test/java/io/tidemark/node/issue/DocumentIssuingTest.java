@@ -71,7 +71,7 @@ final class DocumentIssuingTest {
           request -> issue(request).orThrow());
 
   DocumentIssuingTest() {
-    issuing.open(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
+    issuing.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
   }
 
   @ParameterizedTest
@@ -103,7 +103,7 @@ final class DocumentIssuingTest {
     node.put("n", GAPLESS.withTemplate("{seq:4}", Reset.NONE, "UTC"));
     var outdated = node.live(new NamespaceKey(TenantId.DEFAULT, new NamespaceName("n")));
     node.put("n", GAPLESS.withTemplate("{seq:6}", Reset.NONE, "UTC"));
-    issuing.open(new Issuers(node.context, _ -> outdated, TestingClock.START_MILLIS));
+    issuing.open(new IdGenerators(node.context, _ -> outdated, TestingClock.START_MILLIS));
     node.log.next(FakeLog.Fate.LOSE_ENTRY);
     node.log.reads(
         () -> {

@@ -45,8 +45,8 @@ final class IssuingRulesTest {
   private static final IssueRequest PLAIN = request(NamespaceName.DEFAULT);
 
   private final TestingNode node = new TestingNode();
-  private final Issuers issuers =
-      new Issuers(
+  private final IdGenerators generators =
+      new IdGenerators(
           node.context,
           key -> node.log.store().read(view -> IssuingRules.find(view, key)).orElse(null),
           TestingClock.START_MILLIS);
@@ -59,7 +59,7 @@ final class IssuingRulesTest {
         Principal.ofDisk("n1"),
         new AccessCommand.ResetRootKey(ROOT, SecretHash.of("secret")));
     byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
-    service.open(issuers);
+    service.open(generators);
   }
 
   private Outcome propose(TenantId tenant, Principal principal, Command command) {
@@ -102,12 +102,12 @@ final class IssuingRulesTest {
     byRoot(
         new NamespaceCommand.PutNamespace(
             NamespaceName.DEFAULT, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none()));
-    issuers.ruleChanged(DEFAULT, 1);
+    generators.ruleChanged(DEFAULT, 1);
   }
 
   private void deleteSequence() {
     byRoot(new NamespaceCommand.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none()));
-    issuers.ruleChanged(DEFAULT, 2);
+    generators.ruleChanged(DEFAULT, 2);
   }
 
   @Test

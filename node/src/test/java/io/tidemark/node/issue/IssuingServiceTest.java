@@ -66,8 +66,8 @@ final class IssuingServiceTest {
   /** This node's applied rules. Committed changes reach it only through {@link #catchUp}. */
   private final Map<NamespaceKey, NamespaceRecord> applied = new HashMap<>();
 
-  private final Issuers issuers =
-      new Issuers(node.context, applied::get, TestingClock.START_MILLIS);
+  private final IdGenerators generators =
+      new IdGenerators(node.context, applied::get, TestingClock.START_MILLIS);
   private final IssuingService service = new IssuingService(limits(), node.sight, node.log);
 
   private static NodeLimits limits() {
@@ -148,7 +148,7 @@ final class IssuingServiceTest {
 
   @Test
   void issuesHeldValuesWithoutAReadAndOtherwiseWaitsForAReservation() {
-    service.open(issuers);
+    service.open(generators);
     assertNull(tryIssue(of(Kind.ULID)));
     assertNotNull(id(issue(of(Kind.ULID))));
     assertNotNull(id(tryIssue(of(Kind.ULID))));
@@ -157,7 +157,7 @@ final class IssuingServiceTest {
 
   @Test
   void anUnknownNamespaceIsReportedOnlyAfterALinearizableRead() {
-    service.open(issuers);
+    service.open(generators);
     assertNull(tryIssue(of("nobody")));
     assertEquals(0, node.log.readCount());
     Problem problem = problem(issue(of("nobody")));
@@ -167,7 +167,7 @@ final class IssuingServiceTest {
 
   @Test
   void withoutAQuorumAnUnknownNamespaceIsUnavailable() {
-    service.open(issuers);
+    service.open(generators);
     node.log.reads(
         () -> {
           node.ticker.advanceMillis(500);
@@ -186,7 +186,7 @@ final class IssuingServiceTest {
 
   @Test
   void aNamespaceThatWasPutThroughAnotherNodeIsServedAtOnce() {
-    service.open(issuers);
+    service.open(generators);
     node.put("orders", SequenceRule.DEFAULT);
     readsCatchUp("orders");
     assertEquals("1", id(issue(of("orders"))));
@@ -195,7 +195,7 @@ final class IssuingServiceTest {
 
   @Test
   void aRuleChangedThroughAnotherNodeIsReloaded() {
-    service.open(issuers);
+    service.open(generators);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.put("orders", new SequenceRule(SequenceMode.RANGE, 1, 1, 400, 200, 300));
@@ -211,7 +211,7 @@ final class IssuingServiceTest {
 
   @Test
   void aNamespaceThatWasDeletedThroughAnotherNodeIsGoneOnceNothingIsHeld() {
-    service.open(issuers);
+    service.open(generators);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     var _ =
@@ -222,14 +222,14 @@ final class IssuingServiceTest {
   }
 
   @Test
-  void aRequestThatWaitsWhileItsIssuerIsDroppedIsServedByTheNext() {
-    service.open(issuers);
+  void aRequestThatWaitsWhileItsGeneratorIsDroppedIsServedByTheNext() {
+    service.open(generators);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of("orders")));
     await().until(() -> node.log.held() == 1);
-    issuers.dropHeld(key("orders"));
+    generators.dropHeld(key("orders"));
     assertEquals("1", id(get(waiting)));
     node.log.release(0);
     assertEquals("3", id(issueBlocking(of("orders"))));
@@ -252,7 +252,7 @@ final class IssuingServiceTest {
   @Test
   void aMonotonicRequestNeedsNoThread() throws InterruptedException {
     assertEquals(Problem.Code.NOT_READY, problem(get(issueAsync("orders"))).code());
-    service.open(issuers);
+    service.open(generators);
     assertEquals(NO_THREAD, problem(get(issueAsync("orders"))), "unknown namespace");
     putMonotonic();
     node.log.next(Fate.HOLD);
@@ -268,7 +268,7 @@ final class IssuingServiceTest {
 
   @Test
   void anAsyncRequestContinuesOnAThreadAfterARuleChange() {
-    service.open(issuers);
+    service.open(generators);
     putMonotonic();
     node.put("orders", SequenceRule.DEFAULT);
     readsCatchUp("orders");
@@ -278,7 +278,7 @@ final class IssuingServiceTest {
 
   @Test
   void anAsyncRequestTimesOutAtTheDeadline() throws InterruptedException {
-    service.open(issuers);
+    service.open(generators);
     putMonotonic();
     node.log.next(Fate.HOLD);
     var issued = issueAsync("orders");
@@ -296,7 +296,7 @@ final class IssuingServiceTest {
 
   @Test
   void asyncRequestsBeyondTheLimitAreRejected() {
-    service.open(issuers);
+    service.open(generators);
     putMonotonic();
     node.log.next(Fate.HOLD);
     var first = issueAsync("orders");
@@ -321,7 +321,7 @@ final class IssuingServiceTest {
   @ParameterizedTest
   @MethodSource("names")
   void lowDiskSpaceRefusesOnlyRequestsThatAddARecord(Idempotency name) {
-    service.open(issuers);
+    service.open(generators);
     putMonotonic();
     IssueRequest request = of("orders").withIdempotency(name);
     Problem full = Problem.refused(Problem.Code.DISK_FULL, "n1 has no space");
@@ -337,7 +337,7 @@ final class IssuingServiceTest {
 
   @Test
   void aRequestWithAKeyNeedsNoThread() throws InterruptedException {
-    service.open(issuers);
+    service.open(generators);
     putMonotonic();
     assertEquals("1", numberOf("a"));
     assertEquals("2", numberOf("b"));
@@ -349,7 +349,7 @@ final class IssuingServiceTest {
 
   @Test
   void aRequestWithAKeyIsRetriedIfItsOutcomeIsUnknown() throws InterruptedException {
-    service.open(issuers);
+    service.open(generators);
     putMonotonic();
     readsCatchUp("orders");
     node.log.next(Fate.LOSE_REPLY);
@@ -361,12 +361,12 @@ final class IssuingServiceTest {
 
   /** Returns a node with the latest rule, while this node has only the previous one. */
   private IssuingService nodeAhead() {
-    service.open(issuers);
+    service.open(generators);
     putPrinting("A-{seq}");
     catchUp("orders");
     putPrinting("B-{seq}");
     IssuingService ahead = new IssuingService(limits(), node.sight, node.log);
-    ahead.open(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
+    ahead.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     return ahead;
   }
 
@@ -398,7 +398,7 @@ final class IssuingServiceTest {
 
   @Test
   void blockingRequestsBeyondTheLimitAreRejected() throws InterruptedException {
-    service.open(issuers);
+    service.open(generators);
     node.log.always(Fate.HOLD);
     List<CompletableFuture<Result<List<String>>>> waiting = new ArrayList<>();
     IntStream.range(0, WAITERS_MAX)
@@ -412,7 +412,7 @@ final class IssuingServiceTest {
 
   @Test
   void aClosedServiceRejectsNewRequestsAndFinishesWaitingOnes() throws InterruptedException {
-    service.open(issuers);
+    service.open(generators);
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of(Kind.UUID7)));
     await().until(() -> node.log.held() == 1);
@@ -429,14 +429,14 @@ final class IssuingServiceTest {
 
   @Test
   void aRequestWaitingDuringShutdownFailsWithDraining() {
-    service.open(issuers);
+    service.open(generators);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
     node.log.always(Fate.HOLD);
     CompletableFuture<Result<List<String>>> waiting = later(() -> issueBlocking(of("orders")));
     await().until(() -> node.log.held() == 1);
     service.close(DRAINING);
-    issuers.drop();
+    generators.drop();
     assertEquals(DRAINING, problem(get(waiting)));
   }
 

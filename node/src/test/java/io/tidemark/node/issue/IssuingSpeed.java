@@ -7,7 +7,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.issue.support.Confirmation;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.SecureRandomBits;
 import io.tidemark.node.log.FakeLog;
@@ -61,32 +61,34 @@ final class IssuingSpeed {
             base.failed(),
             base.metrics());
     node.clock.stepMillis(System.currentTimeMillis() - node.clock.millis());
-    Issuers issuers = new Issuers(real, node::live, TestingClock.START_MILLIS);
+    IdGenerators generators = new IdGenerators(real, node::live, TestingClock.START_MILLIS);
     node.put(
         "orders",
         new SequenceRule(
             SequenceRule.DEFAULT.mode(), 1, 1, SequenceRule.VALUE_MAX, 100, 10_000_000));
     for (Kind kind : Kind.values()) {
       if (kind.isBuiltIn()) {
-        measure(kind.name(), issuers.ofKind(kind), threads);
+        measure(kind.name(), generators.ofKind(kind), threads);
       }
     }
     node.put("users", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("user")));
     node.put("short", NamespaceRule.of(Kind.UUID7, new Form.Rendered(UuidRendering.BASE58)));
-    measure("TYPEID", issuers.ofNamespace(TestingNode.key("users")), threads);
-    measure("BASE58", issuers.ofNamespace(TestingNode.key("short")), threads);
-    measure("SEQUENCE", issuers.ofNamespace(TestingNode.key("orders")), threads);
+    measure("TYPEID", generators.ofNamespace(TestingNode.key("users")), threads);
+    measure("BASE58", generators.ofNamespace(TestingNode.key("short")), threads);
+    measure("SEQUENCE", generators.ofNamespace(TestingNode.key("orders")), threads);
   }
 
-  private static void measure(String name, @Nullable Issuer issuer, int threads) {
-    if (issuer == null) {
-      throw new AssertionError("no issuer of " + name);
+  private static void measure(String name, @Nullable IdGenerator generator, int threads) {
+    if (generator == null) {
+      throw new AssertionError("no generator of " + name);
     }
     for (int round = 1; round <= ROUNDS; round++) {
       List<CompletableFuture<Cost>> runs =
           IntStream.range(0, threads)
               .mapToObj(
-                  i -> CompletableFuture.supplyAsync(() -> run(issuer), Thread.ofPlatform()::start))
+                  i ->
+                      CompletableFuture.supplyAsync(
+                          () -> run(generator), Thread.ofPlatform()::start))
               .toList();
       Cost total = new Cost(0, 0, 0);
       for (CompletableFuture<Cost> run : runs) {
@@ -105,12 +107,12 @@ final class IssuingSpeed {
     }
   }
 
-  private static Cost run(Issuer issuer) {
+  private static Cost run(IdGenerator generator) {
     long bytes = THREADS.getCurrentThreadAllocatedBytes();
     long nanos = THREADS.getCurrentThreadCpuTime();
     long missed = 0;
     for (int issued = 0; issued < IDS_PER_ROUND; ) {
-      if (issuer.tryIssue(1) == null) {
+      if (generator.tryIssue(1) == null) {
         missed++;
       } else {
         issued++;

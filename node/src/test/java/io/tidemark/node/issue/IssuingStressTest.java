@@ -14,7 +14,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.layout.Bits128;
 import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.request.RequestContext;
@@ -64,7 +64,7 @@ final class IssuingStressTest {
   /** A thread that issues one kind of ID on one node, and records the IDs as numbers. */
   private final class Client {
     final TestingNode node;
-    final Supplier<@Nullable Issuer> issuer;
+    final Supplier<@Nullable IdGenerator> generator;
     final ToLongFunction<String> number;
     final long[] got;
     final SplittableRandom random;
@@ -73,12 +73,12 @@ final class IssuingStressTest {
         TestingNode node,
         int ids,
         SplittableRandom random,
-        Supplier<@Nullable Issuer> issuer,
+        Supplier<@Nullable IdGenerator> generator,
         ToLongFunction<String> number) {
       this.got = new long[ids];
       this.node = node;
       this.random = random;
-      this.issuer = issuer;
+      this.generator = generator;
       this.number = number;
     }
 
@@ -88,9 +88,9 @@ final class IssuingStressTest {
       long last = -1;
       while (have < got.length) {
         int count = 1 + random.nextInt(Math.min(BATCH_MAX, got.length - have));
-        Issuer target = issuer.get();
+        IdGenerator target = generator.get();
         if (target == null) {
-          throw new AssertionError("no issuer");
+          throw new AssertionError("no generator");
         }
         Result<List<String>> result = target.tryIssue(count);
         if (result == null) {
@@ -118,14 +118,14 @@ final class IssuingStressTest {
     NamespaceRecord range = first.put(RANGE.name().value(), rule(SequenceMode.RANGE));
     NamespaceRecord monotonic = first.put(MONOTONIC.name().value(), rule(SequenceMode.MONOTONIC));
     List<TestingNode> nodes = List.of(first, cluster.node(2));
-    List<Issuers> issuers = nodes.stream().map(this::issuersOf).toList();
+    List<IdGenerators> generators = nodes.stream().map(this::generatorsOf).toList();
     nodes.forEach(node -> node.log.always(fates(random.split())));
 
-    CompletableFuture<Boolean> world = TestingNode.later(() -> drive(random.split(), issuers));
+    CompletableFuture<Boolean> world = TestingNode.later(() -> drive(random.split(), generators));
     TreeMap<String, List<CompletableFuture<long[]>>> results = new TreeMap<>();
     for (int i = 0; i < 2; i++) {
       TestingNode node = nodes.get(i);
-      Issuers of = issuers.get(i);
+      IdGenerators of = generators.get(i);
       results.merge(
           "range", start(node, IDS_PER_CLIENT, random, () -> of.ofNamespace(RANGE)), this::both);
       results.merge(
@@ -162,18 +162,18 @@ final class IssuingStressTest {
     return new SequenceRule(mode, 1, 1, SequenceRule.VALUE_MAX, 50, 5_000);
   }
 
-  private Issuers issuersOf(TestingNode node) {
-    Issuers issuers = new Issuers(node.context, node::live, TestingClock.START_MILLIS);
+  private IdGenerators generatorsOf(TestingNode node) {
+    IdGenerators generators = new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
     node.log.onApplied(
         (entry, replies) ->
             replies.forEach(
                 reply -> {
                   if (reply.outcome()
                       instanceof NamespaceOutcome.NamespacePut(NamespaceRecord put, _)) {
-                    issuers.ruleChanged(put.key(), put.generation());
+                    generators.ruleChanged(put.key(), put.generation());
                   }
                 }));
-    return issuers;
+    return generators;
   }
 
   private static Supplier<Fate> fates(SplittableRandom random) {
@@ -191,14 +191,17 @@ final class IssuingStressTest {
   }
 
   private List<CompletableFuture<long[]>> start(
-      TestingNode node, int ids, SplittableRandom random, Supplier<@Nullable Issuer> issuer) {
-    Client client = new Client(node, ids, random.split(), issuer, Long::parseLong);
+      TestingNode node,
+      int ids,
+      SplittableRandom random,
+      Supplier<@Nullable IdGenerator> generator) {
+    Client client = new Client(node, ids, random.split(), generator, Long::parseLong);
     return List.of(TestingNode.later(client::run));
   }
 
   /** For a uuid7, returns the part that must not repeat; the random bits would hide a duplicate. */
   private List<CompletableFuture<long[]>> startStamps(
-      TestingNode node, SplittableRandom random, Issuers issuers) {
+      TestingNode node, SplittableRandom random, IdGenerators generators) {
     ToLongFunction<String> stamp =
         id -> {
           Bits128 uuid = UuidText.parse(id).orElseThrow();
@@ -206,7 +209,8 @@ final class IssuingStressTest {
           return (millis << 22) | Uuid7Layout.counter(uuid);
         };
     Client client =
-        new Client(node, IDS_PER_CLIENT, random.split(), () -> issuers.ofKind(Kind.UUID7), stamp);
+        new Client(
+            node, IDS_PER_CLIENT, random.split(), () -> generators.ofKind(Kind.UUID7), stamp);
     return List.of(TestingNode.later(client::run));
   }
 
@@ -215,7 +219,7 @@ final class IssuingStressTest {
   }
 
   /** Advances time, releases held entries in random order, and injects occasional faults. */
-  private boolean drive(SplittableRandom random, List<Issuers> issuers) {
+  private boolean drive(SplittableRandom random, List<IdGenerators> generators) {
     AtomicLong rules = new AtomicLong();
     while (!done.get()) {
       cluster.ticker.advanceMillis(1);
@@ -236,7 +240,7 @@ final class IssuingStressTest {
         stepClock(random, node);
       }
       if (random.nextInt(300) == 0) {
-        issuers.forEach(Issuers::sweep);
+        generators.forEach(IdGenerators::sweep);
       }
       if (random.nextInt(2_000) == 0) {
         changeRule(random.nextBoolean() ? RANGE : MONOTONIC, rules.incrementAndGet());

@@ -19,7 +19,7 @@ import io.tidemark.layout.ObjectIdText;
 import io.tidemark.layout.TypeIdText;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.layout.UuidText;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.request.Problem;
@@ -44,28 +44,28 @@ final class KindsTest {
   private static final long SEED = 20_261_122;
 
   private final TestingCluster cluster = new TestingCluster();
-  private final List<Issuers> issuers =
+  private final List<IdGenerators> generators =
       cluster.nodes.stream()
-          .map(node -> new Issuers(node.context, node::live, TestingClock.START_MILLIS))
+          .map(node -> new IdGenerators(node.context, node::live, TestingClock.START_MILLIS))
           .toList();
 
-  private static Issuer known(@Nullable Issuer issuer) {
-    if (issuer == null) {
-      throw new AssertionError("no issuer");
+  private static IdGenerator known(@Nullable IdGenerator generator) {
+    if (generator == null) {
+      throw new AssertionError("no generator");
     }
-    return issuer;
+    return generator;
   }
 
   private String one(Kind kind) {
-    return id(cluster.node(1).issue(known(issuers.getFirst().ofKind(kind)), 1));
+    return id(cluster.node(1).issue(known(generators.getFirst().ofKind(kind)), 1));
   }
 
   /** Two namespaces of a kind, and the built-in one, on three nodes. */
-  private List<Issuer> everywhere(Kind kind) {
+  private List<IdGenerator> everywhere(Kind kind) {
     cluster.node(1).put("a", NamespaceRule.of(kind));
     cluster.node(1).put("b", NamespaceRule.of(kind));
-    List<Issuer> all = new ArrayList<>();
-    for (Issuers ofNode : issuers) {
+    List<IdGenerator> all = new ArrayList<>();
+    for (IdGenerators ofNode : generators) {
       all.add(known(ofNode.ofNamespace(key("a"))));
       all.add(known(ofNode.ofNamespace(key("b"))));
       if (kind.isBuiltIn()) {
@@ -79,7 +79,7 @@ final class KindsTest {
   @EnumSource(names = {"SNOWFLAKE", "SNOWFLAKE53", "TYPEID", "KSUID", "NANOID", "OBJECTID"})
   void noTwoIdsOfAKindAreEqualWhateverTheClocksAndTheLogDo(Kind kind) {
     Random random = new Random(SEED);
-    List<Issuer> all = everywhere(kind);
+    List<IdGenerator> all = everywhere(kind);
     Set<String> seen = new HashSet<>();
     for (int round = 0; round < 3_000; round++) {
       TestingNode node = cluster.nodes.get(random.nextInt(3));
@@ -106,11 +106,11 @@ final class KindsTest {
   @EnumSource(names = {"SNOWFLAKE53", "TYPEID", "KSUID", "OBJECTID"})
   void concurrentBatchesAreUniqueAndIncreasing(Kind kind) {
     cluster.node(1).put("a", NamespaceRule.of(kind));
-    Issuer issuer = known(issuers.getFirst().ofNamespace(key("a")));
-    id(cluster.node(1).issue(issuer, 1));
+    IdGenerator generator = known(generators.getFirst().ofNamespace(key("a")));
+    id(cluster.node(1).issue(generator, 1));
     List<CompletableFuture<List<String>>> batches =
         IntStream.range(0, 200)
-            .mapToObj(i -> TestingNode.later(() -> ids(issuer.tryIssue(1 + i))))
+            .mapToObj(i -> TestingNode.later(() -> ids(generator.tryIssue(1 + i))))
             .toList();
     Set<String> seen = new HashSet<>();
     for (CompletableFuture<List<String>> batch : batches) {
@@ -142,7 +142,10 @@ final class KindsTest {
     cluster.node(1).put("lines", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("order_line")));
     TypeIdText.Parts parts =
         TypeIdText.parse(
-                id(cluster.node(1).issue(known(issuers.getFirst().ofNamespace(key("lines"))), 1)))
+                id(
+                    cluster
+                        .node(1)
+                        .issue(known(generators.getFirst().ofNamespace(key("lines"))), 1)))
             .orElseThrow();
 
     assertEquals("order_line", parts.prefix());
@@ -155,9 +158,9 @@ final class KindsTest {
     String name = rendering.name().toLowerCase(Locale.ROOT);
     for (Kind kind : List.of(Kind.UUID7, Kind.UUID4)) {
       cluster.node(1).put(name, NamespaceRule.of(kind, new Form.Rendered(rendering)));
-      Issuer issuer = known(issuers.getFirst().ofNamespace(key(name)));
-      id(cluster.node(1).issue(known(issuers.getFirst().ofKind(Kind.UUID7)), 1));
-      String text = id(cluster.node(1).issue(issuer, 1));
+      IdGenerator generator = known(generators.getFirst().ofNamespace(key(name)));
+      id(cluster.node(1).issue(known(generators.getFirst().ofKind(Kind.UUID7)), 1));
+      String text = id(cluster.node(1).issue(generator, 1));
       var bits = rendering.parse(text).orElseThrow();
 
       assertEquals(kind == Kind.UUID7 ? 7 : 4, UuidText.version(bits));
@@ -184,12 +187,12 @@ final class KindsTest {
   @Test
   void objectidsOverflowIntoTheNextSecondAfterSixteenMillion() {
     TestingNode node = cluster.node(1);
-    Issuer issuer = known(issuers.getFirst().ofKind(Kind.OBJECTID));
-    id(node.issue(issuer, 1));
+    IdGenerator generator = known(generators.getFirst().ofKind(Kind.OBJECTID));
+    id(node.issue(generator, 1));
     long last = 0;
     for (int batch = 0; batch < 2_000; batch++) {
       ObjectIdText.Parts id =
-          ObjectIdText.parse(ids(node.issue(issuer, 10_000)).getLast()).orElseThrow();
+          ObjectIdText.parse(ids(node.issue(generator, 10_000)).getLast()).orElseThrow();
       last = ObjectIdLayout.seconds(id);
     }
     assertTrue(
@@ -203,13 +206,13 @@ final class KindsTest {
     long end = kind == Kind.KSUID ? KsuidLayout.END_MILLIS : ObjectIdLayout.END_MILLIS;
     TestingNode node = cluster.node(1);
     cluster.passMillis(end - 1 - TestingClock.START_MILLIS);
-    Issuers late = new Issuers(node.context, node::live, end - 1);
-    Issuer issuer = known(late.ofKind(kind));
+    IdGenerators late = new IdGenerators(node.context, node::live, end - 1);
+    IdGenerator generator = known(late.ofKind(kind));
 
-    assertEquals(end, issuer.endMillis());
-    assertNotNull(id(node.issue(issuer, 1)));
+    assertEquals(end, generator.endMillis());
+    assertNotNull(id(node.issue(generator, 1)));
     cluster.passMillis(1);
-    Problem ended = problem(node.issue(issuer, 1));
+    Problem ended = problem(node.issue(generator, 1));
     assertEquals(Problem.Code.LAYOUT_EXHAUSTED, ended.code());
     assertEquals(false, ended.retryable());
     assertNotNull(id(node.issue(known(late.ofKind(Kind.UUID7)), 1)), "other layouts continue");
@@ -218,7 +221,7 @@ final class KindsTest {
   @Test
   void kindsThatNeedANamespaceAreNotBuiltIn() {
     for (Kind kind : Kind.values()) {
-      assertEquals(kind.isBuiltIn(), issuers.getFirst().ofKind(kind) != null, kind.name());
+      assertEquals(kind.isBuiltIn(), generators.getFirst().ofKind(kind) != null, kind.name());
     }
   }
 }

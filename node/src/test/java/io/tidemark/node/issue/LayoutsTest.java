@@ -22,7 +22,7 @@ import io.tidemark.core.window.WorkerRecord;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import io.tidemark.layout.SnowflakePreset;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.request.Problem;
@@ -40,32 +40,32 @@ final class LayoutsTest {
 
   private final TestingCluster cluster = new TestingCluster();
   private final TestingNode node = cluster.node(1);
-  private final Issuers issuers = new Issuers(node.context, node::live, START);
+  private final IdGenerators generators = new IdGenerators(node.context, node::live, START);
 
-  private static Issuer of(Issuers issuers, String name) {
-    Issuer issuer = issuers.ofNamespace(key(name));
-    if (issuer == null) {
-      throw new AssertionError("no issuer for " + name);
+  private static IdGenerator of(IdGenerators generators, String name) {
+    IdGenerator generator = generators.ofNamespace(key(name));
+    if (generator == null) {
+      throw new AssertionError("no generator for " + name);
     }
-    return issuer;
+    return generator;
   }
 
-  private Issuer put(String name, SnowflakeLayout layout) {
+  private IdGenerator put(String name, SnowflakeLayout layout) {
     node.put(name, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(SnowflakeRule.of(layout))));
-    return of(issuers, name);
+    return of(generators, name);
   }
 
-  private Issuer put(String name, int firstWorker, int lastWorker) {
+  private IdGenerator put(String name, int firstWorker, int lastWorker) {
     SnowflakeRule rule =
         SnowflakeRule.of(SnowflakeLayout.DEFAULT)
             .withWorkers(new WorkerRange(firstWorker, lastWorker));
     node.put(name, NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(rule)));
-    issuers.dropHeld(key(name));
-    return of(issuers, name);
+    generators.dropHeld(key(name));
+    return of(generators, name);
   }
 
-  private int worker(Issuer issuer) {
-    return SnowflakeLayout.DEFAULT.worker(issue(issuer, 1).getFirst());
+  private int worker(IdGenerator generator) {
+    return SnowflakeLayout.DEFAULT.worker(issue(generator, 1).getFirst());
   }
 
   @Test
@@ -81,8 +81,8 @@ final class LayoutsTest {
     assertTrue(full.detail().contains("512-513"), full::detail);
   }
 
-  private List<Long> issue(Issuer issuer, int count) {
-    return ids(node.issue(issuer, count)).stream().map(Long::parseLong).toList();
+  private List<Long> issue(IdGenerator generator, int count) {
+    return ids(node.issue(generator, count)).stream().map(Long::parseLong).toList();
   }
 
   private WorkerRecord stored(WorkerClass workerClass, int number) {
@@ -124,14 +124,14 @@ final class LayoutsTest {
         node.log.submitted(WindowCommand.ClaimWorker.class).stream()
             .map(WindowCommand.ClaimWorker::workerClass)
             .toList());
-    issuers.drop();
+    generators.drop();
     assertEquals(3, node.log.submitted(WindowCommand.ReleaseWorker.class).size());
   }
 
   @Test
   void namespacesWithTheSameLayoutNeverIssueTheSameId() {
-    Issuer a = put("a", SnowflakePreset.TWITTER.layout());
-    Issuer b = put("b", SnowflakePreset.TWITTER.layout());
+    IdGenerator a = put("a", SnowflakePreset.TWITTER.layout());
+    IdGenerator b = put("b", SnowflakePreset.TWITTER.layout());
     Set<Long> seen = new HashSet<>();
     for (int i = 0; i < 200; i++) {
       issue(a, 30).forEach(id -> assertTrue(seen.add(id)));
@@ -162,7 +162,7 @@ final class LayoutsTest {
     put("orders", layout);
     for (int turn = 0; turn < 12; turn++) {
       TestingNode on = cluster.nodes.get(turn % 3);
-      Issuers ofTurn = new Issuers(on.context, on::live, START);
+      IdGenerators ofTurn = new IdGenerators(on.context, on::live, START);
       for (int i = 0; i < 5; i++) {
         List<String> got = ids(on.issue(of(ofTurn, "orders"), 9));
         TimeWindow window =
@@ -191,11 +191,11 @@ final class LayoutsTest {
   @Test
   void aLayoutEndsAtItsLastTickWithoutAffectingOthers() {
     SnowflakeLayout brief = new SnowflakeLayout(START, 1, 32, 10, 1);
-    Issuer ending = put("ending", brief);
-    Issuer other = put("other", SnowflakeLayout.DEFAULT);
+    IdGenerator ending = put("ending", brief);
+    IdGenerator other = put("other", SnowflakeLayout.DEFAULT);
     long end = START + (1L << 32);
     assertEquals(end, ending.endMillis());
-    assertEquals(end, issuers.endMillis());
+    assertEquals(end, generators.endMillis());
     cluster.passMillis(end - START - 5_000);
 
     List<Long> got = issue(ending, 1);
@@ -215,9 +215,9 @@ final class LayoutsTest {
   @Test
   void aLayoutWhoseEpochLiesAheadOfTheClockIssuesNothingBeforeIt() {
     SnowflakeLayout later = new SnowflakeLayout(START, 1, 41, 10, 12);
-    Issuer issuer = put("later", later);
+    IdGenerator generator = put("later", later);
     node.clock.stepMillis(-30_000);
-    long id = issue(issuer, 1).getFirst();
+    long id = issue(generator, 1).getFirst();
 
     assertEquals(0, later.tick(id), "the window begins at replicated time, which is the epoch");
   }
@@ -226,9 +226,9 @@ final class LayoutsTest {
   @Test
   void losingAWorkerNumberAfterTheClockWasAheadDoesNotBlockIssuing() {
     SnowflakeLayout layout = new SnowflakeLayout(0, 1, 46, 1, 3);
-    Issuer issuer = put("orders", layout);
+    IdGenerator generator = put("orders", layout);
     node.clock.stepMillis(15_000);
-    long ahead = issue(issuer, 1).getFirst();
+    long ahead = issue(generator, 1).getFirst();
     assertEquals(START + 15_000, layout.tick(ahead));
     node.clock.stepMillis(-15_000);
 
@@ -236,12 +236,12 @@ final class LayoutsTest {
     cluster.passMillis(61_000);
     for (int other = 2; other <= 3; other++) {
       TestingNode on = cluster.node(other);
-      assertNotNull(id(on.issue(of(new Issuers(on.context, on::live, START), "orders"), 1)));
+      assertNotNull(id(on.issue(of(new IdGenerators(on.context, on::live, START), "orders"), 1)));
     }
     cluster.passMillis(61_000);
     node.log.always(Fate.COMMIT);
     cluster.passMillis(1);
-    long after = issue(issuer, 1).getFirst();
+    long after = issue(generator, 1).getFirst();
     assertTrue(layout.tick(after) - node.clock.millis() <= 1_000, "at the clock, rounded up");
   }
 

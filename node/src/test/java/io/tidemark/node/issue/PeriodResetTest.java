@@ -11,9 +11,9 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Tables;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.sequence.Demand;
-import io.tidemark.node.issue.sequence.MonotonicIssuer;
-import io.tidemark.node.issue.sequence.RangeIssuer;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.sequence.MonotonicGenerator;
+import io.tidemark.node.issue.sequence.RangeGenerator;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.request.Problem;
@@ -48,7 +48,7 @@ class PeriodResetTest {
   /** A sequence on three nodes, and the IDs that they issued. */
   private final class Driven {
     final PeriodCalendar calendar;
-    final List<Issuer> issuers = new ArrayList<>();
+    final List<IdGenerator> generators = new ArrayList<>();
     final Set<String> printed = new HashSet<>();
     final Map<String, TreeSet<Long>> valuesOf = new TreeMap<>();
     final SequenceMode mode;
@@ -63,16 +63,16 @@ class PeriodResetTest {
       calendar = PeriodCalendar.of(rule).orElseThrow();
       NamespaceRecord namespace = cluster.node(1).put("orders", rule);
       for (TestingNode node : cluster.nodes) {
-        issuers.add(
+        generators.add(
             mode == SequenceMode.RANGE
-                ? new RangeIssuer(namespace, rule, calendar, node.context)
-                : new MonotonicIssuer(namespace, rule, calendar, node.context));
+                ? new RangeGenerator(namespace, rule, calendar, node.context)
+                : new MonotonicGenerator(namespace, rule, calendar, node.context));
       }
     }
 
     void issueOnAll() {
-      for (int i = 0; i < issuers.size(); i++) {
-        for (String id : TestingNode.ids(cluster.nodes.get(i).issue(issuers.get(i), 2))) {
+      for (int i = 0; i < generators.size(); i++) {
+        for (String id : TestingNode.ids(cluster.nodes.get(i).issue(generators.get(i), 2))) {
           assertTrue(printed.add(id), () -> id + " came twice");
           String[] parts = id.split("/", -1);
           assertTrue(present().contains(parts[0]), () -> id + " at " + at(trueMillis));
@@ -185,8 +185,8 @@ class PeriodResetTest {
     keepBusy(driven);
     driven.issueOnAll();
     passMillis(10 * SECOND);
-    for (Issuer issuer : driven.issuers) {
-      assertEquals("2026-11-22", TestingNode.id(issuer.tryIssue(1)).split("/", -1)[0]);
+    for (IdGenerator generator : driven.generators) {
+      assertEquals("2026-11-22", TestingNode.id(generator.tryIssue(1)).split("/", -1)[0]);
     }
   }
 
@@ -196,16 +196,16 @@ class PeriodResetTest {
         new SequenceRule(SequenceMode.RANGE, 1, 1, 20, 5, 20)
             .withTemplate(template(Reset.DAILY), Reset.DAILY, "UTC");
     TestingNode node = cluster.node(1);
-    Issuer issuer =
-        new RangeIssuer(
+    IdGenerator generator =
+        new RangeGenerator(
             node.put("orders", rule), rule, PeriodCalendar.of(rule).orElseThrow(), node.context);
     passMillis(Instant.parse("2026-11-22T00:00:00Z").toEpochMilli() - 60 * SECOND - trueMillis);
-    assertEquals(20, TestingNode.ids(node.issue(issuer, 20)).size());
+    assertEquals(20, TestingNode.ids(node.issue(generator, 20)).size());
     passMillis(50 * SECOND);
     assertEquals(
-        Problem.Code.SEQUENCE_EXHAUSTED, TestingNode.problem(node.issue(issuer, 1)).code());
+        Problem.Code.SEQUENCE_EXHAUSTED, TestingNode.problem(node.issue(generator, 1)).code());
     passMillis(10 * SECOND);
-    assertEquals("2026-11-22/1", TestingNode.id(node.issue(issuer, 1)));
+    assertEquals("2026-11-22/1", TestingNode.id(node.issue(generator, 1)));
   }
 
   /** Happens when the state is nearly full and nothing can be deleted. */
@@ -252,8 +252,8 @@ class PeriodResetTest {
     NamespaceRecord namespace = cluster.node(1).put("orders", rule);
     PeriodCalendar calendar = PeriodCalendar.of(rule).orElseThrow();
     TestingNode late = cluster.node(2);
-    Issuer first = new RangeIssuer(namespace, rule, calendar, cluster.node(1).context);
-    Issuer second = new RangeIssuer(namespace, rule, calendar, late.context);
+    IdGenerator first = new RangeGenerator(namespace, rule, calendar, cluster.node(1).context);
+    IdGenerator second = new RangeGenerator(namespace, rule, calendar, late.context);
     passMillis(Instant.parse("2026-11-22T00:00:00Z").toEpochMilli() - 100 - trueMillis);
     assertEquals(40, TestingNode.ids(cluster.node(1).issue(first, 40)).size());
     assertEquals(
@@ -267,10 +267,10 @@ class PeriodResetTest {
     Driven driven = new Driven(SequenceMode.RANGE, Reset.DAILY, "UTC");
     passMillis(Instant.parse("2026-11-22T00:00:00Z").toEpochMilli() - 30 * SECOND - trueMillis);
     keepBusy(driven);
-    assertTrue(driven.issuers.getFirst().remaining() > 0);
+    assertTrue(driven.generators.getFirst().remaining() > 0);
     cluster.nodes.forEach(node -> node.log.always(FakeLog.Fate.REFUSE));
     passMillis(40 * SECOND);
-    assertNull(driven.issuers.getFirst().tryIssue(1));
-    assertEquals(0, driven.issuers.getFirst().remaining());
+    assertNull(driven.generators.getFirst().tryIssue(1));
+    assertEquals(0, driven.generators.getFirst().remaining());
   }
 }

@@ -32,7 +32,7 @@ import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.AppliedState;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.issue.support.FailedReservations;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClusterState;
@@ -282,14 +282,14 @@ public final class TestingNode {
   }
 
   /** Issues with the node's deadline. Fails the test if the request never completes. */
-  public Result<List<String>> issue(Issuer issuer, int count) {
-    return get(issueLater(issuer, count));
+  public Result<List<String>> issue(IdGenerator generator, int count) {
+    return get(issueLater(generator, count));
   }
 
   /** Issues on a thread of its own. */
-  public CompletableFuture<Result<List<String>>> issueLater(Issuer issuer, int count) {
+  public CompletableFuture<Result<List<String>>> issueLater(IdGenerator generator, int count) {
     long deadline = sight.deadlineNanos();
-    return later(() -> issuer.issue(count, deadline));
+    return later(() -> generator.issue(count, deadline));
   }
 
   /** Runs a blocking task on a new thread. */

@@ -5,9 +5,9 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.KeyId;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
-import io.tidemark.core.access.IssuerName;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.encryption.EncryptionCommand;
@@ -38,7 +38,7 @@ import java.util.function.Function;
  */
 final class NodeSteps {
   private static final long MINUTE = 60_000;
-  private static final IssuerName LOGIN = new IssuerName("login");
+  private static final TokenIssuerName LOGIN = new TokenIssuerName("login");
 
   private NodeSteps() {}
 
@@ -162,7 +162,7 @@ final class NodeSteps {
           client.context(tenant), new TokenCommand.PutTokenIssuer(LOGIN, issuer, List.of("{}")));
       if (renews) {
         client.cluster().pass(TokenIssuerRecord.KEYS_PAUSE_MILLIS);
-        client.propose(new TokenCommand.RenewIssuerKeys(LOGIN, 1, List.of("{ }")));
+        client.propose(new TokenCommand.RenewTokenIssuerKeys(LOGIN, 1, List.of("{ }")));
       }
       if (deletes) {
         client.propose(client.context(tenant), new TokenCommand.DeleteTokenIssuer(LOGIN));

@@ -27,12 +27,12 @@ import io.tidemark.node.event.EventService;
 import io.tidemark.node.feed.StateChange;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.CountedMetrics;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.SplitMixBits;
 import io.tidemark.node.issue.period.PeriodClock;
-import io.tidemark.node.issue.sequence.MonotonicIssuer;
+import io.tidemark.node.issue.sequence.MonotonicGenerator;
 import io.tidemark.node.issue.support.AppliedState;
 import io.tidemark.node.issue.support.ClusterKey;
 import io.tidemark.node.issue.support.Confirmation;
@@ -104,7 +104,7 @@ final class ServedNode {
   final StateSurvey survey;
 
   private final LeaderTracker leader;
-  private final Issuers issuers;
+  private final IdGenerators generators;
   private final PeriodClock periodClock;
   private final Authorizer authorizer;
 
@@ -155,13 +155,13 @@ final class ServedNode {
             bits,
             new FailedReservations(),
             new CountedMetrics());
-    issuers =
-        new Issuers(
+    generators =
+        new IdGenerators(
             context,
             key -> log.read(view -> IssuingRules.find(view, key)).orElse(null),
             cluster.replicatedTimeMillis());
     issuing = new IssuingService(LIMITS, leader, log);
-    issuing.open(issuers);
+    issuing.open(generators);
 
     namespaces = new NamespaceService(commands, peers, state, on.scans(), LIMITS, clock, printing);
     marks = new MarkService(commands, peers, state, clock, printing);
@@ -219,9 +219,9 @@ final class ServedNode {
     // The service lets such a request wait for a timer. This is its way once the timer has fired.
     if (request.isPlain()
         && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName namespace)
-        && issuers.ofNamespace(new NamespaceKey(request.tenant(), namespace))
-            instanceof MonotonicIssuer issuer) {
-      return IssuedIds.from(issuer.issue(request.count(), leader.deadlineNanos()));
+        && generators.ofNamespace(new NamespaceKey(request.tenant(), namespace))
+            instanceof MonotonicGenerator generator) {
+      return IssuedIds.from(generator.issue(request.count(), leader.deadlineNanos()));
     }
     return issuing
         .issue(request, IdIssuing.BlockingRunner.CALLING_THREAD)
@@ -233,8 +233,8 @@ final class ServedNode {
   void applied(Envelope envelope, Outcome outcome) {
     switch (StateChange.of(envelope, outcome)) {
       case StateChange.Access _ -> authorizer.renew();
-      case StateChange.Rule rule -> issuers.ruleChanged(rule.namespace(), rule.generation());
-      case StateChange.Mark mark -> issuers.dropHeld(mark.namespace());
+      case StateChange.Rule rule -> generators.ruleChanged(rule.namespace(), rule.generation());
+      case StateChange.Mark mark -> generators.dropHeld(mark.namespace());
       case null -> {}
     }
   }
@@ -242,12 +242,12 @@ final class ServedNode {
   /** Does what a node's timers do as time passes. */
   void timePassed() {
     periodClock.sample();
-    issuers.sweep();
+    generators.sweep();
   }
 
   /** Returns the unused ranges and worker numbers, as at a shutdown. */
   void stop() {
-    issuers.drop();
+    generators.drop();
   }
 
   private static SecureRandom seeded(long seed) {

@@ -29,7 +29,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.decode.Reading;
 import io.tidemark.node.document.DocumentService;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
@@ -100,7 +100,7 @@ final class SearchServiceTest {
           node.context.printing());
 
   SearchServiceTest() {
-    issuing.open(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
+    issuing.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     node.put("books", GAPLESS.withTemplate("INV-{date:yyyy}-{seq:6}", Reset.YEARLY, "UTC"));
   }
 

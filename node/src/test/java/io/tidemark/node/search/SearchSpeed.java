@@ -27,7 +27,7 @@ import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.event.EventFilter;
 import io.tidemark.node.event.EventSelection;
 import io.tidemark.node.event.EventService;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClusterState;
@@ -67,7 +67,7 @@ final class SearchSpeed {
   void measure(@TempDir Path directory) throws IOException {
     TestingNode node = new TestingNode();
     IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
-    issuing.open(new Issuers(node.context, node::live, TestingClock.START_MILLIS));
+    issuing.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     node.put(
         "books",
         SequenceRule.DEFAULT

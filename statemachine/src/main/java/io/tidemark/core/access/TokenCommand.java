@@ -19,7 +19,7 @@ public sealed interface TokenCommand extends AccessCommand {
    *
    * @param keys as in {@link TokenIssuerRecord}
    */
-  record PutTokenIssuer(IssuerName name, TokenIssuer trusted, List<String> keys)
+  record PutTokenIssuer(TokenIssuerName name, TokenIssuer trusted, List<String> keys)
       implements TokenCommand {
 
     public PutTokenIssuer {
@@ -34,17 +34,17 @@ public sealed interface TokenCommand extends AccessCommand {
   }
 
   /** Deletes a trusted issuer. */
-  record DeleteTokenIssuer(IssuerName name) implements TokenCommand {}
+  record DeleteTokenIssuer(TokenIssuerName name) implements TokenCommand {}
 
   /**
-   * Stores the keys that an issuer currently publishes. Nodes propose this on their own.
+   * Stores the keys that a token issuer currently publishes. Nodes propose this on their own.
    *
    * @param revision the revision of the record that the proposer read
    */
-  record RenewIssuerKeys(IssuerName name, long revision, List<String> keys)
+  record RenewTokenIssuerKeys(TokenIssuerName name, long revision, List<String> keys)
       implements TokenCommand {
 
-    public RenewIssuerKeys {
+    public RenewTokenIssuerKeys {
       keys = List.copyOf(keys);
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
  * @param revision increases with every change
  */
 public record TokenIssuerRecord(
-    IssuerName name,
+    TokenIssuerName name,
     TenantId tenant,
     TokenIssuer trusted,
     List<String> keys,
@@ -22,10 +22,10 @@ public record TokenIssuerRecord(
     long revision) {
 
   /** Where these records are stored. */
-  public static final TableId<IssuerName, TokenIssuerRecord> TABLE =
+  public static final TableId<TokenIssuerName, TokenIssuerRecord> TABLE =
       new TableId<>("token_issuers", 11, FeatureLevel.ACCESS, 100);
 
-  /** The maximum number of keys of an issuer. */
+  /** The maximum number of keys of a token issuer. */
   public static final int KEYS_MAX = 100;
 
   /** The maximum number of keys below {@link FeatureLevel#REGISTRY}. */
@@ -34,14 +34,14 @@ public record TokenIssuerRecord(
   /** The maximum length of a key. */
   public static final int KEY_LENGTH_MAX = 1_024;
 
-  /** The minimum interval between automatic updates of an issuer's keys. */
+  /** The minimum interval between automatic updates of a token issuer's keys. */
   public static final long KEYS_PAUSE_MILLIS = 60_000;
 
   public TokenIssuerRecord {
     keys = List.copyOf(keys);
   }
 
-  /** Returns the maximum number of keys of an issuer at this feature level. */
+  /** Returns the maximum number of keys of a token issuer at this feature level. */
   public static int keysMax(int featureLevel) {
     return featureLevel < FeatureLevel.REGISTRY ? LEVEL_5_KEYS_MAX : KEYS_MAX;
   }

@@ -17,8 +17,9 @@ public sealed interface TokenOutcome extends AccessOutcome {
    *
    * @param created whether it is new
    */
-  record TokenIssuerStored(TokenIssuerRecord issuer, boolean created) implements TokenOutcome {}
+  record TokenIssuerStored(TokenIssuerRecord tokenIssuer, boolean created)
+      implements TokenOutcome {}
 
   /** The issuer was deleted. */
-  record TokenIssuerDeleted(IssuerName name) implements TokenOutcome {}
+  record TokenIssuerDeleted(TokenIssuerName name) implements TokenOutcome {}
 }

@@ -21,7 +21,7 @@ public final class TokenRules {
       case TokenCommand.RegisterSigningKey c -> register(transition, envelope, c);
       case TokenCommand.PutTokenIssuer c -> put(transition, envelope, c);
       case TokenCommand.DeleteTokenIssuer c -> delete(transition, envelope, c);
-      case TokenCommand.RenewIssuerKeys c -> renew(transition, c);
+      case TokenCommand.RenewTokenIssuerKeys c -> renew(transition, c);
     };
   }
 
@@ -74,7 +74,7 @@ public final class TokenRules {
     if (transition.featureLevel() >= FeatureLevel.REGISTRY) {
       List<TokenIssuerRecord> all = new ArrayList<>();
       transition.view().table(TokenIssuerRecord.TABLE).scanAll((name, issuer) -> all.add(issuer));
-      Rejected overlap = IssuerOverlaps.refusal(command.name(), command.trusted(), all);
+      Rejected overlap = TokenIssuerOverlaps.refusal(command.name(), command.trusted(), all);
       if (overlap != null) {
         return overlap;
       }
@@ -110,7 +110,7 @@ public final class TokenRules {
   }
 
   /** Several nodes may have fetched the keys; the first one wins. */
-  private static Outcome renew(Transition transition, TokenCommand.RenewIssuerKeys command) {
+  private static Outcome renew(Transition transition, TokenCommand.RenewTokenIssuerKeys command) {
     TokenIssuerRecord stored = transition.view().table(TokenIssuerRecord.TABLE).get(command.name());
     if (stored == null) {
       return unknown(command.name());
@@ -143,7 +143,7 @@ public final class TokenRules {
     return new TokenOutcome.TokenIssuerStored(issuer, created);
   }
 
-  private static Rejected unknown(IssuerName name) {
+  private static Rejected unknown(TokenIssuerName name) {
     return Rejected.of(
         RejectionReason.TOKEN_ISSUER_NOT_FOUND, "issuer %s is not trusted".formatted(name));
   }

@@ -285,7 +285,7 @@ final class AccessRulesTest {
     Command rotation = new AccessCommand.RotateKey(id("old"), secret("next"), 0);
     Command trust =
         new TokenCommand.PutTokenIssuer(
-            new IssuerName("ci"),
+            new TokenIssuerName("ci"),
             new TokenIssuer("i", "a", List.of("ES256"), List.of(), "", operator),
             List.of("k"));
     cluster.changeFeatureLevel(FeatureLevel.ACCESS);

@@ -65,7 +65,7 @@ final class TokenRulesTest {
     assertEquals(List.of(SECOND, new KeyId("3000000000000000")), known());
   }
 
-  private static final IssuerName CORP = new IssuerName("corp");
+  private static final TokenIssuerName CORP = new TokenIssuerName("corp");
   private static final KeyId ROOT = new KeyId("4000000000000000");
 
   private Outcome by(Principal principal, Command command) {
@@ -116,7 +116,7 @@ final class TokenRulesTest {
     by(
         Principal.of(ROOT),
         put("ES256", new Grants(List.of(new Grant(Role.READER))), List.of("old")));
-    Command first = new TokenCommand.RenewIssuerKeys(CORP, 1, List.of("new"));
+    Command first = new TokenCommand.RenewTokenIssuerKeys(CORP, 1, List.of("new"));
     assertRejected(RejectionReason.STALE_GENERATION, n1.propose(first));
     cluster.passMillis(TokenIssuerRecord.KEYS_PAUSE_MILLIS);
     assertInstanceOf(TokenOutcome.TokenIssuerStored.class, n1.propose(first));
@@ -124,7 +124,8 @@ final class TokenRulesTest {
     assertRejected(RejectionReason.STALE_GENERATION, n1.propose(first));
     assertRejected(
         RejectionReason.TOKEN_ISSUER_NOT_FOUND,
-        n1.propose(new TokenCommand.RenewIssuerKeys(new IssuerName("x"), 1, List.of("new"))));
+        n1.propose(
+            new TokenCommand.RenewTokenIssuerKeys(new TokenIssuerName("x"), 1, List.of("new"))));
   }
 
   private static final Grants READER = new Grants(List.of(new Grant(Role.READER)));
@@ -134,7 +135,7 @@ final class TokenRulesTest {
         new TokenIssuer("i", audience, List.of("ES256"), List.of(subjects), "", READER);
     return by(
         Principal.of(ROOT),
-        new TokenCommand.PutTokenIssuer(new IssuerName(name), trusted, List.of("k")));
+        new TokenCommand.PutTokenIssuer(new TokenIssuerName(name), trusted, List.of("k")));
   }
 
   private static void assertStored(Outcome outcome) {
@@ -158,7 +159,7 @@ final class TokenRulesTest {
   void level5AcceptsOverlapsAndNoMoreThan16Keys() {
     by(Principal.ofDisk("n1"), new AccessCommand.ResetRootKey(ROOT, SecretHash.of("s")));
     Command put = put("ES256", READER, Collections.nCopies(TokenIssuerRecord.KEYS_MAX, "k"));
-    Command renew = new TokenCommand.RenewIssuerKeys(CORP, 1, Collections.nCopies(17, "k"));
+    Command renew = new TokenCommand.RenewTokenIssuerKeys(CORP, 1, Collections.nCopies(17, "k"));
     assertStored(by(Principal.of(ROOT), put));
     cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     assertRejected(RejectionReason.UNKNOWN_FEATURE, by(Principal.of(ROOT), put));

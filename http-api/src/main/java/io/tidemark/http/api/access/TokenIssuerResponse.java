@@ -51,7 +51,7 @@ public record TokenIssuerResponse(
   /** Converts the node's result. The propagation is null for a read. */
   public static TokenIssuerResponse of(
       TokenIssuerService.Entry entry, @Nullable Propagation propagation) {
-    TokenIssuerRecord stored = entry.issuer();
+    TokenIssuerRecord stored = entry.tokenIssuer();
     TokenIssuer trusted = stored.trusted();
     return new TokenIssuerResponse(
         stored.name().value(),

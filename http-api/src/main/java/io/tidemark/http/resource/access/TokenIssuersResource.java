@@ -12,7 +12,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
-import io.tidemark.core.access.IssuerName;
+import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.Deleted;
@@ -47,7 +47,7 @@ final class TokenIssuersResource {
   @RequiresPermission(Permission.ROOT)
   TokenIssuerList listTokenIssuers() {
     return new TokenIssuerList(
-        issuers().all().stream().map(entry -> TokenIssuerResponse.of(entry, null)).toList());
+        tokenIssuers().all().stream().map(entry -> TokenIssuerResponse.of(entry, null)).toList());
   }
 
   /** Get a token issuer. */
@@ -55,9 +55,9 @@ final class TokenIssuersResource {
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
   TokenIssuerResponse getTokenIssuer(@PathVariable String issuer) {
-    IssuerName name = name(issuer);
-    for (TokenIssuerService.Entry entry : issuers().all()) {
-      if (entry.issuer().name().equals(name)) {
+    TokenIssuerName name = name(issuer);
+    for (TokenIssuerService.Entry entry : tokenIssuers().all()) {
+      if (entry.tokenIssuer().name().equals(name)) {
         return TokenIssuerResponse.of(entry, null);
       }
     }
@@ -72,7 +72,7 @@ final class TokenIssuersResource {
   @RequestBody(content = @Content(schema = @Schema(implementation = TokenIssuerRequest.class)))
   TokenIssuerResponse putTokenIssuer(
       Exchange exchange, @PathVariable String issuer, @Body byte[] body) {
-    IssuerName name = name(issuer);
+    TokenIssuerName name = name(issuer);
     JsonFields fields = Requests.fields(body);
     Optional<String> keys = fields.object("jwks").map(KeySetParser::parse);
     TokenIssuerRequest request = RecordBinder.bind(fields, TokenIssuerRequest.class);
@@ -81,7 +81,7 @@ final class TokenIssuersResource {
     }
     Requests.check(fields);
     Changed<TokenIssuerService.Entry> changed =
-        issuers()
+        tokenIssuers()
             .put(
                 services.forTenant(exchange, request.toTenant()),
                 name,
@@ -95,16 +95,16 @@ final class TokenIssuersResource {
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TOKEN_ISSUER_NOT_FOUND)
   Deleted deleteTokenIssuer(Exchange exchange, @PathVariable String issuer) {
-    Changed<IssuerName> deleted = issuers().delete(exchange.context(), name(issuer));
+    Changed<TokenIssuerName> deleted = tokenIssuers().delete(exchange.context(), name(issuer));
     return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 
-  private TokenIssuerService issuers() {
+  private TokenIssuerService tokenIssuers() {
     return services.open().tokenIssuers();
   }
 
   /** Parses an issuer name, which has the same syntax as a tenant name. */
-  private static IssuerName name(String text) {
-    return new IssuerName(Requests.tenant("issuer", text).value());
+  private static TokenIssuerName name(String text) {
+    return new TokenIssuerName(Requests.tenant("issuer", text).value());
   }
 }

@@ -24,7 +24,7 @@ public final class GuardedIssuing implements IdIssuing {
   private final IdIssuing issuing;
   private final Admission authorizer;
 
-  /** Wraps an issuer that does not check permissions itself. */
+  /** Wraps a service that does not check permissions itself. */
   public GuardedIssuing(IdIssuing issuing, Admission authorizer) {
     this.issuing = issuing;
     this.authorizer = authorizer;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The subset of an issuer's published keys that fits into the replicated state.
+ * The subset of a token issuer's published keys that fits into the replicated state.
  *
  * @param warnings which keys were left out, and why; empty if none were
  */
@@ -44,7 +44,7 @@ public record KeySelection(List<String> keys, List<String> warnings) {
     return new KeySelection(List.copyOf(fitting.subList(0, kept)), List.copyOf(warnings));
   }
 
-  /** Returns advice for an issuer that publishes more keys than can be stored. */
+  /** Returns advice for a token issuer that publishes more keys than can be stored. */
   public static String advice(int featureLevel) {
     return featureLevel < FeatureLevel.REGISTRY
         ? "upgrade every member to raise the limit to " + TokenIssuerRecord.KEYS_MAX

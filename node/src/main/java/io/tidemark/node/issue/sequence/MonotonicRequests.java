@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that wait for values of a {@link MonotonicIssuer}.
+ * The requests that wait for values of a {@link MonotonicGenerator}.
  *
  * <ol>
  *   <li>A request is queued, in the group of the reservation in flight, or finished.

@@ -3,7 +3,7 @@ package io.tidemark.node.issue.support;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.value.FeatureLevel;
 
-/** Port: the parts of this node's applied state that issuers read. Never blocks. */
+/** Port: the parts of this node's applied state that generators read. Never blocks. */
 public interface AppliedState {
 
   /** Returns replicated time in Unix milliseconds, or 0 if there is none yet. */

@@ -13,7 +13,7 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * The dependencies that all issuers of one registered process share.
+ * The dependencies that all generators of one registered process share.
  *
  * @param incarnation the incarnation of this process
  * @param instanceField the cluster's permutation of incarnation numbers

@@ -3,8 +3,8 @@ package io.tidemark.node.issue.support;
 import io.tidemark.core.namespace.Kind;
 
 /**
- * Port: the metrics of issuers. Implementations must be thread-safe and fast, because they are on
- * the hot path.
+ * Port: the metrics of generators. Implementations must be thread-safe and fast, because they are
+ * on the hot path.
  */
 public interface IssuingMetrics {
 

@@ -58,7 +58,7 @@ public sealed interface ReservationResult {
     return false;
   }
 
-  /** Returns the problem for an issuer that was dropped; its namespace may have a new one. */
+  /** Returns the problem for a generator that was dropped; its namespace may have a new one. */
   static Problem dropped() {
     return Problem.unavailable(
         Problem.Code.RANGE_EXHAUSTED,

@@ -1,4 +1,4 @@
-/** What all issuers share: their interface, their context and the renewal of holdings. */
+/** What all generators share: their interface, their context and the renewal of holdings. */
 @NullMarked
 package io.tidemark.node.issue.support;
 

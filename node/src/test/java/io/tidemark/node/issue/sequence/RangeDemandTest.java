@@ -12,11 +12,11 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.node.issue.Issuers;
+import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingCluster;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
-import io.tidemark.node.issue.support.Issuer;
+import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.request.Problem;
@@ -40,12 +40,13 @@ final class RangeDemandTest {
 
   private final TestingNode node = new TestingNode();
 
-  private RangeIssuer issuer(SequenceRule rule) {
-    return issuer(node, node.put("orders", rule), rule);
+  private RangeGenerator generator(SequenceRule rule) {
+    return generator(node, node.put("orders", rule), rule);
   }
 
-  private static RangeIssuer issuer(TestingNode on, NamespaceRecord namespace, SequenceRule rule) {
-    return new RangeIssuer(namespace, rule, PeriodCalendar.of(rule).orElseThrow(), on.context);
+  private static RangeGenerator generator(
+      TestingNode on, NamespaceRecord namespace, SequenceRule rule) {
+    return new RangeGenerator(namespace, rule, PeriodCalendar.of(rule).orElseThrow(), on.context);
   }
 
   private List<LineCommand.ReserveRange> reservations() {
@@ -60,17 +61,19 @@ final class RangeDemandTest {
       TestingCluster cluster = new TestingCluster();
       NamespaceRecord namespace =
           cluster.node(1).put("orders", NamespaceRule.of(SequenceRule.DEFAULT.withMode(mode)));
-      List<Issuers> issuers =
+      List<IdGenerators> generators =
           cluster.nodes.stream()
-              .map(on -> new Issuers(on.context, on::live, TestingClock.START_MILLIS))
+              .map(on -> new IdGenerators(on.context, on::live, TestingClock.START_MILLIS))
               .toList();
       for (int minute = 0; minute < 60; minute++) {
         int target = minute % nodes;
-        Issuer issuer = Objects.requireNonNull(issuers.get(target).ofNamespace(namespace.key()));
-        assertEquals(Integer.toString(minute + 1), id(cluster.nodes.get(target).issue(issuer, 1)));
+        IdGenerator generator =
+            Objects.requireNonNull(generators.get(target).ofNamespace(namespace.key()));
+        assertEquals(
+            Integer.toString(minute + 1), id(cluster.nodes.get(target).issue(generator, 1)));
         for (int tenSeconds = 0; tenSeconds < 6; tenSeconds++) {
           cluster.passMillis(10_000);
-          issuers.forEach(Issuers::sweep);
+          generators.forEach(IdGenerators::sweep);
         }
       }
     }
@@ -82,11 +85,11 @@ final class RangeDemandTest {
     SequenceRule rule =
         new SequenceRule(SequenceMode.RANGE, 1, 1, 50, 100, SequenceRule.RANGE_SIZE_MAX);
     NamespaceRecord namespace = cluster.node(1).put("orders", rule);
-    RangeIssuer first = issuer(cluster.node(1), namespace, rule);
+    RangeGenerator first = generator(cluster.node(1), namespace, rule);
     for (int request = 1; request <= 20; request++) {
       assertEquals(Integer.toString(request), id(cluster.node(1).issue(first, 1)));
     }
-    RangeIssuer second = issuer(cluster.node(2), namespace, rule);
+    RangeGenerator second = generator(cluster.node(2), namespace, rule);
     assertEquals(30, ids(cluster.node(2).issue(second, 30)).size());
     assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, problem(cluster.node(1).issue(first, 1)).code());
   }
@@ -94,25 +97,25 @@ final class RangeDemandTest {
   /** A busy node takes no more than its share of the remaining values, whatever the demand. */
   @Test
   void aBusyNodeLeavesMostOfALineToTheOthers() {
-    RangeIssuer issuer =
-        issuer(
+    RangeGenerator generator =
+        generator(
             new SequenceRule(SequenceMode.RANGE, 1, 1, 33_000, 100, SequenceRule.RANGE_SIZE_MAX));
     for (int batch = 0; batch < 10; batch++) {
-      ids(node.issue(issuer, 1_000));
+      ids(node.issue(generator, 1_000));
     }
-    assertTrue(issuer.remaining() > 0);
-    assertTrue(issuer.remaining() <= 2 * 2_000, "held " + issuer.remaining());
+    assertTrue(generator.remaining() > 0);
+    assertTrue(generator.remaining() <= 2 * 2_000, "held " + generator.remaining());
   }
 
   @Test
   void theFirstReservationIsAsLargeAsTheRequestAndASteadyRateIsCoveredForTenSeconds() {
-    RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
-    assertEquals("1", id(node.issue(issuer, 1)));
+    RangeGenerator generator = generator(SequenceRule.DEFAULT);
+    assertEquals("1", id(node.issue(generator, 1)));
     assertEquals(1, reservations().getFirst().countWanted());
 
     for (int second = 0; second < 60; second++) {
       node.ticker.advanceMillis(1_000);
-      ids(node.issue(issuer, 500));
+      ids(node.issue(generator, 500));
     }
     long wanted = reservations().getLast().countWanted();
     // Batches are counted up to a quarter further back, and the current one is waiting.
@@ -121,25 +124,25 @@ final class RangeDemandTest {
 
   @Test
   void oneLargeBatchIsNotMistakenForARate() {
-    RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
+    RangeGenerator generator = generator(SequenceRule.DEFAULT);
     node.ticker.advanceMillis(2);
-    assertEquals(10_000, ids(node.issue(issuer, 10_000)).size());
+    assertEquals(10_000, ids(node.issue(generator, 10_000)).size());
     assertEquals(10_000, reservations().getFirst().countWanted());
   }
 
   @Test
   void reservationsShrinkWhenDemandDrops() {
-    RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
+    RangeGenerator generator = generator(SequenceRule.DEFAULT);
     for (int second = 0; second < 20; second++) {
       node.ticker.advanceMillis(1_000);
-      ids(node.issue(issuer, 5_000));
+      ids(node.issue(generator, 5_000));
     }
     assertTrue(reservations().getLast().countWanted() >= 40_000);
     int reserved = reservations().size();
     node.ticker.advanceMillis(120_000);
     for (int request = 0; request < 100; request++) {
       node.ticker.advanceMillis(1_000);
-      ids(node.issue(issuer, 1));
+      ids(node.issue(generator, 1));
     }
     assertEquals(reserved, reservations().size(), "the held values are kept, and suffice");
   }
@@ -149,16 +152,16 @@ final class RangeDemandTest {
       @ForAll @Size(min = 1, max = 40) List<@IntRange(min = 2, max = 10_000) Integer> counts,
       @ForAll @IntRange(min = 1, max = 20_000) int millisBetween) {
     TestingNode fresh = new TestingNode();
-    RangeIssuer issuer =
-        issuer(fresh, fresh.put("orders", SequenceRule.DEFAULT), SequenceRule.DEFAULT);
+    RangeGenerator generator =
+        generator(fresh, fresh.put("orders", SequenceRule.DEFAULT), SequenceRule.DEFAULT);
     int lately = 1 + (int) (fresh.limits.demandMillis() / millisBetween);
     for (int i = 0; i < counts.size(); i++) {
       fresh.ticker.advanceMillis(millisBetween);
-      ids(fresh.issue(issuer, counts.get(i)));
+      ids(fresh.issue(generator, counts.get(i)));
       List<Integer> recent = counts.subList(Math.max(0, i + 1 - lately), i + 1);
       int needed =
           recent.size() < Demand.BUSY_REQUESTS ? 0 : recent.stream().mapToInt(c -> c).sum();
-      assertTrue(issuer.remaining() >= needed, issuer.remaining() + " held of " + needed);
+      assertTrue(generator.remaining() >= needed, generator.remaining() + " held of " + needed);
     }
   }
 
@@ -167,11 +170,11 @@ final class RangeDemandTest {
       @ForAll @Size(60) List<@From("counts") Integer> counts,
       @ForAll @Size(60) List<@IntRange(min = 1, max = 15_000) Integer> gaps) {
     TestingNode fresh = new TestingNode();
-    RangeIssuer issuer =
-        issuer(fresh, fresh.put("orders", SequenceRule.DEFAULT), SequenceRule.DEFAULT);
+    RangeGenerator generator =
+        generator(fresh, fresh.put("orders", SequenceRule.DEFAULT), SequenceRule.DEFAULT);
     for (int i = 0; i < counts.size(); i++) {
       fresh.ticker.advanceMillis(gaps.get(i));
-      ids(fresh.issue(issuer, counts.get(i)));
+      ids(fresh.issue(generator, counts.get(i)));
     }
     long needed = 0;
     long ago = 0;
@@ -181,8 +184,8 @@ final class RangeDemandTest {
       ago += gaps.get(i);
       requests++;
     }
-    boolean covered = requests < Demand.BUSY_REQUESTS || issuer.remaining() >= needed;
-    assertTrue(covered, issuer.remaining() + " held of " + needed);
+    boolean covered = requests < Demand.BUSY_REQUESTS || generator.remaining() >= needed;
+    assertTrue(covered, generator.remaining() + " held of " + needed);
   }
 
   /** Mostly single IDs, like most callers. */
@@ -194,16 +197,16 @@ final class RangeDemandTest {
 
   @Test
   void singleIdsBesideABatchAreCoveredToo() {
-    RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
+    RangeGenerator generator = generator(SequenceRule.DEFAULT);
     for (int single = 0; single < 8; single++) {
       node.ticker.advanceMillis(900);
-      ids(node.issue(issuer, 1));
+      ids(node.issue(generator, 1));
     }
-    ids(node.issue(issuer, 100));
+    ids(node.issue(generator, 100));
     node.log.always(Fate.REFUSE);
-    ids(issuer.tryIssue(100));
+    ids(generator.tryIssue(100));
     for (int single = 0; single < 8; single++) {
-      ids(issuer.tryIssue(1));
+      ids(generator.tryIssue(1));
     }
   }
 
@@ -214,11 +217,11 @@ final class RangeDemandTest {
     TestingNode fresh = new TestingNode();
     SequenceRule rule =
         new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 50, 1_000);
-    RangeIssuer issuer = issuer(fresh, fresh.put("orders", rule), rule);
+    RangeGenerator generator = generator(fresh, fresh.put("orders", rule), rule);
     long expected = 0;
     for (int count : counts) {
       fresh.ticker.advanceMillis(millisBetween);
-      List<String> ids = ids(fresh.issue(issuer, count));
+      List<String> ids = ids(fresh.issue(generator, count));
       assertEquals(count, ids.size());
       assertTrue(Long.parseLong(ids.getFirst()) > expected, "values rise");
       expected = Long.parseLong(ids.getLast());
@@ -230,34 +233,34 @@ final class RangeDemandTest {
 
   @Test
   void batchesThatArriveDuringAReservationAreCoveredByTheNext() {
-    RangeIssuer issuer =
-        issuer(new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 100, 4_000));
+    RangeGenerator generator =
+        generator(new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 100, 4_000));
     for (int request = 0; request < Demand.BUSY_REQUESTS; request++) {
-      ids(node.issue(issuer, 4_000));
+      ids(node.issue(generator, 4_000));
     }
-    assertTrue(issuer.remaining() >= 4_000);
+    assertTrue(generator.remaining() >= 4_000);
     node.log.next(Fate.HOLD);
-    while (issuer.remaining() >= 1_000) {
-      ids(issuer.tryIssue(1_000));
+    while (generator.remaining() >= 1_000) {
+      ids(generator.tryIssue(1_000));
     }
     await().until(() -> node.log.held() == 1);
     node.log.release(0);
-    assertTrue(issuer.remaining() >= 4_000, "held " + issuer.remaining());
+    assertTrue(generator.remaining() >= 4_000, "held " + generator.remaining());
     assertEquals(0, node.log.held());
   }
 
   /** The nodes' monotonic clock overflows ten seconds after its start. */
   @Test
   void batchesBeforeAnOverflowOfTheMonotonicClockAreRemembered() {
-    RangeIssuer issuer = issuer(SequenceRule.DEFAULT);
+    RangeGenerator generator = generator(SequenceRule.DEFAULT);
     node.ticker.advanceMillis(9_000);
     assertTrue(node.ticker.getAsLong() > 0);
     for (int batch = 0; batch < 4; batch++) {
-      ids(node.issue(issuer, 5_000));
+      ids(node.issue(generator, 5_000));
     }
     node.ticker.advanceMillis(2_000);
     assertTrue(node.ticker.getAsLong() < 0);
-    ids(node.issue(issuer, 5_000));
-    assertTrue(issuer.remaining() >= 25_000, "held " + issuer.remaining());
+    ids(node.issue(generator, 5_000));
+    assertTrue(generator.remaining() >= 25_000, "held " + generator.remaining());
   }
 }

@@ -45,7 +45,7 @@ final class TimeLineTest {
   private final TestingCluster cluster = new TestingCluster();
   private final TestingNode node = cluster.node(1);
   private final TimeLine line = new TimeLine(node.context, TestingClock.START_MILLIS);
-  private final StampedIssuer issuer = new StampedIssuer(Kind.UUID7, line, node.context);
+  private final StampedGenerator generator = new StampedGenerator(Kind.UUID7, line, node.context);
 
   private static long millisOf(String uuid) {
     return Uuid7Layout.millis(UuidText.parse(uuid).orElseThrow());
@@ -61,12 +61,12 @@ final class TimeLineTest {
   @Test
   void nothingIsStampedBeforeAWindowIsCommitted() {
     node.log.next(Fate.HOLD);
-    assertNull(issuer.tryIssue(1));
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     assertFalse(line.hasStarted());
     node.log.release(0);
     assertTrue(line.hasStarted());
-    assertEquals(TestingClock.START_MILLIS, millisOf(id(issuer.tryIssue(1))));
+    assertEquals(TestingClock.START_MILLIS, millisOf(id(generator.tryIssue(1))));
     assertEquals(1, extensions().size());
   }
 
@@ -93,11 +93,11 @@ final class TimeLineTest {
 
   @Test
   void aClockSteppedBackAnHourContinuesInLogicalTime() {
-    String last = id(node.issue(issuer, 1));
+    String last = id(node.issue(generator, 1));
     node.clock.stepMillis(-HOUR);
     for (int i = 0; i < 40; i++) {
       cluster.passMillis(5_000);
-      String next = id(node.issue(issuer, 1));
+      String next = id(node.issue(generator, 1));
       assertTrue(next.compareTo(last) > 0, next + " after " + last);
       assertTrue(millisOf(next) >= TestingClock.START_MILLIS, "stamped in the past: " + next);
       last = next;
@@ -107,11 +107,11 @@ final class TimeLineTest {
 
   @Test
   void issuingContinuesIfAllClocksStepBackAnHour() {
-    String last = id(node.issue(issuer, 1));
+    String last = id(node.issue(generator, 1));
     cluster.nodes.forEach(each -> each.clock.stepMillis(-HOUR));
     for (int i = 0; i < 120; i++) {
       cluster.passMillis(5_000);
-      String next = id(node.issue(issuer, 1));
+      String next = id(node.issue(generator, 1));
       assertTrue(next.compareTo(last) > 0, next + " after " + last);
       last = next;
     }
@@ -121,58 +121,58 @@ final class TimeLineTest {
   @Test
   void aClockThatIsAheadIsRejectedUntilItIsCorrected() {
     node.clock.stepMillis(HOUR);
-    Problem problem = problem(node.issue(issuer, 1));
+    Problem problem = problem(node.issue(generator, 1));
     assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem.code());
     assertTrue(problem.detail().contains("check its time synchronisation"), problem.detail());
     assertTrue(problem.retryable());
     assertTrue(node.metrics.clockRefusals.get() > 0);
     int proposed = extensions().size();
     for (int i = 0; i < 100; i++) {
-      problem(node.issue(issuer, 1));
+      problem(node.issue(generator, 1));
     }
     assertEquals(proposed, extensions().size(), "a rejection is cached for a while");
 
     TestingNode other = cluster.node(2);
     TimeLine otherLine = new TimeLine(other.context, TestingClock.START_MILLIS);
-    assertNotNull(id(other.issue(new StampedIssuer(Kind.UUID7, otherLine, other.context), 1)));
+    assertNotNull(id(other.issue(new StampedGenerator(Kind.UUID7, otherLine, other.context), 1)));
 
     node.clock.stepMillis(-HOUR);
     cluster.passMillis(1_000);
-    assertEquals(TestingClock.START_MILLIS + 1_000, millisOf(id(node.issue(issuer, 1))));
+    assertEquals(TestingClock.START_MILLIS + 1_000, millisOf(id(node.issue(generator, 1))));
   }
 
   @Test
   void aClockThatJumpsAheadWhileAWindowIsHeldStampsNothingBeyondIt() {
-    id(node.issue(issuer, 1));
+    id(node.issue(generator, 1));
     node.clock.stepMillis(HOUR);
-    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(issuer, 1)).code());
+    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
     node.clock.stepMillis(-HOUR);
-    assertEquals(TestingClock.START_MILLIS, millisOf(id(node.issue(issuer, 1))));
+    assertEquals(TestingClock.START_MILLIS, millisOf(id(node.issue(generator, 1))));
   }
 
   @Test
   void aRejectionOutlastsTheCorrectionOfTheClockBy200MillisAtMost() {
-    id(node.issue(issuer, 1));
+    id(node.issue(generator, 1));
     cluster.passMillis(node.limits.windowAheadMillis() - 100);
     node.clock.stepMillis(HOUR);
-    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(issuer, 1)).code());
+    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
 
     node.clock.stepMillis(-HOUR);
-    String fromTheOldWindow = id(node.issue(issuer, 1));
+    String fromTheOldWindow = id(node.issue(generator, 1));
     cluster.passMillis(199);
-    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(issuer, 1)).code());
+    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
     cluster.passMillis(1);
-    assertEquals(millisOf(fromTheOldWindow) + 200, millisOf(id(node.issue(issuer, 1))));
+    assertEquals(millisOf(fromTheOldWindow) + 200, millisOf(id(node.issue(generator, 1))));
   }
 
   @Test
   void anExtensionWhoseReplyWasLostIsRetriedWithTheSameNonce() {
     node.log.next(Fate.LOSE_REPLY, Fate.LOSE_ENTRY);
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     cluster.ticker.advanceMillis(25);
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     cluster.ticker.advanceMillis(25);
-    assertNotNull(id(node.issue(issuer, 1)));
+    assertNotNull(id(node.issue(generator, 1)));
 
     List<Envelope> proposed = extensions();
     assertEquals(3, proposed.size());
@@ -180,19 +180,19 @@ final class TimeLineTest {
     assertEquals(1, proposed.stream().map(Envelope::command).distinct().count());
     node.log.commitLate();
     cluster.passMillis(15_000);
-    assertNotNull(id(node.issue(issuer, 1)));
+    assertNotNull(id(node.issue(generator, 1)));
     assertEquals(List.of(), node.faults.causes());
   }
 
   @Test
   void anExpiredUndecidedExtensionIsReplacedImmediately() {
     node.log.next(Fate.LOSE_ENTRY);
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     cluster.passMillis(HOUR);
-    assertEquals(TestingClock.START_MILLIS + HOUR, millisOf(id(node.issue(issuer, 1))));
+    assertEquals(TestingClock.START_MILLIS + HOUR, millisOf(id(node.issue(generator, 1))));
     node.log.commitLate();
     cluster.passMillis(15_000);
-    assertNotNull(id(node.issue(issuer, 1)));
+    assertNotNull(id(node.issue(generator, 1)));
     assertEquals(List.of(), node.faults.causes());
   }
 
@@ -200,14 +200,14 @@ final class TimeLineTest {
   void anExtensionRejectedAsTooFarAheadStaysUndecidedBecauseItsFirstAttemptMayCommit() {
     node.clock.stepMillis(HOUR);
     node.log.next(Fate.LOSE_ENTRY);
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     cluster.ticker.advanceMillis(25);
-    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(issuer, 1)).code());
+    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
 
     node.clock.stepMillis(-HOUR);
     cluster.passMillis(HOUR);
     node.log.commitLate();
-    assertTrue(millisOf(id(node.issue(issuer, 1))) >= TestingClock.START_MILLIS + HOUR);
+    assertTrue(millisOf(id(node.issue(generator, 1))) >= TestingClock.START_MILLIS + HOUR);
     assertEquals(List.of(), node.faults.causes());
   }
 
@@ -223,7 +223,7 @@ final class TimeLineTest {
                 0,
                 TestingClock.START_MILLIS + 10_000),
             RequestContext.ofNode());
-    problem(node.issue(issuer, 1));
+    problem(node.issue(generator, 1));
     assertEquals(List.of(Fault.Cause.SUPERSEDED), node.faults.causes());
   }
 
@@ -235,11 +235,11 @@ final class TimeLineTest {
 
   @Test
   void adjoiningWindowsBecomeOne() {
-    id(node.issue(issuer, 1));
+    id(node.issue(generator, 1));
     WindowHolding first = line.held(node.clock.millis());
     assertNotNull(first);
     cluster.passMillis(11_000);
-    id(node.issue(issuer, 1));
+    id(node.issue(generator, 1));
     WindowHolding merged = line.held(node.clock.millis());
     assertNotNull(merged);
     assertEquals(first.window().startMillis(), merged.window().startMillis());
@@ -248,11 +248,11 @@ final class TimeLineTest {
 
   @Test
   void theTimeBetweenTwoWindowsIsNeverStamped() {
-    id(node.issue(issuer, 1));
+    id(node.issue(generator, 1));
     cluster.passMillis(50_000);
     long granted = cluster.replicatedMillis();
     node.clock.stepMillis(-20_000);
-    assertTrue(millisOf(id(node.issue(issuer, 1))) >= granted, "stamped between the windows");
+    assertTrue(millisOf(id(node.issue(generator, 1))) >= granted, "stamped between the windows");
   }
 
   @Test
@@ -260,9 +260,9 @@ final class TimeLineTest {
     for (int i = 0; i < 60; i++) {
       cluster.passMillis(5_000);
       if (i > 0) {
-        assertNotNull(issuer.tryIssue(1), "a request would have waited after " + i);
+        assertNotNull(generator.tryIssue(1), "a request would have waited after " + i);
       } else {
-        id(node.issue(issuer, 1));
+        id(node.issue(generator, 1));
       }
     }
   }
@@ -270,46 +270,46 @@ final class TimeLineTest {
   @Test
   void aWindowExpiresByTheMonotonicClockCountedFromBeforeItsProposal() {
     node.log.next(Fate.HOLD);
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     cluster.ticker.advanceMillis(node.limits.holdMillisMax() - 1);
     node.log.release(0);
     node.log.always(Fate.HOLD);
-    assertNotNull(issuer.tryIssue(1));
+    assertNotNull(generator.tryIssue(1));
     cluster.ticker.advanceMillis(1);
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     assertFalse(line.isStampable());
   }
 
   @Test
   void withoutALeaderItStampsToTheEndOfItsWindowAndThenFailsAtOnce() {
-    id(node.issue(issuer, 1));
+    id(node.issue(generator, 1));
     node.log.always(Fate.LOSE_ENTRY);
     node.log.loseLeader();
     cluster.passMillis(node.limits.windowAheadMillis() - 1);
-    assertNotNull(id(node.issue(issuer, 1)));
+    assertNotNull(id(node.issue(generator, 1)));
     cluster.passMillis(1);
-    assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(issuer, 1)).code());
+    assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(generator, 1)).code());
   }
 
   @Test
   void afterADropNothingIsStampedAndWaitingRequestsFail() {
     node.log.always(Fate.HOLD);
-    CompletableFuture<Result<List<String>>> waiting = node.issueLater(issuer, 1);
+    CompletableFuture<Result<List<String>>> waiting = node.issueLater(generator, 1);
     await().until(() -> node.log.held() == 1);
     line.drop();
     node.log.release(0);
     assertEquals(Problem.Code.DRAINING, problem(get(waiting)).code());
-    assertNull(issuer.tryIssue(1));
+    assertNull(generator.tryIssue(1));
     assertFalse(line.isStampable());
   }
 
   @Test
   void uuid7AndUlidNeverShareAStamp() {
-    StampedIssuer ulids = new StampedIssuer(Kind.ULID, line, node.context);
+    StampedGenerator ulids = new StampedGenerator(Kind.ULID, line, node.context);
     Set<Long> stamps = new HashSet<>();
     List<String> rising = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {
-      String uuid = id(node.issue(issuer, 1));
+      String uuid = id(node.issue(generator, 1));
       rising.add(uuid);
       Bits128 u = UuidText.parse(uuid).orElseThrow();
       assertTrue(stamps.add((Uuid7Layout.millis(u) << 22) | Uuid7Layout.counter(u)));

@@ -41,12 +41,14 @@ final class WorkerLineTest {
   }
 
   private static List<Long> issue(TestingNode on, WorkerLine line, int count) {
-    SnowflakeIssuer issuer = new SnowflakeIssuer(Kind.SNOWFLAKE, TWO_WORKERS, line, on.context);
-    return ids(on.issue(issuer, count)).stream().map(Long::parseLong).toList();
+    SnowflakeGenerator generator =
+        new SnowflakeGenerator(Kind.SNOWFLAKE, TWO_WORKERS, line, on.context);
+    return ids(on.issue(generator, count)).stream().map(Long::parseLong).toList();
   }
 
   private static Problem failure(TestingNode on, WorkerLine line) {
-    return problem(on.issue(new SnowflakeIssuer(Kind.SNOWFLAKE, TWO_WORKERS, line, on.context), 1));
+    return problem(
+        on.issue(new SnowflakeGenerator(Kind.SNOWFLAKE, TWO_WORKERS, line, on.context), 1));
   }
 
   private static int workerOf(long id) {

@@ -1,0 +1,143 @@
+package io.tidemark.node.issue;
+
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.issue.support.IdGenerator;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.QuorumRead;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssueRequest.Source;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Generates new IDs for a request, regardless of its ref or idempotency key. Before it reports an
+ * unknown namespace, it performs a linearizable read, because the namespace may have just been
+ * created through another node. Thread-safe.
+ *
+ * @param refusal why the node accepts no requests at the moment; null while it does
+ */
+record FreshIds(
+    IdGenerators generators,
+    LeaderTracker leaderTracker,
+    QuorumRead quorumRead,
+    Supplier<@Nullable Problem> refusal) {
+
+  /** Returns IDs from memory or a failure; null if the request would have to wait. */
+  @Nullable Result<IdText> fromMemory(IssueRequest request, IdText text) {
+    IdGenerator generator = generatorOf(request);
+    return generator == null ? null : generator.tryIssue(request.count(), text);
+  }
+
+  /**
+   * Adds the request to the next reservation, if it can wait without a thread; see {@link
+   * IdGenerator#join}.
+   */
+  Optional<CompletableFuture<@Nullable Consumer<IdText>>> joinReservation(IssueRequest request) {
+    IdGenerator generator = generatorOf(request);
+    return generator == null
+        ? Optional.empty()
+        : Optional.ofNullable(generator.join(request.count()));
+  }
+
+  /** Generates IDs of the present, with a timeout that starts now. Blocks. */
+  Result<List<String>> generate(IssueRequest request) {
+    return generate(request, leaderTracker.deadlineNanos());
+  }
+
+  /**
+   * Calls the generator, and retries with its replacement as long as the generator turns out to be
+   * dropped or stale. Every iteration except the last has waited for a reservation or a read.
+   */
+  Result<List<String>> generate(IssueRequest request, long deadline) {
+    boolean confirmed = false;
+    while (true) {
+      IdGenerator generator = generatorOf(request);
+      Problem why = refusal.get();
+      if (why != null) {
+        return Result.failure(why);
+      }
+      if (generator == null && confirmed) {
+        return Result.failure(notFound(request));
+      }
+      if (generator != null) {
+        Result<List<String>> result = generator.issue(request.count(), deadline);
+        boolean retry =
+            result instanceof Result.Failure
+                && (generator.isStale() || generator.isDropped())
+                && leaderTracker.millisUntil(deadline) > 0;
+        if (!retry) {
+          return result;
+        }
+        if (generator.isDropped()) {
+          continue; // It has left the map, so the next generator uses the currently applied rule.
+        }
+      }
+      Problem unconfirmed = quorumRead.confirm(deadline);
+      if (unconfirmed != null) {
+        return Result.failure(unconfirmed);
+      }
+      confirmed = true;
+      if (generator != null && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
+        generators.replaceStale(new NamespaceKey(request.tenant(), name), generator);
+      }
+    }
+  }
+
+  /**
+   * Generates numbers for a date or a series. A failure is retried once this node has the latest
+   * rule. Blocks.
+   */
+  Result<List<String>> generateDated(IssueRequest request, NamespaceKey key) {
+    long deadline = leaderTracker.deadlineNanos();
+    Optional<Result<List<String>>> first = attemptDated(request, key);
+    if (first.isPresent()
+        && (first.get() instanceof Result.Success || leaderTracker.millisUntil(deadline) <= 0)) {
+      return first.get();
+    }
+    Problem unconfirmed = quorumRead.confirm(deadline);
+    if (unconfirmed != null) {
+      return Result.failure(unconfirmed);
+    }
+    return attemptDated(request, key).orElseGet(() -> Result.failure(unresolved(request)));
+  }
+
+  /** Returns empty if this node lacks the namespace or its latest rule. */
+  private Optional<Result<List<String>>> attemptDated(IssueRequest request, NamespaceKey key) {
+    DatedNumbers dated = generators.dated();
+    return Optional.ofNullable(
+        dated.issue(
+            key, request.date(), request.series(), request.count(), () -> generate(request)));
+  }
+
+  /** Returns the problem for a rule that is missing or stale even after a linearizable read. */
+  Problem unresolved(IssueRequest request) {
+    return generatorOf(request) == null
+        ? notFound(request)
+        : Problem.unavailable(
+            Problem.Code.NO_QUORUM, "the namespace's rule was changed twice; retry the request");
+  }
+
+  private @Nullable IdGenerator generatorOf(IssueRequest request) {
+    return switch (request.source()) {
+      case Source.OfKind(var kind) -> generators.ofKind(kind);
+      case Source.OfNamespace(NamespaceName name) ->
+          generators.ofNamespace(new NamespaceKey(request.tenant(), name));
+    };
+  }
+
+  private static Problem notFound(IssueRequest request) {
+    return switch (request.source()) {
+      case Source.OfNamespace(NamespaceName name) -> IssuingService.unknown(request.tenant(), name);
+      case Source.OfKind(var kind) ->
+          throw new IllegalStateException("no issuer for the built-in kind " + kind);
+    };
+  }
+}

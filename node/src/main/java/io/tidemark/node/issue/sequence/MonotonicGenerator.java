@@ -1,0 +1,258 @@
+package io.tidemark.node.issue.sequence;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.issue.period.PeriodCalendar;
+import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.issue.sequence.MonotonicRequests.Assigned;
+import io.tidemark.node.issue.sequence.MonotonicRequests.AsyncRequest;
+import io.tidemark.node.issue.sequence.MonotonicRequests.Group;
+import io.tidemark.node.issue.sequence.MonotonicRequests.PendingRequest;
+import io.tidemark.node.issue.support.IdGenerator;
+import io.tidemark.node.issue.support.IssuingContext;
+import io.tidemark.node.issue.support.Replenishment;
+import io.tidemark.node.issue.support.ReservationResult;
+import io.tidemark.node.issue.support.SequencePrinter;
+import io.tidemark.node.log.Proposal;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Issues a sequence in mode {@code monotonic}. Requests that arrive together share one reservation,
+ * which is proposed after they arrived.
+ *
+ * <ol>
+ *   <li>A request gets values only from a reservation proposed after its arrival. By log order, an
+ *       ID requested after another was received is therefore larger, on any node.
+ *   <li>At most one reservation is in flight.
+ *   <li>Requests usually wait without a thread ({@link #join}). They are completed once the next
+ *       reservation is in flight. Anything unusual falls back to {@link #issue}.
+ * </ol>
+ */
+public final class MonotonicGenerator implements IdGenerator {
+
+  private final NamespaceRecord namespace;
+  private final SequenceRule rule;
+  private final PeriodCalendar calendar;
+  private final IssuingContext context;
+  private final SequencePrinter printer;
+  private final Replenishment replenishment;
+  private final MonotonicRequests requests;
+  private volatile boolean dropped;
+  private volatile boolean stale;
+
+  /** The last line known to be exhausted. An exhausted line stays exhausted. */
+  private volatile @Nullable PeriodLabel usedUp;
+
+  /**
+   * Creates a generator without waiting requests.
+   *
+   * @param calendar the calendar of the rule
+   */
+  public MonotonicGenerator(
+      NamespaceRecord namespace,
+      SequenceRule rule,
+      PeriodCalendar calendar,
+      IssuingContext context) {
+    this.namespace = namespace;
+    this.rule = rule.bounded();
+    this.calendar = calendar;
+    this.context = context;
+    this.printer =
+        context
+            .printing()
+            .of(namespace.tenant(), namespace.name(), rule)
+            .datedBy(context.periodClock()::millis, calendar, rule);
+    this.requests = new MonotonicRequests(namespace.name(), this.rule);
+    this.replenishment =
+        new Replenishment(Kind.SEQUENCE, context, this::reserve, this::completeJoined);
+  }
+
+  @Override
+  public Kind kind() {
+    return Kind.SEQUENCE;
+  }
+
+  /** Returns null, because this mode never holds values. */
+  @Override
+  public @Nullable Result<IdText> tryIssue(int count, IdText text) {
+    return null;
+  }
+
+  @Override
+  public Result<List<String>> issue(int count, long deadlineNanos) {
+    if (isUsedUp()) {
+      return Result.failure(ReservationResult.exhausted(namespace.name(), rule, 0, count));
+    }
+    PendingRequest request = new PendingRequest(count);
+    requests.add(request);
+    Result<List<String>> result = replenishment.await(() -> resultOf(request), deadlineNanos);
+    if (result instanceof Result.Failure) {
+      requests.giveUp(request);
+      Result<List<String>> late = resultOf(request);
+      return late != null ? late : result;
+    }
+    return result;
+  }
+
+  @Override
+  public @Nullable CompletableFuture<@Nullable Consumer<IdText>> join(int count) {
+    if (dropped || isUsedUp()) {
+      return null;
+    }
+    AsyncRequest request = new AsyncRequest(count, context.nanos().getAsLong());
+    requests.add(request);
+    if (!replenishment.recheckIfInFlight()) {
+      // Not on the caller's thread, which serves connections: submitting to the log can block.
+      var _ =
+          CompletableFuture.runAsync(() -> reserveFor(request), Thread::startVirtualThread)
+              .exceptionally(
+                  thrown -> {
+                    request.ids.completeExceptionally(thrown);
+                    return null;
+                  });
+    }
+    return request.ids;
+  }
+
+  /**
+   * Starts a reservation. If none starts, completes the request with null so that it isn't
+   * stranded.
+   */
+  private void reserveFor(AsyncRequest request) {
+    replenishment.trigger();
+    if (!replenishment.isInFlight() && requests.withdraw(request)) {
+      request.ids.complete(null);
+    }
+  }
+
+  @Override
+  public void drop() {
+    dropped = true;
+    replenishment.end();
+  }
+
+  @Override
+  public long remaining() {
+    return 0;
+  }
+
+  @Override
+  public boolean isStale() {
+    return stale;
+  }
+
+  @Override
+  public boolean isDropped() {
+    return dropped;
+  }
+
+  /** Returns how many requests wait for the next reservation. */
+  int waiting() {
+    return requests.waiting();
+  }
+
+  private @Nullable Result<List<String>> resultOf(PendingRequest request) {
+    return switch (requests.resultOf(request)) {
+      case null -> dropped ? Result.failure(ReservationResult.dropped()) : null;
+      case Result.Failure<Assigned>(Problem problem) -> Result.failure(problem);
+      case Result.Success<Assigned>(Assigned dealt) -> {
+        context.metrics().issued(Kind.SEQUENCE, dealt.count());
+        IdText text = new IdText();
+        dealt.print(printer, text);
+        yield Result.of(text.ids());
+      }
+    };
+  }
+
+  private boolean isUsedUp() {
+    return usedUp != null && present().label().equals(usedUp);
+  }
+
+  /**
+   * Returns the period at replicated time. Periods start slightly late, because replicated time
+   * lags, but in log order: no node prints an ID of a period after another node printed one of the
+   * next.
+   */
+  private PeriodSpan present() {
+    return calendar.at(context.periodClock().replicatedMillis());
+  }
+
+  /**
+   * Completes the asynchronous requests that have a result. If no reservation is in flight, the
+   * others fall back to the blocking path.
+   */
+  private void completeJoined() {
+    requests.takeSettled(() -> dropped || !replenishment.isInFlight()).forEach(this::complete);
+  }
+
+  private void complete(AsyncRequest joined) {
+    if (!(requests.resultOf(joined) instanceof Result.Success<Assigned>(Assigned dealt))) {
+      joined.ids.complete(null);
+    } else if (joined.ids.complete(text -> dealt.print(printer, text))) {
+      context.metrics().issued(Kind.SEQUENCE, dealt.count());
+      context.metrics().waited(Kind.SEQUENCE, context.nanos().getAsLong() - joined.begunNanos);
+    }
+  }
+
+  private @Nullable CompletableFuture<ReservationResult> reserve() {
+    Group group = requests.takeGroup();
+    if (group == null) {
+      return null;
+    }
+    PeriodSpan span = present();
+    Command command =
+        new LineCommand.ReserveRange(
+            namespace.name(),
+            namespace.generation(),
+            span.label(),
+            group.fewest(),
+            group.count(),
+            span.proposed());
+    return context
+        .proposer()
+        .propose(command, RequestContext.ofNode(namespace.tenant()))
+        .thenApply(proposal -> conclude(proposal, span, group));
+  }
+
+  private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group) {
+    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
+      if (rule.remainingFrom(reserved.range().end()) == 0) {
+        usedUp = span.label();
+      }
+      requests.assign(group, span, reserved.range());
+      return new ReservationResult.Held();
+    }
+    if (ReservationResult.isUntimely(proposal, context.periodClock())
+        && !present().label().equals(span.label())) {
+      requests.putBack(group);
+      return new ReservationResult
+          .Held(); // The period ended in flight; retry on the next period's line.
+    }
+    if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, _)
+        && rejected.reason() == RejectionReason.SEQUENCE_EXHAUSTED) {
+      // This affects only this group; a smaller request may still succeed.
+      if (group.fewest() == 1) {
+        usedUp = span.label();
+      }
+      requests.deny(group, Problem.of(rejected));
+      return new ReservationResult.Held();
+    }
+    stale |= ReservationResult.isStale(proposal);
+    requests.putBack(group);
+    return ReservationResult.without(proposal);
+  }
+}

@@ -1,0 +1,208 @@
+package io.tidemark.node.access;
+
+import static io.tidemark.node.issue.TestingNode.problemOf;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.RSAKey;
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.access.TokenIssuer;
+import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.AccessControlService.Changed;
+import io.tidemark.node.access.AccessControlService.Propagation;
+import io.tidemark.node.access.TokenIssuerService.Entry;
+import io.tidemark.node.access.jwt.PublishedKeys;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** Several entries for one issuer, and issuers with many keys. */
+final class TrustedTokenIssuersTest {
+
+  private static final String ISSUER = "https://id.example.com";
+  private static final TenantId BETA = new TenantId("beta");
+  private static RSAKey key;
+
+  private final TokenCluster cluster = new TokenCluster();
+  private final StoredTokens stored = new StoredTokens(cluster.state);
+  private final TokenIssuerService service =
+      new TokenIssuerService(
+          cluster.commands(),
+          stored,
+          cluster.node.state,
+          position -> new Propagation(List.of(), List.of(), null),
+          new KeyFetcher(new OutboundTrust(null)));
+
+  @BeforeAll
+  static void generateKey() throws JOSEException {
+    key = TestingTokenIssuer.generateSigningKey("k");
+  }
+
+  private static RSAKey key(int number) {
+    return new RSAKey.Builder(key).keyID("k%03d".formatted(number)).build();
+  }
+
+  private static String jwks(int count) {
+    return new JWKSet(
+            IntStream.range(0, count).<JWK>mapToObj(TrustedTokenIssuersTest::key).toList())
+        .toString();
+  }
+
+  private static TokenIssuer trusted(Role role, String keysFrom, String... subjects) {
+    Grants grants = new Grants(List.of(new Grant(role)));
+    return new TokenIssuer(
+        ISSUER, "tidemark", List.of("RS256"), List.of(subjects), keysFrom, grants);
+  }
+
+  private Changed<Entry> put(String name, Role role, String subject, String jwks) {
+    return service.put(
+        cluster.rootContext(), new TokenIssuerName(name), trusted(role, "", subject), jwks);
+  }
+
+  /** Stores an entry as an earlier version did, without validation. */
+  private void putAtLevel5(String name, TenantId tenant, TokenIssuer trusted) {
+    cluster.node.setFeatureLevel(FeatureLevel.ACCESS);
+    cluster
+        .node
+        .proposer
+        .propose(
+            new TokenCommand.PutTokenIssuer(
+                new TokenIssuerName(name), trusted, PublishedKeys.in(jwks(1))),
+            new RequestContext(cluster.rootContext().caller().in(tenant), "r"))
+        .join();
+    cluster.node.setFeatureLevel(FeatureLevel.REGISTRY);
+  }
+
+  private Caller caller(String subject, int keyNumber) throws JOSEException {
+    Instant end = cluster.node.clock.instant().plusSeconds(600);
+    JWTClaimsSet.Builder claims =
+        new JWTClaimsSet.Builder()
+            .issuer(ISSUER)
+            .audience("tidemark")
+            .subject(subject)
+            .expirationTime(Date.from(end));
+    return TokenCluster.caller(cluster.authorizer, TestingTokenIssuer.sign(key(keyNumber), claims));
+  }
+
+  private String warningsOfFirst() {
+    return String.join("\n", service.all().getFirst().warnings());
+  }
+
+  private static void assertContains(String part, String text) {
+    assertTrue(text.contains(part), text);
+  }
+
+  @Test
+  void theSubjectSelectsTheEntry() throws JOSEException {
+    put("a", Role.ADMIN, "ops/*", jwks(1));
+    put("b", Role.READER, "shop/*", jwks(1));
+    assertEquals(trusted(Role.ADMIN, "").grants(), caller("ops/ann", 0).grants());
+    assertEquals(trusted(Role.READER, "").grants(), caller("shop/web", 0).grants());
+    assertContains("subject", caller("other", 0).fault());
+    assertEquals("", warningsOfFirst());
+  }
+
+  @Test
+  void anOverlapIsRefusedBeforeAndAfterTheUpgrade() {
+    put("a", Role.ADMIN, "ops/*", jwks(1));
+    for (int level : List.of(FeatureLevel.ACCESS, FeatureLevel.REGISTRY)) {
+      cluster.node.setFeatureLevel(level);
+      Problem refused = problemOf(() -> put("b", Role.READER, "ops/ann", jwks(1)));
+      assertEquals(Problem.Code.RULE_INVALID, refused.code());
+      assertContains("overlap with those of a", refused.detail());
+    }
+  }
+
+  @Test
+  void amongStoredOverlapsTheClosestEntryAppliesAndAmbiguousTokensAreRefused()
+      throws JOSEException {
+    cluster.byRoot(new AccessCommand.PutTenant(BETA, TenantLimits.NONE));
+    putAtLevel5("a", TenantId.DEFAULT, trusted(Role.ADMIN, ""));
+    putAtLevel5("b", TenantId.DEFAULT, trusted(Role.READER, "", "shop/*", "tie", "same"));
+    putAtLevel5("c", TenantId.DEFAULT, trusted(Role.ISSUER, "", "shop/web", "tie"));
+    putAtLevel5("d", TenantId.DEFAULT, trusted(Role.READER, "", "same"));
+    putAtLevel5("e", BETA, trusted(Role.ADMIN, "", "beta"));
+    assertEquals("token:a:ann", caller("ann", 0).principal().text());
+    assertEquals("token:b:shop/job", caller("shop/job", 0).principal().text());
+    assertEquals("token:c:shop/web", caller("shop/web", 0).principal().text());
+    assertEquals("token:b:same", caller("same", 0).principal().text());
+    assertContains("several", caller("tie", 0).fault());
+    assertContains("several", caller("beta", 0).fault());
+    assertContains("overlap with those of b", warningsOfFirst());
+  }
+
+  @Test
+  void aStoredEntryThatGrantsATenantAClusterWideRoleIsFlagged() {
+    cluster.byRoot(new AccessCommand.PutTenant(BETA, TenantLimits.NONE));
+    putAtLevel5("a", BETA, trusted(Role.OPERATOR, ""));
+    assertContains("role operator is cluster-wide", warningsOfFirst());
+  }
+
+  @Test
+  void everyKeyUpToTheLimitVerifiesAndTheRestAreReported() throws JOSEException {
+    assertEquals(List.of(), put("a", Role.READER, "*", jwks(26)).value().warnings());
+    assertEquals("", caller("ann", 25).fault());
+
+    Entry cut = put("a", Role.READER, "*", jwks(102)).value();
+    assertContains(
+        "102 keys and the limit is 100; 2 are ignored, and their tokens refused: k100, k101",
+        cut.warnings().getFirst());
+    assertEquals("", caller("ann", 99).fault());
+    assertContains("limit of 100 keys", warningsOfFirst());
+  }
+
+  @Test
+  void aKeyThatIsTooLongIsReported() {
+    RSAKey large = new RSAKey.Builder(key).keyID("long\n".repeat(200)).build();
+    String both = new JWKSet(List.<JWK>of(key, large)).toString();
+    Entry entry = put("a", Role.READER, "*", both).value();
+    assertEquals(1, entry.tokenIssuer().keys().size());
+    assertContains("refused: long?long?", entry.warnings().getFirst());
+    Problem refused = problemOf(() -> put("a", Role.READER, "*", new JWKSet(large).toString()));
+    assertContains("more than 1024 characters", refused.detail());
+  }
+
+  @Test
+  void level5Stores16KeysAndARefreshAfterTheUpgradeStoresAll() {
+    putAtLevel5("a", TenantId.DEFAULT, trusted(Role.READER, ISSUER + "/keys"));
+    TokenIssuerKeys refresh =
+        new TokenIssuerKeys(
+            stored,
+            cluster.authorizer.externalTokens(),
+            () -> true,
+            address -> PublishedKeys.in(jwks(26)),
+            cluster.node.proposer,
+            cluster.node.ticker);
+    refresh.poll();
+    cluster.node.setFeatureLevel(FeatureLevel.ACCESS);
+    cluster.passMillis(600_000);
+    refresh.poll();
+    await().until(() -> stored.tokenIssuers().getFirst().keys().size() == 16);
+    assertContains("upgrade every member", warningsOfFirst());
+
+    cluster.node.setFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.passMillis(600_000);
+    refresh.poll();
+    await().until(() -> stored.tokenIssuers().getFirst().keys().size() == 26);
+    assertEquals("", warningsOfFirst());
+  }
+}
