@@ -5,7 +5,7 @@ import io.tidemark.server.ServingMember;
 import io.tidemark.server.TidemarkServer;
 import io.tidemark.server.command.CommandSetup;
 import io.tidemark.tools.access.AccessCommand;
-import io.tidemark.tools.access.KeyCommand;
+import io.tidemark.tools.access.ApiKeyCommand;
 import io.tidemark.tools.access.TokenCommand;
 import io.tidemark.tools.access.WhoamiCommand;
 import io.tidemark.tools.bench.BenchCommand;
@@ -141,7 +141,7 @@ public final class Tidemark implements Runnable {
       case "namespace" -> new NamespaceCommand();
       case "access" -> new AccessCommand();
       case "whoami" -> new WhoamiCommand();
-      case "key" -> new KeyCommand();
+      case "key" -> new ApiKeyCommand();
       case "token" -> new TokenCommand();
       case "tenant" -> new TenantCommand();
       case "snapshot" -> new SnapshotCommand();

@@ -40,7 +40,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private final Session session;
   private final IncrementCommands increaseCommands;
-  private final KeyCommands keyCommands;
+  private final RedisKeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
   private final TransactionCommands transactions;
   private final CommandReader reader = new CommandReader();
@@ -57,7 +57,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
   ConnectionHandler(
       Session session,
       IncrementCommands increaseCommands,
-      KeyCommands keyCommands,
+      RedisKeyCommands keyCommands,
       ConnectionCommands connectionCommands) {
     this.session = session;
     this.increaseCommands = increaseCommands;
@@ -251,7 +251,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     if (transactions.handles(verb)) {
       await(context, transactions.handle(verb, command, in.readerIndex() - begin, out(context)));
     } else if (verb.isKeyCommand()) {
-      KeyRequest request = KeyRequest.parse(verb, command);
+      RedisKeyRequest request = RedisKeyRequest.parse(verb, command);
       if (request.count() > 0) {
         int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
         increase = new IncrementBatch(request.name(), request.count(), commands);

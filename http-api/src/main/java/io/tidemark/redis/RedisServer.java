@@ -60,7 +60,7 @@ public final class RedisServer {
   private final RequestIds requestIds;
   private final BlockingExecutor executor;
   private final IncrementCommands increaseCommands;
-  private final KeyCommands keyCommands;
+  private final RedisKeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
   private final AtomicLong lastConnection = new AtomicLong();
   private final ChannelGroup connections =
@@ -93,7 +93,7 @@ public final class RedisServer {
     CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
     Sequences sequences = new Sequences(content.node(), executor);
     this.increaseCommands = new IncrementCommands(sequences, commandLog);
-    this.keyCommands = new KeyCommands(sequences, commandLog);
+    this.keyCommands = new RedisKeyCommands(sequences, commandLog);
     this.connectionCommands = new ConnectionCommands(content.node(), executor, commandLog);
     this.eventLoops =
         new MultiThreadIoEventLoopGroup(

@@ -155,7 +155,7 @@ final class Sequences {
 
   /** Creates a namespace whose first number follows the given one, unless it exists. */
   CompletionStage<Result<SetResult>> begin(
-      Login login, String requestId, NamespaceName name, KeyRequest.Create create) {
+      Login login, String requestId, NamespaceName name, RedisKeyRequest.Create create) {
     return executor.run(
         () ->
             authorized(
@@ -167,7 +167,8 @@ final class Sequences {
         Result::failure);
   }
 
-  private Result<SetResult> begin(Client client, NamespaceName name, KeyRequest.Create create) {
+  private Result<SetResult> begin(
+      Client client, NamespaceName name, RedisKeyRequest.Create create) {
     Function<CounterStatus, Result<SetResult>> ifPresent =
         counter ->
             Result.of(
@@ -198,7 +199,7 @@ final class Sequences {
    * key that continues higher is reported as created only for the value 0.
    */
   private static Result<SetResult> setResult(
-      boolean createdFrozen, CounterStatus created, KeyRequest.Create create) {
+      boolean createdFrozen, CounterStatus created, RedisKeyRequest.Create create) {
     long mark = PlainRule.mark(created);
     boolean usedSince = !createdFrozen && created.frozen();
     boolean higher = mark > create.last();

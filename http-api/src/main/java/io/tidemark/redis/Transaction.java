@@ -1,14 +1,15 @@
 package io.tidemark.redis;
 
 import io.tidemark.node.service.IssueRequest;
-import io.tidemark.redis.KeyRequest.Create;
+import io.tidemark.redis.RedisKeyRequest.Create;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The commands that a connection has queued since {@code MULTI}. It accepts only what {@link
- * KeyCommands} can do with one reservation, so everything else is refused before anything runs.
+ * RedisKeyCommands} can do with one reservation, so everything else is refused before anything
+ * runs.
  */
 final class Transaction {
 
@@ -23,14 +24,14 @@ final class Transaction {
   /** A queued command. */
   sealed interface Queued {}
 
-  record OnKey(KeyRequest request) implements Queued {}
+  record OnKey(RedisKeyRequest request) implements Queued {}
 
   /** A command that changes nothing in the cluster, such as {@code PING}. */
   record OnConnection(Verb verb, RedisCommand command) implements Queued {}
 
   private final boolean watching;
   private final List<Queued> queued = new ArrayList<>();
-  private final List<KeyRequest> requests = new ArrayList<>();
+  private final List<RedisKeyRequest> requests = new ArrayList<>();
   private int bytes;
   private int numbers;
   private @Nullable String firstError;
@@ -51,7 +52,7 @@ final class Transaction {
     if (verb == Verb.AUTH || verb == Verb.HELLO) {
       throw new RefusedCommandException("ERR Command not allowed inside a transaction");
     }
-    KeyRequest request = verb.isKeyCommand() ? KeyRequest.parse(verb, command) : null;
+    RedisKeyRequest request = verb.isKeyCommand() ? RedisKeyRequest.parse(verb, command) : null;
     if (firstError != null) {
       return; // Nothing will run, so nothing is kept.
     }
@@ -74,11 +75,11 @@ final class Transaction {
     bytes += length;
   }
 
-  private void requireAtomic(KeyRequest next) throws RefusedCommandException {
+  private void requireAtomic(RedisKeyRequest next) throws RefusedCommandException {
     if (requests.isEmpty()) {
       return;
     }
-    KeyRequest first = requests.getFirst();
+    RedisKeyRequest first = requests.getFirst();
     if (!next.name().equals(first.name())) {
       throw new RefusedCommandException(
           "ERR a transaction is atomic for one key only, and this one uses %s and %s%s"
@@ -118,7 +119,7 @@ final class Transaction {
   }
 
   /** Returns the queued commands that operate on the key. */
-  List<KeyRequest> requests() {
+  List<RedisKeyRequest> requests() {
     return requests;
   }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.redis;
 
-import io.tidemark.redis.KeyCommands.Responses;
+import io.tidemark.redis.RedisKeyCommands.Responses;
 import io.tidemark.redis.Transaction.OnConnection;
 import io.tidemark.redis.Transaction.OnKey;
 import java.util.Objects;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class TransactionCommands {
 
   private final Session session;
-  private final KeyCommands keyCommands;
+  private final RedisKeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
   private @Nullable Transaction open;
 
@@ -25,7 +25,7 @@ final class TransactionCommands {
   private boolean watching;
 
   TransactionCommands(
-      Session session, KeyCommands keyCommands, ConnectionCommands connectionCommands) {
+      Session session, RedisKeyCommands keyCommands, ConnectionCommands connectionCommands) {
     this.session = session;
     this.keyCommands = keyCommands;
     this.connectionCommands = connectionCommands;
@@ -138,7 +138,8 @@ final class TransactionCommands {
     out.array(transaction.queued().size());
     for (Transaction.Queued queued : transaction.queued()) {
       switch (queued) {
-        case OnKey(KeyRequest request) -> Objects.requireNonNull(responses).write(request, out);
+        case OnKey(RedisKeyRequest request) ->
+            Objects.requireNonNull(responses).write(request, out);
         case OnConnection(Verb verb, _) when verb == Verb.UNWATCH -> out.simpleString("OK");
         case OnConnection(Verb verb, RedisCommand command) -> {
           // Only AUTH and HELLO respond later, and they are never queued.

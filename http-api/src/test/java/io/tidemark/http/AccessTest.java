@@ -11,14 +11,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.web.router.Router;
 import io.micronaut.web.router.UriRouteInfo;
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
@@ -301,10 +301,10 @@ final class AccessTest extends SharedServer {
     assertFalse(send("POST", "/v1/keys", "root", body).json().has("warnings"));
     // Only an earlier release stores such a key.
     server.node.keys.create("acme", ACME, NOTHING);
-    KeyText key = NamedKeys.key("acme");
-    KeyId id = key.id();
-    KeyRecord old =
-        new KeyRecord(
+    ApiKeyText key = NamedKeys.key("acme");
+    AccessKeyId id = key.id();
+    ApiKeyRecord old =
+        new ApiKeyRecord(
             id,
             ACME,
             "",
@@ -325,7 +325,7 @@ final class AccessTest extends SharedServer {
         .member()
         .log
         .store()
-        .writeOnly(tables -> tables.table(KeyRecord.TABLE).put(id, old));
+        .writeOnly(tables -> tables.table(ApiKeyRecord.TABLE).put(id, old));
     Reply flagged = send("GET", "/v1/keys/" + id + "?tenant=acme", "root", "");
     assertTrue(
         flagged

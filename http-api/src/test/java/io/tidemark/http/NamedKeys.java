@@ -1,9 +1,9 @@
 package io.tidemark.http;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.TenantLimits;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A node's real admission, to which a test may present a key's short name instead of its text. */
 public final class NamedKeys implements Admission {
 
-  private static final KeyText ROOT = key("bootstrap");
+  private static final ApiKeyText ROOT = key("bootstrap");
 
   private final Supplier<InMemoryNode> node;
   private final Map<String, TenantId> tenants = new ConcurrentHashMap<>();
@@ -39,9 +39,10 @@ public final class NamedKeys implements Admission {
   }
 
   /** Returns the key that a name stands for. */
-  static KeyText key(String name) {
-    String id = name.replace("-", "") + "0".repeat(KeyId.LENGTH);
-    return KeyText.of(new KeyId(id.substring(0, KeyId.LENGTH)), new byte[KeyText.SECRET_BYTES]);
+  static ApiKeyText key(String name) {
+    String id = name.replace("-", "") + "0".repeat(AccessKeyId.LENGTH);
+    return ApiKeyText.of(
+        new AccessKeyId(id.substring(0, AccessKeyId.LENGTH)), new byte[ApiKeyText.SECRET_BYTES]);
   }
 
   /** Creates a key and its tenant. The first key makes the cluster enforce access. */
@@ -50,7 +51,7 @@ public final class NamedKeys implements Admission {
     if (!tenant.equals(TenantId.DEFAULT)) {
       commit(TenantId.DEFAULT, new AccessCommand.PutTenant(tenant, TenantLimits.NONE));
     }
-    KeyText key = key(name);
+    ApiKeyText key = key(name);
     tenants.put(name, tenant);
     commit(
         tenant, new AccessCommand.CreateKey(key.id(), key.hash(), name, grants, List.of(), 0, 0));

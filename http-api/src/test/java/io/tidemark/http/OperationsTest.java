@@ -13,8 +13,8 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.FakePeers;
-import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.SnapshotResult;
@@ -81,8 +81,9 @@ final class OperationsTest extends SharedServer {
   static void encrypt() {
     WrappedKey key = new WrappedKey("a".repeat(16), "d".repeat(16), "0".repeat(80));
     server.node.real().commit(RequestContext.ofNode(), new EncryptionCommand.ChangeKey(0, key));
-    KeyReport done =
-        new KeyReport(key, List.of(key), false, "", List.of(key.masterKeyId()), "", 0, 0, 0);
+    EncryptionKeyReport done =
+        new EncryptionKeyReport(
+            key, List.of(key), false, "", List.of(key.masterKeyId()), "", 0, 0, 0);
     server.node.member().peers.keyReports =
         _ -> new TreeMap<>(Map.of(FakePeers.N1, Optional.of(done), FakePeers.N2, Optional.empty()));
   }

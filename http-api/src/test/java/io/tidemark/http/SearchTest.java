@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
@@ -85,7 +85,7 @@ final class SearchTest extends SharedServer {
 
   @Test
   void aPastedKeyIsNotEchoed() throws Exception {
-    String publicPart = KeyText.PREFIX + "8pw2mfk3q4t6dn7a_";
+    String publicPart = ApiKeyText.PREFIX + "8pw2mfk3q4t6dn7a_";
     RunningServer.Reply reply = server.get("/v1/search?q=" + publicPart + "a".repeat(32));
 
     assertEquals(publicPart + "(hidden)", reply.json().path("query").asText());

@@ -10,7 +10,7 @@ import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.SignedJWT;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.http.RunningServer.Reply;
@@ -42,7 +42,7 @@ final class TokensTest extends SharedServer {
     assertEquals(201, created.status(), created::toString);
     String token = created.json().path("token").asText();
     assertEquals(
-        "key:" + KeyText.parse(root).orElseThrow().id(),
+        "key:" + ApiKeyText.parse(root).orElseThrow().id(),
         ok(server.get("/v1/caller", "Authorization", "Bearer " + token))
             .path("principal")
             .asText());

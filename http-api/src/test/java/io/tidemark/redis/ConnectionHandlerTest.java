@@ -73,7 +73,7 @@ final class ConnectionHandlerTest {
             InetAddress.getLoopbackAddress(),
             5),
         new IncrementCommands(sequences, journal),
-        new KeyCommands(sequences, journal),
+        new RedisKeyCommands(sequences, journal),
         new ConnectionCommands(node, executor, journal));
   }
 

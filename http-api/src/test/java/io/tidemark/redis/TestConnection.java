@@ -40,7 +40,7 @@ final class TestConnection implements AutoCloseable {
                     InetAddress.getLoopbackAddress(),
                     1),
                 new IncrementCommands(sequences, journal),
-                new KeyCommands(sequences, journal),
+                new RedisKeyCommands(sequences, journal),
                 new ConnectionCommands(node, executor, journal)));
   }
 

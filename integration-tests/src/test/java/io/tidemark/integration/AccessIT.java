@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -151,7 +151,7 @@ final class AccessIT {
     assertEquals(403, issue(node, auditor));
     assertEquals(403, issue(node, backup));
 
-    String id = KeyText.parse(issuer).orElseThrow().id().value();
+    String id = ApiKeyText.parse(issuer).orElseThrow().id().value();
     send(node, "DELETE", "/v1/keys/" + id + "?tenant=beta", root, "");
     assertEquals(200, send(node, "DELETE", "/v1/tenants/beta", root, "").statusCode());
   }

@@ -9,8 +9,8 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.encryption.EncryptionComponents;
-import io.tidemark.node.encryption.KeySource;
-import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.node.encryption.MasterKeySource;
+import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.member.MemberPorts;
@@ -90,7 +90,7 @@ public final class Node implements NodeServices {
   private static final long STORE_BYTES_MAX = LmdbStore.mapBytesFor(ClusterRecord.ROWS_MAX_DEFAULT);
 
   private final NodeConfig config;
-  private final KeySource keySource;
+  private final MasterKeySource keySource;
   private final MeterRegistry registry;
   private final FaultHandler faults;
   private final InstantSource wall;
@@ -132,7 +132,7 @@ public final class Node implements NodeServices {
       InstantSource wall,
       LongSupplier nanos) {
     this.config = config;
-    this.keySource = new KeySource(config.masterKeys());
+    this.keySource = new MasterKeySource(config.masterKeys());
     this.registry = registry;
     this.faults = faults;
     this.wall = wall;
@@ -240,7 +240,7 @@ public final class Node implements NodeServices {
   private void loadMasterKeys() throws StartRefusedException {
     try {
       keySource.reload();
-    } catch (KeySourceException e) {
+    } catch (MasterKeySourceException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.KEY_MISSING, String.valueOf(e.getMessage()), e);
     }

@@ -4,7 +4,7 @@ import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.UpgradeMode;
-import io.tidemark.node.encryption.KeySource;
+import io.tidemark.node.encryption.MasterKeySource;
 import io.tidemark.node.member.RaftMember;
 import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
@@ -33,13 +33,13 @@ final class PeriodicChecks {
   private final NodeConfig config;
   private final LiveStores stores;
   private final HistoryComparison history;
-  private final KeySource keySource;
+  private final MasterKeySource keySource;
   private volatile DiskSpace disk = DiskSpace.UNKNOWN;
   private volatile boolean migrated;
   private volatile boolean keyUseChecked;
 
   PeriodicChecks(
-      NodeConfig config, LiveStores stores, HistoryComparison history, KeySource keySource) {
+      NodeConfig config, LiveStores stores, HistoryComparison history, MasterKeySource keySource) {
     this.config = config;
     this.stores = stores;
     this.history = history;

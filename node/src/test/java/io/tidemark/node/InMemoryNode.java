@@ -21,7 +21,7 @@ import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.encryption.EncryptionComponents;
-import io.tidemark.node.encryption.KeySource;
+import io.tidemark.node.encryption.MasterKeySource;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
@@ -35,7 +35,7 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.replica.KeyStatus;
+import io.tidemark.replica.DataKeyStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -101,9 +101,9 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     EncryptionComponents encryption =
         new EncryptionComponents(
             config,
-            new KeySource(MasterKeyConfig.NONE),
-            () -> new KeyStatus(null, Set.of(), true, "", 0),
-            () -> KeyStatus.Need.NOTHING);
+            new MasterKeySource(MasterKeyConfig.NONE),
+            () -> new DataKeyStatus(null, Set.of(), true, "", 0),
+            () -> DataKeyStatus.Need.NOTHING);
     Environment environment =
         new Environment(new SimpleMeterRegistry(), faults::add, this::now, this::nanos);
     serving = new Serving(config, member, encryption, applied, environment, scheduler);

@@ -18,7 +18,7 @@ public record Principal(String text) {
   private static final String TOKEN = "token:";
 
   /** Returns the principal of an API key and of tokens issued for it. It survives key rotation. */
-  public static Principal of(KeyId key) {
+  public static Principal of(AccessKeyId key) {
     return new Principal(KEY + key);
   }
 
@@ -33,9 +33,9 @@ public record Principal(String text) {
   }
 
   /** Returns the principal's API key id; empty if it has none. */
-  public Optional<KeyId> key() {
-    return text.startsWith(KEY) && KeyId.isValid(text.substring(KEY.length()))
-        ? Optional.of(new KeyId(text.substring(KEY.length())))
+  public Optional<AccessKeyId> key() {
+    return text.startsWith(KEY) && AccessKeyId.isValid(text.substring(KEY.length()))
+        ? Optional.of(new AccessKeyId(text.substring(KEY.length())))
         : Optional.empty();
   }
 

@@ -18,11 +18,11 @@ public final class Redaction {
   private static final List<Pattern> CREDENTIALS =
       List.of(
           // An API key, also a truncated one. Its id is public.
-          Pattern.compile("(" + KeyText.PREFIX + "[a-z0-9]{16}_)\\w+"),
+          Pattern.compile("(" + ApiKeyText.PREFIX + "[a-z0-9]{16}_)\\w+"),
           Pattern.compile("(whsec_)[A-Za-z0-9+/=]{8,}"),
           // A JSON Web Token.
           Pattern.compile("()eyJ[\\w-]{8,2048}+\\.[\\w-]{8,}+[\\w.-]*+"),
-          Pattern.compile("(Bearer )(?!" + KeyText.PREFIX + ")[\\w.~+/=-]{16,}"),
+          Pattern.compile("(Bearer )(?!" + ApiKeyText.PREFIX + ")[\\w.~+/=-]{16,}"),
           // A password with blanks, where a usage error or URISyntaxException quotes the URL.
           Pattern.compile(
               "((?:'|index [0-9]{1,5}:"

@@ -4,7 +4,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.NamePattern;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
@@ -126,14 +126,14 @@ final class CommandEvents {
   private static void access(
       Transition transition, Actor actor, Command command, AccessOutcome outcome) {
     switch (outcome) {
-      case AccessOutcome.KeyStored o when command instanceof AccessCommand.ResetRootKey ->
+      case AccessOutcome.ApiKeyStored o when command instanceof AccessCommand.ResetRootKey ->
           add(transition, actor, "access.reset", o.key().id(), none());
-      case AccessOutcome.KeyStored o -> {
+      case AccessOutcome.ApiKeyStored o -> {
         boolean created = command instanceof AccessCommand.CreateKey;
         EventText facts = created ? grants(o.key()) : none();
         add(transition, actor, created ? "key.created" : "key.rotated", o.key().id(), facts);
       }
-      case AccessOutcome.KeyRevoked o -> add(transition, actor, "key.revoked", o.id(), none());
+      case AccessOutcome.ApiKeyRevoked o -> add(transition, actor, "key.revoked", o.id(), none());
       case AccessOutcome.AccessSet o -> {
         EventText facts = new EventText();
         if (command instanceof AccessCommand.BootstrapAccess c) {
@@ -155,13 +155,13 @@ final class CommandEvents {
               none());
       case TokenOutcome.TokenIssuerDeleted o ->
           add(transition, actor, "token_issuer.deleted", o.name(), none());
-      case AccessOutcome.KeyUseNoted ignored -> {}
+      case AccessOutcome.ApiKeyUseNoted ignored -> {}
       case AccessOutcome.QuotaTaken ignored -> {}
       case TokenOutcome.SigningKeyRegistered ignored -> {}
     }
   }
 
-  private static EventText grants(KeyRecord key) {
+  private static EventText grants(ApiKeyRecord key) {
     return new EventText()
         .put(
             "grants",

@@ -9,9 +9,9 @@ import static io.tidemark.encoding.ValueEncoding.KEY_ID;
 import static io.tidemark.encoding.ValueEncoding.PATTERN;
 import static io.tidemark.encoding.ValueEncoding.TENANT;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand.BootstrapAccess;
 import io.tidemark.core.access.AccessCommand.CreateKey;
@@ -24,14 +24,14 @@ import io.tidemark.core.access.AccessCommand.RotateKey;
 import io.tidemark.core.access.AccessCommand.SetAccessMode;
 import io.tidemark.core.access.AccessCommand.TakeQuota;
 import io.tidemark.core.access.AccessOutcome.AccessSet;
-import io.tidemark.core.access.AccessOutcome.KeyRevoked;
-import io.tidemark.core.access.AccessOutcome.KeyStored;
-import io.tidemark.core.access.AccessOutcome.KeyUseNoted;
+import io.tidemark.core.access.AccessOutcome.ApiKeyRevoked;
+import io.tidemark.core.access.AccessOutcome.ApiKeyStored;
+import io.tidemark.core.access.AccessOutcome.ApiKeyUseNoted;
 import io.tidemark.core.access.AccessOutcome.QuotaTaken;
 import io.tidemark.core.access.AccessOutcome.TenantDeleted;
 import io.tidemark.core.access.AccessOutcome.TenantStored;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
@@ -68,25 +68,25 @@ final class AccessEncoding {
                   f.number(AccessRecord::generation),
                   f.list(KEY_ID, AccessRecord::roots)));
 
-  private static final Codec<KeyRecord> KEY_RECORD =
+  private static final Codec<ApiKeyRecord> KEY_RECORD =
       versioned(
           f ->
-              new KeyRecord(
-                  f.field(KEY_ID, KeyRecord::id),
-                  f.field(TENANT, KeyRecord::tenant),
-                  f.text(KeyRecord::description),
-                  f.field(GRANTS, KeyRecord::grants),
-                  f.list(TEXT, KeyRecord::networks),
-                  f.number(KeyRecord::idsPerSecond),
-                  f.field(SECRET, KeyRecord::secret),
-                  f.nullable(SECRET, KeyRecord::former),
-                  f.number(KeyRecord::formerEndMillis),
-                  f.number(KeyRecord::createdMillis),
-                  f.text(KeyRecord::createdBy),
-                  f.number(KeyRecord::endMillis),
-                  f.number(KeyRecord::usedMillis),
-                  f.number(KeyRecord::changeNonce),
-                  f.field(INCARNATION, KeyRecord::changeIncarnation)));
+              new ApiKeyRecord(
+                  f.field(KEY_ID, ApiKeyRecord::id),
+                  f.field(TENANT, ApiKeyRecord::tenant),
+                  f.text(ApiKeyRecord::description),
+                  f.field(GRANTS, ApiKeyRecord::grants),
+                  f.list(TEXT, ApiKeyRecord::networks),
+                  f.number(ApiKeyRecord::idsPerSecond),
+                  f.field(SECRET, ApiKeyRecord::secret),
+                  f.nullable(SECRET, ApiKeyRecord::former),
+                  f.number(ApiKeyRecord::formerEndMillis),
+                  f.number(ApiKeyRecord::createdMillis),
+                  f.text(ApiKeyRecord::createdBy),
+                  f.number(ApiKeyRecord::endMillis),
+                  f.number(ApiKeyRecord::usedMillis),
+                  f.number(ApiKeyRecord::changeNonce),
+                  f.field(INCARNATION, ApiKeyRecord::changeIncarnation)));
 
   private static final Codec<TenantRecord> TENANT_RECORD =
       versioned(
@@ -100,13 +100,13 @@ final class AccessEncoding {
                   f.number(TenantRecord::taken)));
 
   static final TableEncoding<OneRow, AccessRecord> ACCESS =
-      new TableEncoding<>(AccessRecord.TABLE, Keys.ONE_ROW, ACCESS_RECORD);
+      new TableEncoding<>(AccessRecord.TABLE, RowKeys.ONE_ROW, ACCESS_RECORD);
 
-  static final TableEncoding<KeyId, KeyRecord> KEYS =
-      new TableEncoding<>(KeyRecord.TABLE, Keys.KEY_ID, KEY_RECORD);
+  static final TableEncoding<AccessKeyId, ApiKeyRecord> KEYS =
+      new TableEncoding<>(ApiKeyRecord.TABLE, RowKeys.KEY_ID, KEY_RECORD);
 
   static final TableEncoding<TenantId, TenantRecord> TENANTS =
-      new TableEncoding<>(TenantRecord.TABLE, Keys.TENANT, TENANT_RECORD);
+      new TableEncoding<>(TenantRecord.TABLE, RowKeys.TENANT, TENANT_RECORD);
 
   private AccessEncoding() {}
 
@@ -164,12 +164,15 @@ final class AccessEncoding {
   }
 
   static void addOutcomes(Union<Outcome> union) {
-    union.add("key", KeyStored.class, f -> new KeyStored(f.field(KEY_RECORD, KeyStored::key)));
     union.add(
-        "key_revoked", KeyRevoked.class, f -> new KeyRevoked(f.field(KEY_ID, KeyRevoked::id)));
+        "key", ApiKeyStored.class, f -> new ApiKeyStored(f.field(KEY_RECORD, ApiKeyStored::key)));
+    union.add(
+        "key_revoked",
+        ApiKeyRevoked.class,
+        f -> new ApiKeyRevoked(f.field(KEY_ID, ApiKeyRevoked::id)));
     union.add(
         "access", AccessSet.class, f -> new AccessSet(f.field(ACCESS_RECORD, AccessSet::access)));
-    union.add("key_use", KeyUseNoted.class, _ -> new KeyUseNoted());
+    union.add("key_use", ApiKeyUseNoted.class, _ -> new ApiKeyUseNoted());
     union.add(
         "allowance",
         QuotaTaken.class,

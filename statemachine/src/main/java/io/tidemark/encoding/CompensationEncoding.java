@@ -74,20 +74,20 @@ final class CompensationEncoding {
                   f.number(DestinationRecord::changedMillis)));
 
   static final TableEncoding<CompensationKey, CompensationRecord> COMPENSATIONS =
-      new TableEncoding<>(CompensationRecord.TABLE, Keys.COMPENSATION, COMPENSATION);
+      new TableEncoding<>(CompensationRecord.TABLE, RowKeys.COMPENSATION, COMPENSATION);
 
   static final TableEncoding<CompensationTurn, OneRow> TURNS =
-      new TableEncoding<>(CompensationTurn.TABLE, Keys.TURN, NO_FIELDS);
+      new TableEncoding<>(CompensationTurn.TABLE, RowKeys.TURN, NO_FIELDS);
 
   static final TableEncoding<CompensationKey, OneRow> DEAD =
-      new TableEncoding<>(CompensationRecord.DEAD, Keys.COMPENSATION, NO_FIELDS);
+      new TableEncoding<>(CompensationRecord.DEAD, RowKeys.COMPENSATION, NO_FIELDS);
 
   static final TableEncoding<NamespaceKey, DestinationRecord> DESTINATIONS =
-      new TableEncoding<>(DestinationRecord.TABLE, Keys.NAMESPACE, DESTINATION);
+      new TableEncoding<>(DestinationRecord.TABLE, RowKeys.NAMESPACE, DESTINATION);
 
   static final TableEncoding<OneRow, CompensationKey> SWEEP =
       new TableEncoding<>(
-          CompensationSweep.CURSOR, Keys.ONE_ROW, versioned(f -> f.field(STEP, next -> next)));
+          CompensationSweep.CURSOR, RowKeys.ONE_ROW, versioned(f -> f.field(STEP, next -> next)));
 
   private CompensationEncoding() {}
 

@@ -8,7 +8,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.encryption.EncryptionCommand.ChangeKey;
 import io.tidemark.core.encryption.EncryptionCommand.PadLog;
-import io.tidemark.core.encryption.EncryptionOutcome.KeyChanged;
+import io.tidemark.core.encryption.EncryptionOutcome.EncryptionKeyChanged;
 import io.tidemark.core.encryption.EncryptionOutcome.LogPadded;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
@@ -35,7 +35,7 @@ final class EncryptionEncoding {
                   f.field(WRAPPED_KEY, EncryptionRecord::key)));
 
   static final TableEncoding<OneRow, EncryptionRecord> ENCRYPTION =
-      new TableEncoding<>(EncryptionRecord.TABLE, Keys.ONE_ROW, RECORD);
+      new TableEncoding<>(EncryptionRecord.TABLE, RowKeys.ONE_ROW, RECORD);
 
   private EncryptionEncoding() {}
 
@@ -52,8 +52,8 @@ final class EncryptionEncoding {
   static void addOutcomes(Union<Outcome> union) {
     union.add(
         "encryption_key",
-        KeyChanged.class,
-        f -> new KeyChanged(f.field(RECORD, KeyChanged::current)));
+        EncryptionKeyChanged.class,
+        f -> new EncryptionKeyChanged(f.field(RECORD, EncryptionKeyChanged::current)));
     union.add("padded", LogPadded.class, _ -> new LogPadded());
   }
 }

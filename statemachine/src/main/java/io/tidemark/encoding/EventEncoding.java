@@ -37,7 +37,7 @@ final class EventEncoding {
   static final TableEncoding<Long, EventRecord> EVENTS =
       new TableEncoding<>(
           EventRecord.TABLE,
-          Keys.CLUSTER_NUMBER,
+          RowKeys.CLUSTER_NUMBER,
           versioned(
               f ->
                   new EventRecord(
@@ -48,7 +48,7 @@ final class EventEncoding {
   static final TableEncoding<OneRow, EventHead> HEAD =
       new TableEncoding<>(
           EventHead.TABLE,
-          Keys.ONE_ROW,
+          RowKeys.ONE_ROW,
           versioned(
               f ->
                   new EventHead(
@@ -62,7 +62,7 @@ final class EventEncoding {
   static final TableEncoding<ReservedKey, ReservedRecord> RESERVED =
       new TableEncoding<>(
           ReservedRecord.TABLE,
-          Keys.RESERVED,
+          RowKeys.RESERVED,
           versioned(
               f ->
                   new ReservedRecord(
@@ -75,7 +75,7 @@ final class EventEncoding {
   static final TableEncoding<String, PersonRecord> PERSONS =
       new TableEncoding<>(
           PersonRecord.TABLE,
-          Keys.CLUSTER_NAME,
+          RowKeys.CLUSTER_NAME,
           versioned(f -> new PersonRecord(f.text(PersonRecord::principal))));
 
   private EventEncoding() {}

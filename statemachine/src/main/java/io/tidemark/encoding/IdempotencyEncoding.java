@@ -93,7 +93,7 @@ final class IdempotencyEncoding {
   static final TableEncoding<Long, IdempotencyBatch> IDEMPOTENCY_BATCHES =
       new TableEncoding<>(
           IdempotencyBatch.TABLE,
-          Keys.CLUSTER_NUMBER,
+          RowKeys.CLUSTER_NUMBER,
           versioned(
               f ->
                   new IdempotencyBatch(
@@ -102,31 +102,31 @@ final class IdempotencyEncoding {
   static final TableEncoding<OneRow, IdempotencyCount> IDEMPOTENCY_COUNT =
       new TableEncoding<>(
           IdempotencyCount.TABLE,
-          Keys.ONE_ROW,
+          RowKeys.ONE_ROW,
           versioned(f -> new IdempotencyCount(f.number(IdempotencyCount::requests))));
 
   static final TableEncoding<RefKey, RefRecord> REFS =
-      new TableEncoding<>(RefRecord.TABLE, Keys.REF, REF);
+      new TableEncoding<>(RefRecord.TABLE, RowKeys.REF, REF);
 
   static final TableEncoding<RangeKey, RefOfValue> REFS_BY_VALUE =
       new TableEncoding<>(
           RefOfValue.TABLE,
-          Keys.RANGE,
+          RowKeys.RANGE,
           versioned(f -> new RefOfValue(f.field(HASH, RefOfValue::document))));
 
   static final TableEncoding<OneRow, AgeRecord> AGE =
       new TableEncoding<>(
           AgeRecord.TABLE,
-          Keys.ONE_ROW,
+          RowKeys.ONE_ROW,
           versioned(f -> new AgeRecord(f.number(AgeRecord::lostMillis))));
 
   /** The derived tables of the {@link IdempotencyIndex}. */
   static final List<TableEncoding<?, ?>> INDEX =
       List.of(
-          new TableEncoding<>(IdempotencyIndex.REQUESTS, Keys.REQUEST, NUMBER),
-          new TableEncoding<>(IdempotencyIndex.TENANTS, Keys.TENANT, NUMBER),
-          new TableEncoding<>(IdempotencyIndex.FIRST, Keys.ONE_ROW, NUMBER),
-          new TableEncoding<>(IdempotencyIndex.LAST, Keys.ONE_ROW, NUMBER));
+          new TableEncoding<>(IdempotencyIndex.REQUESTS, RowKeys.REQUEST, NUMBER),
+          new TableEncoding<>(IdempotencyIndex.TENANTS, RowKeys.TENANT, NUMBER),
+          new TableEncoding<>(IdempotencyIndex.FIRST, RowKeys.ONE_ROW, NUMBER),
+          new TableEncoding<>(IdempotencyIndex.LAST, RowKeys.ONE_ROW, NUMBER));
 
   private IdempotencyEncoding() {}
 

@@ -22,7 +22,7 @@ final class IssuerEncoding {
   static final TableEncoding<IncarnationNumber, IssuerRecord> ISSUERS =
       new TableEncoding<>(
           IssuerRecord.TABLE,
-          Keys.INCARNATION,
+          RowKeys.INCARNATION,
           versioned(
               f ->
                   new IssuerRecord(
@@ -38,7 +38,7 @@ final class IssuerEncoding {
   static final TableEncoding<OneRow, RegistrationPace> PACE =
       new TableEncoding<>(
           RegistrationPace.TABLE,
-          Keys.ONE_ROW,
+          RowKeys.ONE_ROW,
           versioned(f -> new RegistrationPace(f.number(RegistrationPace::dueMillis))));
 
   private IssuerEncoding() {}

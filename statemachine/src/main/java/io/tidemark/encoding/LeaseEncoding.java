@@ -34,21 +34,21 @@ final class LeaseEncoding {
                   f.number(LeaseRecord::endMillis)));
 
   static final TableEncoding<NamespaceKey, LeaseRecord> LEASES =
-      new TableEncoding<>(LeaseRecord.TABLE, Keys.NAMESPACE, LEASE);
+      new TableEncoding<>(LeaseRecord.TABLE, RowKeys.NAMESPACE, LEASE);
 
   static final TableEncoding<LeaseEnd, OneRow> ENDS =
-      new TableEncoding<>(LeaseEnd.TABLE, Keys.LEASE_END, NO_FIELDS);
+      new TableEncoding<>(LeaseEnd.TABLE, RowKeys.LEASE_END, NO_FIELDS);
 
   static final TableEncoding<NamespaceKey, PoolRecord> POOLS =
       new TableEncoding<>(
           PoolRecord.TABLE,
-          Keys.NAMESPACE,
+          RowKeys.NAMESPACE,
           versioned(f -> new PoolRecord(f.integer(PoolRecord::bits), f.integer(PoolRecord::used))));
 
   static final TableEncoding<PoolNumberKey, PoolNumberRecord> NUMBERS =
       new TableEncoding<>(
           PoolNumberRecord.TABLE,
-          Keys.POOL_NUMBER,
+          RowKeys.POOL_NUMBER,
           versioned(
               f ->
                   new PoolNumberRecord(

@@ -21,7 +21,7 @@ final class LimitEncoding {
                   f.number(HistoryLimits::idempotencyRecords)));
 
   static final TableEncoding<OneRow, HistoryLimits> LIMITS =
-      new TableEncoding<>(HistoryLimits.TABLE, Keys.ONE_ROW, RECORD);
+      new TableEncoding<>(HistoryLimits.TABLE, RowKeys.ONE_ROW, RECORD);
 
   private LimitEncoding() {}
 

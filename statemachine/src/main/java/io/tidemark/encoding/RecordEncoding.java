@@ -123,7 +123,7 @@ public final class RecordEncoding {
 
   /** Returns the key of the cluster record, the only row of table {@code meta}. */
   public static byte[] clusterKey() {
-    return new KeyWriter().cluster().text("cluster").toBytes();
+    return new RowKeyWriter().cluster().text("cluster").toBytes();
   }
 
   /** Encodes the cluster record deterministically. */

@@ -107,17 +107,18 @@ final class RegistryEncoding {
   static final TableEncoding<SeriesKey, SeriesRecord> SERIES =
       new TableEncoding<>(
           SeriesRecord.TABLE,
-          Keys.SERIES,
+          RowKeys.SERIES,
           versioned(
               f -> new SeriesRecord(f.text(SeriesRecord::name), f.number(SeriesRecord::number))));
 
   static final TableEncoding<SeriesKey, PromisedRecord> SERIES_PROMISED =
-      new TableEncoding<>(SeriesRecord.PROMISED, Keys.SERIES, TransactionEncoding.PROMISED_RECORD);
+      new TableEncoding<>(
+          SeriesRecord.PROMISED, RowKeys.SERIES, TransactionEncoding.PROMISED_RECORD);
 
   static final TableEncoding<OneRow, RestoreHistory> RESTORES =
       new TableEncoding<>(
           RestoreHistory.TABLE,
-          Keys.ONE_ROW,
+          RowKeys.ONE_ROW,
           versioned(
               f ->
                   new RestoreHistory(
@@ -127,29 +128,29 @@ final class RegistryEncoding {
   static final TableEncoding<NamespaceKey, ResumeRecord> RESUMES =
       new TableEncoding<>(
           ResumeRecord.TABLE,
-          Keys.NAMESPACE,
+          RowKeys.NAMESPACE,
           versioned(f -> new ResumeRecord(f.list(NUMBER, ResumeRecord::epochs))));
 
   static final TableEncoding<NamespaceKey, Long> UNUSED =
-      new TableEncoding<>(UnusedSequences.TABLE, Keys.NAMESPACE, ONE_NUMBER);
+      new TableEncoding<>(UnusedSequences.TABLE, RowKeys.NAMESPACE, ONE_NUMBER);
 
   static final TableEncoding<RangeKey, DocumentLink> IN_ORDER =
-      new TableEncoding<>(DocumentIndex.IN_ORDER, Keys.RANGE, LINK);
+      new TableEncoding<>(DocumentIndex.IN_ORDER, RowKeys.RANGE, LINK);
 
   static final TableEncoding<IdKey, DocumentLink> BY_ID =
-      new TableEncoding<>(DocumentIndex.BY_ID, Keys.ID, LINK);
+      new TableEncoding<>(DocumentIndex.BY_ID, RowKeys.ID, LINK);
 
   static final TableEncoding<NamespaceKey, Long> SERIALS =
-      new TableEncoding<>(DocumentIndex.SERIALS, Keys.NAMESPACE, ONE_NUMBER);
+      new TableEncoding<>(DocumentIndex.SERIALS, RowKeys.NAMESPACE, ONE_NUMBER);
 
   static final TableEncoding<SweepKey, Position> SWEEPS =
       new TableEncoding<>(
           RetentionSweep.QUEUE,
-          Keys.SWEEP,
+          RowKeys.SWEEP,
           versioned(f -> new Position(f.field(LABEL, Position::label), f.number(Position::value))));
 
   static final TableEncoding<NamespaceKey, OneRow> SWEPT =
-      new TableEncoding<>(RetentionSweep.QUEUED, Keys.NAMESPACE, NO_FIELDS);
+      new TableEncoding<>(RetentionSweep.QUEUED, RowKeys.NAMESPACE, NO_FIELDS);
 
   private RegistryEncoding() {}
 

@@ -26,28 +26,29 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
   public static final int KEY_BYTES_MAX = 511;
 
   public static final TableEncoding<NamespaceKey, NamespaceRecord> NAMESPACES =
-      new TableEncoding<>(NamespaceRecord.TABLE, Keys.NAMESPACE, RecordEncoding.NAMESPACE_RECORD);
+      new TableEncoding<>(
+          NamespaceRecord.TABLE, RowKeys.NAMESPACE, RecordEncoding.NAMESPACE_RECORD);
 
   public static final TableEncoding<LineKey, LineRecord> LINES =
-      new TableEncoding<>(LineRecord.TABLE, Keys.LINE, RecordEncoding.LINE_RECORD);
+      new TableEncoding<>(LineRecord.TABLE, RowKeys.LINE, RecordEncoding.LINE_RECORD);
 
   public static final TableEncoding<RangeKey, RangeRecord> RANGES =
-      new TableEncoding<>(RangeRecord.TABLE, Keys.RANGE, RecordEncoding.RANGE_RECORD);
+      new TableEncoding<>(RangeRecord.TABLE, RowKeys.RANGE, RecordEncoding.RANGE_RECORD);
 
   public static final TableEncoding<IncarnationNumber, IncarnationRecord> INCARNATIONS =
       new TableEncoding<>(
-          IncarnationRecord.TABLE, Keys.INCARNATION, RecordEncoding.INCARNATION_RECORD);
+          IncarnationRecord.TABLE, RowKeys.INCARNATION, RecordEncoding.INCARNATION_RECORD);
 
   public static final TableEncoding<WorkerKey, WorkerRecord> WORKERS =
-      new TableEncoding<>(WorkerRecord.TABLE, Keys.WORKER, RecordEncoding.WORKER_RECORD);
+      new TableEncoding<>(WorkerRecord.TABLE, RowKeys.WORKER, RecordEncoding.WORKER_RECORD);
 
   private final TableId<K, V> id;
-  private final KeyCodec<K> keys;
+  private final RowKeyCodec<K> keys;
   private final Codec<V> records;
   private final String keyDescription;
   private final String recordDescription;
 
-  TableEncoding(TableId<K, V> id, KeyCodec<K> keys, Codec<V> records) {
+  TableEncoding(TableId<K, V> id, RowKeyCodec<K> keys, Codec<V> records) {
     this.id = id;
     this.keys = keys;
     this.records = records;
@@ -60,7 +61,7 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
   }
 
   public byte[] encodeKey(K key) {
-    KeyWriter out = new KeyWriter();
+    RowKeyWriter out = new RowKeyWriter();
     keys.writer().accept(out, key);
     return out.toBytes();
   }
@@ -71,7 +72,7 @@ public final class TableEncoding<K extends Comparable<? super K>, V> {
    * @throws MalformedEncodingException if the bytes are not a key of this table
    */
   public K decodeKey(byte[] bytes) {
-    return KeyReader.decode(keyDescription, bytes, keys.reader());
+    return RowKeyReader.decode(keyDescription, bytes, keys.reader());
   }
 
   /** Encodes a record deterministically. */

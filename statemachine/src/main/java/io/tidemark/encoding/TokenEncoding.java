@@ -7,7 +7,7 @@ import static io.tidemark.encoding.ValueEncoding.INCARNATION;
 import static io.tidemark.encoding.ValueEncoding.KEY_ID;
 import static io.tidemark.encoding.ValueEncoding.TENANT;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenCommand.DeleteTokenIssuer;
 import io.tidemark.core.access.TokenCommand.PutTokenIssuer;
@@ -59,11 +59,11 @@ final class TokenEncoding {
                   f.number(TokenIssuerRecord::keysMillis),
                   f.number(TokenIssuerRecord::revision)));
 
-  static final TableEncoding<KeyId, SigningKeyRecord> SIGNING_KEYS =
-      new TableEncoding<>(SigningKeyRecord.TABLE, Keys.KEY_ID, SIGNING_KEY);
+  static final TableEncoding<AccessKeyId, SigningKeyRecord> SIGNING_KEYS =
+      new TableEncoding<>(SigningKeyRecord.TABLE, RowKeys.KEY_ID, SIGNING_KEY);
 
   static final TableEncoding<TokenIssuerName, TokenIssuerRecord> ISSUERS =
-      new TableEncoding<>(TokenIssuerRecord.TABLE, Keys.TOKEN_ISSUER, ISSUER);
+      new TableEncoding<>(TokenIssuerRecord.TABLE, RowKeys.TOKEN_ISSUER, ISSUER);
 
   private TokenEncoding() {}
 

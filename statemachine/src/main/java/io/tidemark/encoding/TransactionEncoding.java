@@ -97,15 +97,15 @@ final class TransactionEncoding {
       versioned(f -> new PromisedRecord(f.number(PromisedRecord::count)));
 
   static final TableEncoding<TransactionKey, TransactionRecord> TRANSACTIONS =
-      new TableEncoding<>(TransactionRecord.TABLE, Keys.TRANSACTION, TRANSACTION);
+      new TableEncoding<>(TransactionRecord.TABLE, RowKeys.TRANSACTION, TRANSACTION);
 
   static final TableEncoding<TransactionDeadline, OneRow> DEADLINES =
-      new TableEncoding<>(TransactionDeadline.TABLE, Keys.DEADLINE, NO_FIELDS);
+      new TableEncoding<>(TransactionDeadline.TABLE, RowKeys.DEADLINE, NO_FIELDS);
 
   static final TableEncoding<RangeKey, GapRecord> GAPS =
       new TableEncoding<>(
           GapRecord.TABLE,
-          Keys.RANGE,
+          RowKeys.RANGE,
           versioned(
               f ->
                   new GapRecord(
@@ -118,12 +118,12 @@ final class TransactionEncoding {
                       f.optional(DETAILS, GapRecord::details, DocumentDetails.NONE))));
 
   static final TableEncoding<NamespaceKey, PromisedRecord> PROMISED =
-      new TableEncoding<>(PromisedRecord.TABLE, Keys.NAMESPACE, PROMISED_RECORD);
+      new TableEncoding<>(PromisedRecord.TABLE, RowKeys.NAMESPACE, PROMISED_RECORD);
 
   static final TableEncoding<RangeKey, TransactionOfValues> BY_VALUE =
       new TableEncoding<>(
           TransactionOfValues.TABLE,
-          Keys.RANGE,
+          RowKeys.RANGE,
           versioned(
               f ->
                   new TransactionOfValues(

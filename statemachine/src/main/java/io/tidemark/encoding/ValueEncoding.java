@@ -7,7 +7,7 @@ import static io.tidemark.encoding.Codec.sortedMap;
 import static io.tidemark.encoding.Codec.tuple;
 import static io.tidemark.encoding.Codec.versioned;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.NamePattern;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.state.OneRow;
@@ -44,7 +44,7 @@ final class ValueEncoding {
 
   static final Codec<NamePattern> PATTERN = TEXT.map(NamePattern::new, NamePattern::text);
 
-  static final Codec<KeyId> KEY_ID = TEXT.map(KeyId::new, KeyId::value);
+  static final Codec<AccessKeyId> KEY_ID = TEXT.map(AccessKeyId::new, AccessKeyId::value);
 
   static final Codec<ClusterSecret> CLUSTER_SECRET =
       TEXT.map(ClusterSecret::new, ClusterSecret::hex);

@@ -92,7 +92,7 @@ final class Replica {
       RaftFiles raft,
       DurabilityMarkerFile markerFile,
       SkippedEntries skips,
-      KeyChange keyChange) {}
+      DataKeyChange keyChange) {}
 
   Replica(
       ReplicaDirectory directory,
@@ -146,7 +146,7 @@ final class Replica {
                   raft,
                   markerFile,
                   skips,
-                  new KeyChange(this, directory, live, schedule, raft, skips));
+                  new DataKeyChange(this, directory, live, schedule, raft, skips));
           live.clear();
           rebuild();
           scrubber.verifyIfSuspect();
@@ -425,7 +425,7 @@ final class Replica {
     return keys;
   }
 
-  KeyChange keyChange() {
+  DataKeyChange keyChange() {
     return opened().keyChange();
   }
 

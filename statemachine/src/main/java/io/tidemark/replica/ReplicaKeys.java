@@ -90,7 +90,8 @@ final class ReplicaKeys {
       current = unwrap(entryKey);
     }
     for (Reply reply : replies) {
-      if (reply.outcome() instanceof EncryptionOutcome.KeyChanged(EncryptionRecord record)) {
+      if (reply.outcome()
+          instanceof EncryptionOutcome.EncryptionKeyChanged(EncryptionRecord record)) {
         current = unwrap(record.key());
       }
     }

@@ -139,7 +139,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /** Reports which keys this member's files use. It may read the whole log. */
-  public KeyStatus keyStatus() {
+  public DataKeyStatus keyStatus() {
     return replica.keyChange().status();
   }
 
@@ -147,7 +147,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
    * Takes the next step of replacing the files that don't use the current key. Call it about once a
    * second. It may read the whole log.
    */
-  public KeyStatus.Need advanceKeyChange() {
+  public DataKeyStatus.Need advanceKeyChange() {
     return replica.keyChange().advance();
   }
 

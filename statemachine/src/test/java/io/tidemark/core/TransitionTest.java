@@ -145,7 +145,7 @@ final class TransitionTest {
 
   private static void write(Transition transition, String title) {
     transition.put(
-        Notes.TABLE, new Notes.Key(TenantId.DEFAULT, title), new Notes.Note("", List.of()));
+        Notes.TABLE, new Notes.RowKey(TenantId.DEFAULT, title), new Notes.Note("", List.of()));
   }
 
   private static Command put(NamespaceName name) {

@@ -1,16 +1,16 @@
 package io.tidemark.encoding;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
@@ -27,7 +27,7 @@ import java.util.List;
 /** One sample of each access type. No two fields have the same value. */
 final class AccessSamples {
 
-  static final KeyId KEY = new KeyId("4k2j9x0s7dq1mzbe");
+  static final AccessKeyId KEY = new AccessKeyId("4k2j9x0s7dq1mzbe");
   static final SecretHash SECRET = new SecretHash("0123456789abcdef".repeat(4));
   static final SecretHash FORMER = new SecretHash("fedcba9876543210".repeat(4));
   static final TenantLimits LIMITS = new TenantLimits(1_000, 1_000_000, 100);
@@ -39,8 +39,8 @@ final class AccessSamples {
                   Role.ISSUER, List.of(new NamePattern("orders*"), new NamePattern("invoices"))),
               new Grant(Role.READER)));
 
-  static final KeyRecord KEY_RECORD =
-      new KeyRecord(
+  static final ApiKeyRecord KEY_RECORD =
+      new ApiKeyRecord(
           KEY,
           Samples.TENANT,
           "the shop",
@@ -61,7 +61,7 @@ final class AccessSamples {
       new TenantRecord(Samples.TENANT, LIMITS, 3, 1_800_000_000_456L, 20_833, 4_711);
 
   static final AccessRecord ACCESS_RECORD =
-      new AccessRecord(AccessMode.ENFORCE, 12, List.of(KEY, new KeyId("aaaaaaaaaaaaaaaa")));
+      new AccessRecord(AccessMode.ENFORCE, 12, List.of(KEY, new AccessKeyId("aaaaaaaaaaaaaaaa")));
 
   static final SigningKeyRecord SIGNING_KEY_RECORD =
       new SigningKeyRecord(
@@ -110,10 +110,10 @@ final class AccessSamples {
 
   static List<Outcome> outcomes() {
     return List.of(
-        new AccessOutcome.KeyStored(KEY_RECORD),
-        new AccessOutcome.KeyRevoked(KEY),
+        new AccessOutcome.ApiKeyStored(KEY_RECORD),
+        new AccessOutcome.ApiKeyRevoked(KEY),
         new AccessOutcome.AccessSet(ACCESS_RECORD),
-        new AccessOutcome.KeyUseNoted(),
+        new AccessOutcome.ApiKeyUseNoted(),
         new AccessOutcome.QuotaTaken(20_833, 5_000),
         new AccessOutcome.TenantStored(TENANT_RECORD, true),
         new AccessOutcome.TenantDeleted(Samples.TENANT),

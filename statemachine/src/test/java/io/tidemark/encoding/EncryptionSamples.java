@@ -16,7 +16,8 @@ final class EncryptionSamples {
   static final Command CHANGE = new EncryptionCommand.ChangeKey(3, KEY);
   static final Command PAD = new EncryptionCommand.PadLog(5);
   static final List<Outcome> OUTCOMES =
-      List.of(new EncryptionOutcome.KeyChanged(RECORD), new EncryptionOutcome.LogPadded());
+      List.of(
+          new EncryptionOutcome.EncryptionKeyChanged(RECORD), new EncryptionOutcome.LogPadded());
 
   private EncryptionSamples() {}
 }

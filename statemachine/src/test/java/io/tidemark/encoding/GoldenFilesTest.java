@@ -607,6 +607,9 @@ final class GoldenFilesTest {
     return switch (value) {
       case AccessCommand.BootstrapAccess _ -> "foundaccess";
       case AccessCommand.TakeQuota _ -> "takeallowance";
+      case AccessOutcome.ApiKeyRevoked _ -> "keyrevoked";
+      case AccessOutcome.ApiKeyStored _ -> "keystored";
+      case AccessOutcome.ApiKeyUseNoted _ -> "keyusenoted";
       case AccessOutcome.QuotaTaken _ -> "allowancetaken";
       case EventCommand.RecordBackup _ -> "tellbackup";
       case EventCommand.RecordDenials _ -> "tellrefusals";

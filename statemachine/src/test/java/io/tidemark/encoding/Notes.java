@@ -10,23 +10,24 @@ import java.util.List;
 /** A test-only table, with the minimum that a new table needs. */
 public final class Notes {
 
-  public record Key(TenantId tenant, String title) implements Comparable<Key> {
+  public record RowKey(TenantId tenant, String title) implements Comparable<RowKey> {
 
     @Override
-    public int compareTo(Key other) {
-      return Comparator.comparing(Key::tenant).thenComparing(Key::title).compare(this, other);
+    public int compareTo(RowKey other) {
+      return Comparator.comparing(RowKey::tenant).thenComparing(RowKey::title).compare(this, other);
     }
   }
 
   public record Note(String text, List<String> readers) {}
 
-  public static final TableId<Key, Note> TABLE =
+  public static final TableId<RowKey, Note> TABLE =
       new TableId<>("notes", 99, FeatureLevel.LATEST + 1, 1_000);
 
-  private static final TableEncoding<Key, Note> ENCODING =
+  private static final TableEncoding<RowKey, Note> ENCODING =
       new TableEncoding<>(
           TABLE,
-          KeyCodec.concat(Key::new, Keys.TENANT.of(Key::tenant), Keys.ASCII.of(Key::title)),
+          RowKeyCodec.concat(
+              RowKey::new, RowKeys.TENANT.of(RowKey::tenant), RowKeys.ASCII.of(RowKey::title)),
           Codec.versioned(f -> new Note(f.text(Note::text), f.list(Codec.TEXT, Note::readers))));
 
   /** The current tables plus this one. */

@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -22,8 +22,8 @@ import java.util.TreeSet;
 final class AccessLedger {
 
   private final Coverage coverage;
-  private final Map<KeyId, KeyRecord> live = new HashMap<>();
-  private final Set<KeyId> ended = new HashSet<>();
+  private final Map<AccessKeyId, ApiKeyRecord> live = new HashMap<>();
+  private final Set<AccessKeyId> ended = new HashSet<>();
 
   AccessLedger(Coverage coverage) {
     this.coverage = coverage;
@@ -39,7 +39,7 @@ final class AccessLedger {
       checkKey(envelope, reply.replicatedTimeMillis());
     }
     switch (outcome) {
-      case AccessOutcome.KeyStored(KeyRecord key) -> {
+      case AccessOutcome.ApiKeyStored(ApiKeyRecord key) -> {
         if (byDisk) {
           live.values().stream()
               .filter(root -> root.grants().isRoot() && !root.id().equals(key.id()))
@@ -49,7 +49,7 @@ final class AccessLedger {
         live.put(key.id(), key);
         ended.remove(key.id());
       }
-      case AccessOutcome.KeyRevoked(KeyId id) -> {
+      case AccessOutcome.ApiKeyRevoked(AccessKeyId id) -> {
         coverage.saw(Happening.KEY_REVOKED);
         live.remove(id);
         ended.add(id);
@@ -67,15 +67,15 @@ final class AccessLedger {
 
   /** A retried change gets its original result, even if the caller's key was revoked meanwhile. */
   private boolean isRepeat(Envelope envelope, AccessOutcome outcome) {
-    KeyRecord known =
-        outcome instanceof AccessOutcome.KeyStored(KeyRecord key) ? live.get(key.id()) : null;
+    ApiKeyRecord known =
+        outcome instanceof AccessOutcome.ApiKeyStored(ApiKeyRecord key) ? live.get(key.id()) : null;
     return known != null
         && known.changeNonce() == envelope.nonce()
         && known.changeIncarnation().equals(envelope.incarnation());
   }
 
   private void checkKey(Envelope envelope, long timeMillis) {
-    KeyRecord key = new Principal(envelope.principal()).key().map(live::get).orElse(null);
+    ApiKeyRecord key = new Principal(envelope.principal()).key().map(live::get).orElse(null);
     if (key == null || (key.endMillis() != 0 && key.endMillis() <= timeMillis)) {
       throw new InvariantViolation(
           Invariant.ENDED_KEY_CHANGES_NOTHING,
@@ -87,10 +87,10 @@ final class AccessLedger {
   /** Checks that the rows are exactly the live keys, and that the key counters match them. */
   void checkRows(SimulatedStore after) {
     Map<TenantId, Long> counted = new HashMap<>();
-    Set<KeyId> roots = new TreeSet<>();
-    Set<KeyId> keys = new HashSet<>();
+    Set<AccessKeyId> roots = new TreeSet<>();
+    Set<AccessKeyId> keys = new HashSet<>();
     after
-        .table(KeyRecord.TABLE)
+        .table(ApiKeyRecord.TABLE)
         .scanAll(
             (id, key) -> {
               counted.merge(key.tenant(), 1L, Long::sum);

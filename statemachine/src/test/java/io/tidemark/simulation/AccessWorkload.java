@@ -1,15 +1,15 @@
 package io.tidemark.simulation;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuerName;
@@ -48,7 +48,7 @@ final class AccessWorkload {
     if (replica == null) {
       return;
     }
-    List<KeyId> roots = AccessRecord.of(replica.store()).roots();
+    List<AccessKeyId> roots = AccessRecord.of(replica.store()).roots();
     if (roots.isEmpty() || chance.percent(4)) {
       reset(process);
       return;
@@ -105,18 +105,18 @@ final class AccessWorkload {
     return SecretHash.of("secret " + chance.anyLong());
   }
 
-  private KeyId storedKey(Replica replica) {
-    List<KeyId> stored = new ArrayList<>();
-    replica.store().table(KeyRecord.TABLE).scanAll((id, key) -> stored.add(id));
+  private AccessKeyId storedKey(Replica replica) {
+    List<AccessKeyId> stored = new ArrayList<>();
+    replica.store().table(ApiKeyRecord.TABLE).scanAll((id, key) -> stored.add(id));
     return stored.isEmpty() ? anyKey() : chance.oneOf(stored);
   }
 
-  private KeyId anyKey() {
-    return new KeyId("key%013d".formatted(chance.between(1, KEYS)));
+  private AccessKeyId anyKey() {
+    return new AccessKeyId("key%013d".formatted(chance.between(1, KEYS)));
   }
 
   /** Key ids are random in production, so they are never reused. */
-  private KeyId newKey() {
-    return new KeyId("r%015d".formatted(chance.between(0L, 999_999_999_999_999L)));
+  private AccessKeyId newKey() {
+    return new AccessKeyId("r%015d".formatted(chance.between(0L, 999_999_999_999_999L)));
   }
 }

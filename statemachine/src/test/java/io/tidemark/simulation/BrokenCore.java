@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.core.CompositeCommands;
 import io.tidemark.core.access.AccessRecord;
@@ -181,7 +181,7 @@ final class BrokenCore {
   /** Assumes that the node has checked the key, although it may have been revoked since. */
   static final Decider TRUSTS_THE_NODE =
       (tables, position, entry) -> {
-        List<KeyId> roots = AccessRecord.of(tables).roots();
+        List<AccessKeyId> roots = AccessRecord.of(tables).roots();
         return Decider.REAL.apply(
             tables,
             position,

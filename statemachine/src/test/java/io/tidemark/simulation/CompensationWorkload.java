@@ -1,6 +1,6 @@
 package io.tidemark.simulation;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.command.Command;
@@ -67,7 +67,7 @@ final class CompensationWorkload {
     }
   }
 
-  private void allow(IssuingProcess process, List<KeyId> roots) {
+  private void allow(IssuingProcess process, List<AccessKeyId> roots) {
     if (!roots.isEmpty()) {
       Command command =
           chance.percent(85)

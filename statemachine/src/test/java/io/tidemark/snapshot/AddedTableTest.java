@@ -30,9 +30,9 @@ final class AddedTableTest {
   private static final String CLUSTER_ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
   private static final long MAP_BYTES = 16 << 20;
   private static final TenantId ACME = new TenantId("acme");
-  private static final Notes.Key FIRST = new Notes.Key(ACME, "a");
-  private static final Notes.Key LONG = new Notes.Key(ACME, "a-" + "long-".repeat(80));
-  private static final Notes.Key FOREIGN = new Notes.Key(new TenantId("acme-2"), "a");
+  private static final Notes.RowKey FIRST = new Notes.RowKey(ACME, "a");
+  private static final Notes.RowKey LONG = new Notes.RowKey(ACME, "a-" + "long-".repeat(80));
+  private static final Notes.RowKey FOREIGN = new Notes.RowKey(new TenantId("acme-2"), "a");
   private static final Notes.Note NOTE =
       new Notes.Note("Grüße".repeat(1_000), List.of("ann", "bob"));
   private static final Notes.Note EMPTY = new Notes.Note("", List.of());
@@ -125,11 +125,11 @@ final class AddedTableTest {
     tables.table(Notes.TABLE).put(FIRST, EMPTY);
   }
 
-  private static List<Notes.Key> keysOf(
-      ReadableTable<Notes.Key, Notes.Note> notes, TenantId tenant) {
-    List<Notes.Key> keys = new ArrayList<>();
+  private static List<Notes.RowKey> keysOf(
+      ReadableTable<Notes.RowKey, Notes.Note> notes, TenantId tenant) {
+    List<Notes.RowKey> keys = new ArrayList<>();
     notes.scanGroup(
-        new Notes.Key(tenant, ""),
+        new Notes.RowKey(tenant, ""),
         key -> key.tenant().equals(tenant),
         (key, note) -> keys.add(key));
     return keys;

@@ -1,7 +1,7 @@
 package io.tidemark.tools.access;
 
 import io.tidemark.node.access.ApiKeyGenerator;
-import io.tidemark.node.config.KeyFile;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
@@ -49,7 +49,7 @@ final class AccessGenerateKeyCommand implements Callable<Integer> {
       return ExitCode.OK.code();
     }
     try {
-      KeyFile.write(file, ApiKeyGenerator.forNewCluster(new SecureRandom()));
+      ApiKeyFile.write(file, ApiKeyGenerator.forNewCluster(new SecureRandom()));
     } catch (FileAlreadyExistsException e) {
       return CommandOutput.fail(
           spec, Failure.of(ExitCode.CONFLICT, "%s exists, and is left as it is".formatted(file)));

@@ -1,6 +1,6 @@
 package io.tidemark.tools.access;
 
-import io.tidemark.node.config.KeyFile;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
@@ -33,7 +33,7 @@ final class AccessShowKeyCommand implements Callable<Integer> {
           spec, Failure.of(ExitCode.USAGE, "name a file, or set TIDEMARK_API_KEY_FILE"));
     }
     try {
-      CommandOutput.print(spec, KeyFile.read(Path.of(file)));
+      CommandOutput.print(spec, ApiKeyFile.read(Path.of(file)));
       return ExitCode.OK.code();
     } catch (IllegalArgumentException e) {
       return CommandOutput.fail(spec, Failure.of(ExitCode.FAILED, String.valueOf(e.getMessage())));

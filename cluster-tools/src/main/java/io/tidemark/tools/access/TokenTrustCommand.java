@@ -57,10 +57,10 @@ final class TokenTrustCommand implements Callable<Integer> {
   private String audience = "";
 
   @ArgGroup(multiplicity = "1")
-  private Keys keys = new Keys();
+  private PublicKeys keys = new PublicKeys();
 
   /** The source of the issuer's public keys. */
-  static final class Keys {
+  static final class PublicKeys {
     @Option(
         names = "--jwks-uri",
         paramLabel = "URL",

@@ -1,6 +1,6 @@
 package io.tidemark.tools.client;
 
-import io.tidemark.node.config.KeyFile;
+import io.tidemark.node.config.ApiKeyFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -122,7 +122,7 @@ public final class ClientOptions {
       return key;
     }
     return parseOption(
-        "--api-key-file or TIDEMARK_API_KEY_FILE", () -> KeyFile.read(Path.of(apiKeyFile)));
+        "--api-key-file or TIDEMARK_API_KEY_FILE", () -> ApiKeyFile.read(Path.of(apiKeyFile)));
   }
 
   private static List<Endpoint> parsed(List<String> endpoints) {

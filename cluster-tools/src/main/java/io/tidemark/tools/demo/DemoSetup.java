@@ -1,7 +1,7 @@
 package io.tidemark.tools.demo;
 
-import io.tidemark.access.KeyText;
-import io.tidemark.node.config.KeyFile;
+import io.tidemark.access.ApiKeyText;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.tools.access.NewRootKey;
 import io.tidemark.tools.client.Failure;
 import java.io.IOException;
@@ -66,7 +66,7 @@ final class DemoSetup implements AutoCloseable {
 
   private @Nullable String savedRootKey(Path file) throws IOException {
     String saved = Files.exists(file) ? Files.readString(file).strip() : "";
-    return KeyText.parse(saved).isPresent() && api.withKey(saved).canGet("/v1/access")
+    return ApiKeyText.parse(saved).isPresent() && api.withKey(saved).canGet("/v1/access")
         ? saved
         : null;
   }
@@ -75,7 +75,7 @@ final class DemoSetup implements AutoCloseable {
     return switch (NewRootKey.create(api.endpoints())) {
       case NewRootKey.Result.Created created -> {
         Files.deleteIfExists(file);
-        KeyFile.write(file, KeyText.parse(created.key()).orElseThrow());
+        ApiKeyFile.write(file, ApiKeyText.parse(created.key()).orElseThrow());
         yield created.key();
       }
       case NewRootKey.Result.Refused(Failure failure) ->

@@ -16,10 +16,10 @@ import picocli.CommandLine.Mixin;
 final class EncryptionEnableCommand implements Callable<Integer> {
 
   @Mixin private ClientOptions client;
-  @Mixin private KeyChangeOptions change;
+  @Mixin private EncryptionKeyChangeOptions change;
 
   @Override
   public Integer call() throws InterruptedException {
-    return change.finish(client, KeyChangeOptions.send(client, "enable", null));
+    return change.finish(client, EncryptionKeyChangeOptions.send(client, "enable", null));
   }
 }

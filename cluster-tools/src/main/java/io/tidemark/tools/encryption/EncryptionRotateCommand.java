@@ -31,7 +31,7 @@ final class EncryptionRotateCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
-  @Mixin private KeyChangeOptions change;
+  @Mixin private EncryptionKeyChangeOptions change;
 
   @Parameters(arity = "0..1", paramLabel = "KEY", description = "master or data (default: master).")
   private String key = "master";
@@ -47,7 +47,7 @@ final class EncryptionRotateCommand implements Callable<Integer> {
     }
     String replaces = keyIdIn(before);
     ApiResult result =
-        KeyChangeOptions.send(client, "rotate", new KeyRotationRequest(key, replaces));
+        EncryptionKeyChangeOptions.send(client, "rotate", new KeyRotationRequest(key, replaces));
     if (replaces != null && StatusOutput.statusIn(result) == null) {
       // An attempt whose response was lost may have replaced the key.
       ApiResult after = StatusOutput.fetch(client);

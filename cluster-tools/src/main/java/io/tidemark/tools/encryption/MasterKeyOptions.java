@@ -1,7 +1,7 @@
 package io.tidemark.tools.encryption;
 
-import io.tidemark.node.encryption.KeySource;
-import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.node.encryption.MasterKeySource;
+import io.tidemark.node.encryption.MasterKeySourceException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -38,9 +38,9 @@ public final class MasterKeyOptions {
   /**
    * Loads the keys; there are none if neither flag was given.
    *
-   * @throws KeySourceException if they can't be loaded
+   * @throws MasterKeySourceException if they can't be loaded
    */
-  public KeySource load() {
-    return KeySource.of(file, command);
+  public MasterKeySource load() {
+    return MasterKeySource.of(file, command);
   }
 }

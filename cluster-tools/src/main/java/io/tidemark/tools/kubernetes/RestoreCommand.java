@@ -1,7 +1,7 @@
 package io.tidemark.tools.kubernetes;
 
 import io.tidemark.http.json.ApiJson;
-import io.tidemark.node.config.KeyFile;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -132,7 +132,7 @@ final class RestoreCommand extends PodCommand {
     words.add("--data-dir=" + staging());
     words.add("--name=" + record.release().voter(0));
     words.add("--peers=" + record.get(ClusterRecord.PEERS_AFTER_RESTORE));
-    words.add("--root-key-hash=" + KeyFile.readRoot(rootKey).text());
+    words.add("--root-key-hash=" + ApiKeyFile.readRoot(rootKey).text());
     words.addAll(arguments);
     String report = capture(new SnapshotCommand(), words);
     Files.move(staging(), dataDir, StandardCopyOption.ATOMIC_MOVE);

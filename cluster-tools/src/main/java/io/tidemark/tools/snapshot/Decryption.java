@@ -3,7 +3,7 @@ package io.tidemark.tools.snapshot;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
-import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.encrypted.BackupKey;
@@ -34,7 +34,7 @@ final class Decryption {
   /**
    * Returns the given master keys, which are loaded only once.
    *
-   * @throws KeySourceException if they can't be loaded
+   * @throws MasterKeySourceException if they can't be loaded
    */
   MasterKeys masterKeys() {
     if (masterKeys == null) {
@@ -49,7 +49,7 @@ final class Decryption {
    *
    * @throws BrokenSnapshotException if it can't be read with the given options
    * @throws MissingKeyException now or while reading, if its master key was not given
-   * @throws KeySourceException if the master keys can't be loaded
+   * @throws MasterKeySourceException if the master keys can't be loaded
    * @throws IllegalArgumentException if the key file holds no key
    */
   SnapshotSource of(Path file) {

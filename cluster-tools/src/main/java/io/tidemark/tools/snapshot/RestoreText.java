@@ -2,7 +2,7 @@ package io.tidemark.tools.snapshot;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
@@ -22,7 +22,7 @@ final class RestoreText {
   private final RestorePlan plan;
   private final RestoreForecast forecast;
   private final SnapshotSummary state;
-  private final @Nullable KeyText newRootKey;
+  private final @Nullable ApiKeyText newRootKey;
 
   /**
    * @param newRootKey the new cluster's root key, if this run generated it
@@ -33,7 +33,7 @@ final class RestoreText {
       RestorePlan plan,
       RestoreForecast forecast,
       SnapshotSummary state,
-      @Nullable KeyText newRootKey) {
+      @Nullable ApiKeyText newRootKey) {
     this.file = file;
     this.config = config;
     this.plan = plan;

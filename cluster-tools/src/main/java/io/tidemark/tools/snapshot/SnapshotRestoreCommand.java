@@ -1,6 +1,6 @@
 package io.tidemark.tools.snapshot;
 
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Tables;
@@ -10,7 +10,7 @@ import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigLoader;
-import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.node.restore.RestorePlan;
@@ -214,7 +214,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
                 + " --encryption-key-file or --encryption-key-command, or --plaintext to restore it"
                 + " without encryption");
       }
-      KeyText newRootKey = newRootKey(backup);
+      ApiKeyText newRootKey = newRootKey(backup);
       RootKey root =
           newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash());
       RestorePlan open =
@@ -240,7 +240,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {
       return fail(ExitCode.FAILED, "%s %s".formatted(file, e.found()));
-    } catch (MissingKeyException | KeySourceException e) {
+    } catch (MissingKeyException | MasterKeySourceException e) {
       return fail(ExitCode.KEY_MISSING, String.valueOf(e.getMessage()));
     } catch (StartRefusedException e) {
       return fail(
@@ -255,7 +255,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   /**
    * Generates the new root key. Returns null if the first run did that, or the backup has no keys.
    */
-  private @Nullable KeyText newRootKey(SnapshotContent backup) {
+  private @Nullable ApiKeyText newRootKey(SnapshotContent backup) {
     if (backup.access() == null && rootKeyHash != null) {
       throw usage("--root-key-hash: the cluster of the backup never had API keys; leave it out");
     }

@@ -3,7 +3,7 @@ package io.tidemark.tools.snapshot;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
-import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Progress;
@@ -85,7 +85,7 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     try {
       masterKeys = masterKeyOptions.load();
       key = keyFile == null ? null : BackupKey.read(keyFile);
-    } catch (KeySourceException e) {
+    } catch (MasterKeySourceException e) {
       return fail(ExitCode.KEY_MISSING, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {
       return fail(ExitCode.USAGE, String.valueOf(e.getMessage()));

@@ -1,7 +1,7 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.crypto.MissingKeyException;
-import io.tidemark.node.encryption.KeySourceException;
+import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.ProgressReporter;
@@ -48,7 +48,7 @@ final class SnapshotStatusCommand implements Callable<Integer> {
       return ExitCode.OK.code();
     } catch (BrokenSnapshotException e) {
       return fail("%s %s".formatted(file, e.found()));
-    } catch (MissingKeyException | KeySourceException e) {
+    } catch (MissingKeyException | MasterKeySourceException e) {
       return CommandOutput.fail(
           spec, Failure.of(ExitCode.KEY_MISSING, String.valueOf(e.getMessage())));
     } catch (UncheckedIOException | IllegalArgumentException e) {

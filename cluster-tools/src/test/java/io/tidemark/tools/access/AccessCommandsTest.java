@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
 import java.io.IOException;
@@ -172,7 +172,7 @@ final class AccessCommandsTest {
     Path file = directory.resolve("root.key");
     assertEquals(0, run("access", "draw", file.toString()).exit());
     String generated = Files.readString(file).strip();
-    assertTrue(KeyText.parse(generated).isPresent(), generated);
+    assertTrue(ApiKeyText.parse(generated).isPresent(), generated);
     assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     assertFalse(run("access", "draw", file.toString()).exit() == 0);
     assertEquals(generated, Files.readString(file).strip());

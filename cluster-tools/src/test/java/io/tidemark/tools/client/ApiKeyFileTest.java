@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.node.config.KeyFile;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.tools.CommandRun;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -28,7 +28,7 @@ final class ApiKeyFileTest {
   @TempDir private Path directory;
 
   private String read(String text, Charset charset) throws IOException {
-    return KeyFile.read(Files.write(directory.resolve("key"), text.getBytes(charset)));
+    return ApiKeyFile.read(Files.write(directory.resolve("key"), text.getBytes(charset)));
   }
 
   @ParameterizedTest

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.crypto.MasterKey;
-import io.tidemark.node.encryption.KeySource;
+import io.tidemark.node.encryption.MasterKeySource;
 import io.tidemark.tools.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ final class EncryptionKeygenCommandTest {
 
     CommandRun run = CommandRun.run("encryption", "keygen", file.toString());
 
-    MasterKey key = KeySource.of(file, null).all().getFirst();
+    MasterKey key = MasterKeySource.of(file, null).all().getFirst();
     assertEquals(0, run.exit(), run.err());
     assertTrue(run.out().contains(key.id()), run.out());
     assertFalse(run.out().contains(key.reveal()));

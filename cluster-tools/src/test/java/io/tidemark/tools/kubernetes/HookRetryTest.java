@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.command.Command;
@@ -294,7 +294,8 @@ final class HookRetryTest {
   }
 
   private static void writeBackup(Path file) {
-    KeyText key = KeyText.of(new KeyId("o".repeat(16)), new byte[KeyText.SECRET_BYTES]);
+    ApiKeyText key =
+        ApiKeyText.of(new AccessKeyId("o".repeat(16)), new byte[ApiKeyText.SECRET_BYTES]);
     try (MemoryStore store = new MemoryStore()) {
       store.writeOnly(tables -> ReplicatedState.begin(tables, LOST_CLUSTER));
       store.writeOnly(

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -63,8 +63,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class SnapshotRestoreCommandTest {
 
   private static final NodeName NODE = new NodeName("n1");
-  private static final KeyText OLD_KEY =
-      KeyText.of(new KeyId("o".repeat(16)), new byte[KeyText.SECRET_BYTES]);
+  private static final ApiKeyText OLD_KEY =
+      ApiKeyText.of(new AccessKeyId("o".repeat(16)), new byte[ApiKeyText.SECRET_BYTES]);
 
   @TempDir Path home;
 
@@ -204,7 +204,7 @@ final class SnapshotRestoreCommandTest {
   @Test
   void allKeysAreRevokedAndEveryNodeGetsTheSameNewRootKey() throws Exception {
     JsonNode first = json(restore(backup(true)));
-    KeyText root = KeyText.parse(first.path("root_key").asText()).orElseThrow();
+    ApiKeyText root = ApiKeyText.parse(first.path("root_key").asText()).orElseThrow();
 
     String printed = first.path("commands").path("n2").asText();
     assertFalse(printed.contains(root.reveal()), "the others need the hash only: " + printed);
@@ -221,9 +221,9 @@ final class SnapshotRestoreCommandTest {
       AccessRecord access = state.read(AccessRecord::of);
       assertEquals(AccessMode.ENFORCE, access.mode());
       assertEquals(List.of(root.id()), access.roots());
-      KeyRecord stored = state.read(view -> view.table(KeyRecord.TABLE).get(root.id()));
+      ApiKeyRecord stored = state.read(view -> view.table(ApiKeyRecord.TABLE).get(root.id()));
       assertTrue(stored.accepts(root.hash(), System.currentTimeMillis()));
-      assertEquals(1L, state.<Long>read(view -> view.table(KeyRecord.TABLE).rows()));
+      assertEquals(1L, state.<Long>read(view -> view.table(ApiKeyRecord.TABLE).rows()));
     }
   }
 

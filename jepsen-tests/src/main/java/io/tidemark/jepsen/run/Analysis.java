@@ -7,9 +7,9 @@ import io.tidemark.jepsen.checker.Availability;
 import io.tidemark.jepsen.checker.Bounded;
 import io.tidemark.jepsen.checker.Checker;
 import io.tidemark.jepsen.checker.Corruption;
+import io.tidemark.jepsen.checker.EncryptionKeyChanges;
 import io.tidemark.jepsen.checker.Exits;
 import io.tidemark.jepsen.checker.Harness;
-import io.tidemark.jepsen.checker.KeyChanges;
 import io.tidemark.jepsen.checker.Recovery;
 import io.tidemark.jepsen.checker.SameState;
 import io.tidemark.jepsen.checker.Verdict;
@@ -58,7 +58,7 @@ final class Analysis {
             new Availability(),
             new Recovery(),
             new Corruption(),
-            new KeyChanges(),
+            new EncryptionKeyChanges(),
             new Exits(),
             new Bounded()));
     History.read(directory, operation -> checkers.forEach(c -> c.observe(operation)));

@@ -267,8 +267,8 @@ public final class TestRun {
   private void startKeyRotator(Db db, History history) {
     if (plan.encryption() != Encryption.OFF) {
       Duration clearFor = Collections.min(List.of(plan.lasts().dividedBy(2), CLEAR_MAX));
-      KeyRotator rotator =
-          new KeyRotator(
+      EncryptionKeyRotator rotator =
+          new EncryptionKeyRotator(
               db, history, random.split(), plan.encryption() == Encryption.MIDWAY, clearFor);
       clients.add(start(history, "key-rotator", () -> rotator.run(() -> clientsRunning)));
     }

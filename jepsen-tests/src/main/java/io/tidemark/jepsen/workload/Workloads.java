@@ -19,7 +19,7 @@ public final class Workloads {
           Monotonic::new,
           Namespaces::new,
           Ranges::new,
-          Keys::new,
+          ApiKeys::new,
           Documents::ofAllKinds,
           Leases::new);
 

@@ -77,7 +77,7 @@ public final class AccessComponents {
             config.limits().holdMillisMax(),
             wall);
     this.tokens = new TokenService(commands, known, tokenState, authorizer, random, wall);
-    KeyFetcher fetch = new KeyFetcher(new OutboundTrust(config.outboundCaFile()));
+    PublicKeyFetcher fetch = new PublicKeyFetcher(new OutboundTrust(config.outboundCaFile()));
     this.tokenIssuers =
         new TokenIssuerService(commands, tokenState, cluster, accessControl::inForce, fetch);
     this.tokenIssuerKeys =

@@ -1,16 +1,16 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.state.View;
@@ -120,7 +120,7 @@ public final class AccessControlService {
     } catch (IOException e) {
       throw new UncheckedIOException("the proof in the data directory can't be written", e);
     }
-    KeyText key = generator.generate();
+    ApiKeyText key = generator.generate();
     Caller disk = Caller.ofDisk(self.value());
     return storeKey(
         new RequestContext(disk, context.requestId()),
@@ -143,7 +143,7 @@ public final class AccessControlService {
       long idsPerSecond,
       Optional<Duration> life) {
     GrantCheck.requireAllowed(context.tenant(), grants, state.featureLevel());
-    KeyText key = keyGenerator().generate();
+    ApiKeyText key = keyGenerator().generate();
     return storeKey(
         context,
         key,
@@ -158,36 +158,36 @@ public final class AccessControlService {
   }
 
   /** Gives a key a new secret. The previous secret stays valid during the overlap. */
-  public Issued rotateKey(RequestContext context, KeyId id, Duration overlap) {
+  public Issued rotateKey(RequestContext context, AccessKeyId id, Duration overlap) {
     state
-        .findLocal(KeyRecord.TABLE, id)
+        .findLocal(ApiKeyRecord.TABLE, id)
         .filter(stored -> stored.tenant().equals(context.tenant()))
         .ifPresent(
             stored ->
                 GrantCheck.requireAllowed(stored.tenant(), stored.grants(), state.featureLevel()));
-    KeyText key = ApiKeyGenerator.secretFor(id, random);
+    ApiKeyText key = ApiKeyGenerator.secretFor(id, random);
     return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
   }
 
   /** Revokes a key immediately and permanently. */
-  public Changed<KeyId> revokeKey(RequestContext context, KeyId id) {
+  public Changed<AccessKeyId> revokeKey(RequestContext context, AccessKeyId id) {
     var committed =
         commands.untilDecided(
-            context, new AccessCommand.RevokeKey(id), AccessOutcome.KeyRevoked.class);
+            context, new AccessCommand.RevokeKey(id), AccessOutcome.ApiKeyRevoked.class);
     return new Changed<>(id, inForce(committed.position()));
   }
 
   /** Returns one of the tenant's keys, without its secret. */
-  public KeyRecord key(RequestContext context, KeyId id) {
+  public ApiKeyRecord key(RequestContext context, AccessKeyId id) {
     return state.read(view -> key(view, context.tenant(), id));
   }
 
   /** Returns the tenant's keys, ordered by id. */
-  public List<KeyRecord> keys(RequestContext context, @Nullable KeyId after, int limit) {
+  public List<ApiKeyRecord> keys(RequestContext context, @Nullable AccessKeyId after, int limit) {
     return state.read(
         view -> {
-          List<KeyRecord> keys = new ArrayList<>();
-          view.table(KeyRecord.TABLE)
+          List<ApiKeyRecord> keys = new ArrayList<>();
+          view.table(ApiKeyRecord.TABLE)
               .scanAll(
                   (id, key) -> {
                     boolean wanted =
@@ -204,7 +204,10 @@ public final class AccessControlService {
 
   /** Checks whether a key has a permission, and through which grant. */
   public Verdict check(
-      RequestContext context, KeyId id, Permission permission, Optional<NamespaceName> namespace) {
+      RequestContext context,
+      AccessKeyId id,
+      Permission permission,
+      Optional<NamespaceName> namespace) {
     return state.read(
         view ->
             verdict(
@@ -259,7 +262,7 @@ public final class AccessControlService {
   }
 
   private static Verdict verdict(
-      KeyRecord key, Permission permission, @Nullable String namespace, long nowMillis) {
+      ApiKeyRecord key, Permission permission, @Nullable String namespace, long nowMillis) {
     if (!key.isLive(nowMillis)) {
       return new Verdict(
           false, null, "the key expired at " + Instant.ofEpochMilli(key.endMillis()));
@@ -270,8 +273,8 @@ public final class AccessControlService {
         : new Verdict(true, grant, "by its role " + grant);
   }
 
-  private static KeyRecord key(View view, TenantId tenant, KeyId id) {
-    KeyRecord key = view.table(KeyRecord.TABLE).get(id);
+  private static ApiKeyRecord key(View view, TenantId tenant, AccessKeyId id) {
+    ApiKeyRecord key = view.table(ApiKeyRecord.TABLE).get(id);
     if (key == null || !key.tenant().equals(tenant)) {
       throw ProblemException.refused(
           Problem.Code.KEY_NOT_FOUND, "key %s does not exist, or was revoked".formatted(id));
@@ -284,17 +287,17 @@ public final class AccessControlService {
    * that was revoked meanwhile, or a secret that was rotated away. If the result is lost, the
    * stored key shows whether the command took effect.
    */
-  private Issued storeKey(RequestContext context, KeyText key, AccessCommand command) {
+  private Issued storeKey(RequestContext context, ApiKeyText key, AccessCommand command) {
     try {
-      var committed = commands.untilProposed(context, command, AccessOutcome.KeyStored.class);
+      var committed = commands.untilProposed(context, command, AccessOutcome.ApiKeyStored.class);
       return new Issued(key, committed.outcome().key(), inForce(committed.position()));
     } catch (ProblemException e) {
       if (!e.mayHaveTakenEffect() || !state.tryCatchUp()) {
         throw e;
       }
-      KeyRecord stored =
+      ApiKeyRecord stored =
           state
-              .findLocal(KeyRecord.TABLE, key.id())
+              .findLocal(ApiKeyRecord.TABLE, key.id())
               .filter(found -> found.secret().isSame(key.hash()))
               .orElseThrow(() -> e);
       return new Issued(key, stored, inForce(state.readLocal(view -> view.cluster().applied())));
@@ -353,7 +356,7 @@ public final class AccessControlService {
    *
    * @param key the secret, which is returned only this once
    */
-  public record Issued(KeyText key, KeyRecord record, Propagation inForce) {}
+  public record Issued(ApiKeyText key, ApiKeyRecord record, Propagation inForce) {}
 
   /** A committed change. */
   public record Changed<T>(T value, Propagation inForce) {}

@@ -1,8 +1,8 @@
 package io.tidemark.node.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.TenantId;
@@ -18,13 +18,13 @@ public interface AccessState {
   AccessRecord access();
 
   /** Returns the key with this id, or null if it doesn't exist. */
-  @Nullable KeyRecord key(KeyId id);
+  @Nullable ApiKeyRecord key(AccessKeyId id);
 
   /**
    * Returns whether a key that {@link #key} has not returned is known to be absent. An issuer loads
    * keys on demand, with its next linearizable read.
    */
-  default boolean isAbsent(KeyId id) {
+  default boolean isAbsent(AccessKeyId id) {
     return true;
   }
 

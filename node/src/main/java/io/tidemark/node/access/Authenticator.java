@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.Principal;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.TenantId;
@@ -56,7 +56,7 @@ final class Authenticator {
   private final Quotas allowances;
   private final LongSupplier nanos;
   private final Map<String, Cached> cached = new ConcurrentHashMap<>();
-  private final Set<KeyId> used = ConcurrentHashMap.newKeySet();
+  private final Set<AccessKeyId> used = ConcurrentHashMap.newKeySet();
   private volatile Settings settings;
 
   /** The earliest expiry among the credentials of cached callers. */
@@ -102,8 +102,8 @@ final class Authenticator {
   }
 
   /** Returns the keys that were used since the last call. */
-  Set<KeyId> takeUsed() {
-    Set<KeyId> taken = new HashSet<>(used);
+  Set<AccessKeyId> takeUsed() {
+    Set<AccessKeyId> taken = new HashSet<>(used);
     used.removeAll(taken);
     return taken;
   }
@@ -157,18 +157,18 @@ final class Authenticator {
     if (TokenVerifier.isToken(text)) {
       return lookUpToken(text, certain, now);
     }
-    KeyText key = KeyText.parse(text).orElse(null);
+    ApiKeyText key = ApiKeyText.parse(text).orElse(null);
     if (key == null) {
       // Not cached: the check is cheap, and the text can be long.
       return invalid(
           now,
           isOpen(now),
-          text.startsWith(KeyText.PREFIX)
+          text.startsWith(ApiKeyText.PREFIX)
               ? "the key is mistyped or incomplete"
               : "the credential is neither a token nor a Tidemark API key, which begins with "
-                  + KeyText.PREFIX);
+                  + ApiKeyText.PREFIX);
     }
-    KeyRecord stored = state.key(key.id());
+    ApiKeyRecord stored = state.key(key.id());
     if (stored == null && !state.isAbsent(key.id())) {
       return null;
     }
@@ -181,7 +181,8 @@ final class Authenticator {
       return cache(text, invalid(now, open, "key %s has expired".formatted(key.id())));
     }
     ClusterSecret secret = state.secret();
-    boolean generatedHere = stored != null || secret == null || new KeyIds(secret).isOwn(key.id());
+    boolean generatedHere =
+        stored != null || secret == null || new AccessKeyIds(secret).isOwn(key.id());
     if (generatedHere && !certain) {
       return null;
     }
@@ -193,7 +194,7 @@ final class Authenticator {
   }
 
   /** Returns whether an invalid key can only have belonged to the default tenant. */
-  private boolean mayBeOfDefault(@Nullable KeyRecord stored) {
+  private boolean mayBeOfDefault(@Nullable ApiKeyRecord stored) {
     return stored == null ? !state.hasTenants() : stored.tenant().equals(TenantId.DEFAULT);
   }
 
@@ -206,7 +207,7 @@ final class Authenticator {
           certain ? cache(text, invalid(now, open, fault)) : null;
       case Verification.OfTokenIssuer token -> cache(text, ofIssuer(token, now));
       case Verification.OfKey token -> {
-        KeyRecord stored = state.key(token.key());
+        ApiKeyRecord stored = state.key(token.key());
         long endMillis = stored == null ? 0 : token.endOf(stored);
         if (stored != null && state.replicatedMillis() < endMillis) {
           yield cache(text, holder(stored, endMillis, now));
@@ -239,7 +240,7 @@ final class Authenticator {
         0);
   }
 
-  private Cached holder(KeyRecord stored, long endMillis, Settings now) {
+  private Cached holder(ApiKeyRecord stored, long endMillis, Settings now) {
     trackExpiry(endMillis);
     used.add(stored.id());
     TenantRecord tenant = state.tenant(stored.tenant());

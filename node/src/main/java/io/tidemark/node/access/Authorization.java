@@ -101,7 +101,7 @@ public final class Authorization {
 
   /** Starts the periodic tasks. */
   public void start(ScheduledExecutorService scheduler, Proposer proposer) {
-    KeyUsageReporter use = new KeyUsageReporter(authorizer, known, proposer);
+    ApiKeyUsageReporter use = new ApiKeyUsageReporter(authorizer, known, proposer);
     Recurring.run(scheduler, "expire keys", SWEEP_MILLIS, authorizer::sweep);
     Recurring.run(scheduler, "report keys in use", USE_MILLIS, use::report);
     Recurring.run(

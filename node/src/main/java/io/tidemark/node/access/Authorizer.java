@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.NamespaceName;
@@ -111,7 +111,7 @@ public final class Authorizer implements Admission {
   }
 
   /** Returns the keys that were used since the last call. */
-  public Set<KeyId> takeUsed() {
+  public Set<AccessKeyId> takeUsed() {
     return callers.takeUsed();
   }
 

@@ -1,9 +1,9 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.KeyId;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
@@ -37,9 +37,9 @@ public record StoredAccess(StateReader state, boolean beginsClosed) implements A
   }
 
   @Override
-  public @Nullable KeyRecord key(KeyId id) {
+  public @Nullable ApiKeyRecord key(AccessKeyId id) {
     return state
-        .read(view -> Optional.ofNullable(view.table(KeyRecord.TABLE).get(id)))
+        .read(view -> Optional.ofNullable(view.table(ApiKeyRecord.TABLE).get(id)))
         .orElse(null);
   }
 

@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.state.TableId;
@@ -24,7 +24,7 @@ public record StoredTokens(StateReader state) implements TokenState {
   }
 
   @Override
-  public @Nullable SigningKeyRecord signingKey(KeyId id) {
+  public @Nullable SigningKeyRecord signingKey(AccessKeyId id) {
     return state
         .read(view -> Optional.ofNullable(view.table(SigningKeyRecord.TABLE).get(id)))
         .orElse(null);

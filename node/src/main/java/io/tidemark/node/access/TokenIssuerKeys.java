@@ -3,7 +3,7 @@ package io.tidemark.node.access;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
-import io.tidemark.node.access.jwt.KeySelection;
+import io.tidemark.node.access.jwt.PublicKeySelection;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ final class TokenIssuerKeys {
   /** Fetches the keys from a URL. Blocks. */
   @FunctionalInterface
   interface Source {
-    List<String> at(String address) throws KeyFetcher.FailedException;
+    List<String> at(String address) throws PublicKeyFetcher.FailedException;
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(TokenIssuerKeys.class);
@@ -85,11 +85,11 @@ final class TokenIssuerKeys {
   }
 
   private void renew(TokenIssuerRecord tokenIssuer) {
-    KeySelection selection;
+    PublicKeySelection selection;
     try {
       selection =
-          KeySelection.of(fetch.at(tokenIssuer.trusted().keysFrom()), tokens.featureLevel());
-    } catch (KeyFetcher.FailedException e) {
+          PublicKeySelection.of(fetch.at(tokenIssuer.trusted().keysFrom()), tokens.featureLevel());
+    } catch (PublicKeyFetcher.FailedException e) {
       LOG.warn("issuer {} keeps its old keys: {}", tokenIssuer.name(), e.getMessage());
       return;
     }

@@ -12,7 +12,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
-import io.tidemark.node.access.jwt.KeySelection;
+import io.tidemark.node.access.jwt.PublicKeySelection;
 import io.tidemark.node.access.jwt.PublishedKeys;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
@@ -30,7 +30,7 @@ public final class TokenIssuerService {
   private final TokenState tokens;
   private final ClusterState state;
   private final Function<LogPosition, Propagation> inForce;
-  private final KeyFetcher fetch;
+  private final PublicKeyFetcher fetch;
 
   /**
    * Creates the service.
@@ -42,7 +42,7 @@ public final class TokenIssuerService {
       TokenState tokens,
       ClusterState state,
       Function<LogPosition, Propagation> inForce,
-      KeyFetcher fetch) {
+      PublicKeyFetcher fetch) {
     this.commands = commands;
     this.tokens = tokens;
     this.state = state;
@@ -63,19 +63,19 @@ public final class TokenIssuerService {
       requireNoOverlap(name, trusted);
     }
     String from = trusted.keysFrom();
-    if (!from.isEmpty() && !KeyFetcher.isAllowed(from)) {
+    if (!from.isEmpty() && !PublicKeyFetcher.isAllowed(from)) {
       throw missing("the keys of an issuer are fetched by https only, or by http from localhost");
     }
     List<String> keys;
     try {
       keys = from.isEmpty() ? PublishedKeys.in(given) : fetch.at(from);
-    } catch (KeyFetcher.FailedException e) {
+    } catch (PublicKeyFetcher.FailedException e) {
       throw missing(String.valueOf(e.getMessage()));
     }
     if (keys.isEmpty()) {
       throw missing("jwks has no public key of kind RSA or EC");
     }
-    KeySelection selection = KeySelection.of(keys, level);
+    PublicKeySelection selection = PublicKeySelection.of(keys, level);
     if (selection.keys().isEmpty()) {
       throw missing(String.join("; ", selection.warnings()));
     }
@@ -120,7 +120,7 @@ public final class TokenIssuerService {
     if (tokenIssuer.keys().size() >= TokenIssuerRecord.keysMax(level)) {
       warnings.add(
           "it is at the limit of %d keys, so further keys of its JWKS are ignored; %s"
-              .formatted(tokenIssuer.keys().size(), KeySelection.advice(level)));
+              .formatted(tokenIssuer.keys().size(), PublicKeySelection.advice(level)));
     }
     return warnings;
   }

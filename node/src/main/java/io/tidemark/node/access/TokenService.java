@@ -1,7 +1,7 @@
 package io.tidemark.node.access;
 
-import io.tidemark.access.KeyText;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.access.ApiKeyText;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenOutcome;
@@ -68,7 +68,8 @@ public final class TokenService {
    * @param life the requested lifetime, at most {@link #LIFE_MAX}; the token never outlives the key
    */
   public Token create(Credential credential, Duration life) {
-    KeyText key = KeyText.parse(credential.text() == null ? "" : credential.text()).orElse(null);
+    ApiKeyText key =
+        ApiKeyText.parse(credential.text() == null ? "" : credential.text()).orElse(null);
     Caller caller = authorizer.authenticate(credential).orThrow();
     if (!caller.fault().isEmpty()) {
       throw ProblemException.refused(Problem.Code.CREDENTIALS_INVALID, caller.fault());
@@ -92,10 +93,10 @@ public final class TokenService {
     return tokens.signingKeys().stream().map(SigningKeyRecord::publicKey).toList();
   }
 
-  private Token create(KeyText key, Duration life) {
+  private Token create(ApiKeyText key, Duration life) {
     long replicated = access.replicatedMillis();
     long now = Math.clamp(wall.millis(), replicated, replicated + AHEAD_MILLIS_MAX);
-    KeyRecord holder = access.key(key.id());
+    ApiKeyRecord holder = access.key(key.id());
     if (holder == null || !holder.accepts(key.hash(), now)) {
       throw ProblemException.refused(
           Problem.Code.CREDENTIALS_INVALID,

@@ -1,6 +1,6 @@
 package io.tidemark.node.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
 import java.util.List;
@@ -19,7 +19,7 @@ public interface TokenState {
   int featureLevel();
 
   /** Returns the signing key with this id, or null if it doesn't exist. */
-  @Nullable SigningKeyRecord signingKey(KeyId id);
+  @Nullable SigningKeyRecord signingKey(AccessKeyId id);
 
   /** Returns all signing keys. */
   List<SigningKeyRecord> signingKeys();

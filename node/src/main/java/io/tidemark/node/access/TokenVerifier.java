@@ -1,9 +1,9 @@
 package io.tidemark.node.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.value.ClusterSecret;
@@ -56,13 +56,13 @@ final class TokenVerifier {
      *
      * @param secret identifies the key's secret that the token was created with
      */
-    record OfKey(KeyId key, String secret, long endMillis) implements Verification {
+    record OfKey(AccessKeyId key, String secret, long endMillis) implements Verification {
 
       /**
        * Returns when the token or its secret expires, whichever is first; 0 if the key no longer
        * has that secret.
        */
-      long endOf(KeyRecord stored) {
+      long endOf(ApiKeyRecord stored) {
         SecretHash former = stored.former();
         if (nameOf(stored.secret()).equals(secret)) {
           return Math.min(endMillis, stored.endOf(stored.secret()));
@@ -137,15 +137,15 @@ final class TokenVerifier {
   private Verification signed(SignedToken token) {
     ClusterSecret secret = access.secret();
     if (secret == null
-        || !KeyId.isValid(token.keyId())
-        || !KeyIds.ofSigningKeys(secret).isOwn(new KeyId(token.keyId()))) {
+        || !AccessKeyId.isValid(token.keyId())
+        || !AccessKeyIds.ofSigningKeys(secret).isOwn(new AccessKeyId(token.keyId()))) {
       return new Verification.Invalid("the token is signed by a key that this cluster never had");
     }
-    SigningKeyRecord signer = tokens.signingKey(new KeyId(token.keyId()));
+    SigningKeyRecord signer = tokens.signingKey(new AccessKeyId(token.keyId()));
     if (signer == null) {
       return new Verification.UnknownKey("the token is signed by a key that has expired");
     }
-    KeyId holder = new Principal(token.subject()).key().orElse(null);
+    AccessKeyId holder = new Principal(token.subject()).key().orElse(null);
     return holder == null || !token.isSignedBy(signer.publicKey())
         ? new Verification.Invalid("the signature of the token is wrong")
         : new Verification.OfKey(holder, token.claim(SigningKey.SECRET_CLAIM), token.endMillis());

@@ -6,10 +6,10 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.Proposer;
-import io.tidemark.node.peer.KeyReporter;
+import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
-import io.tidemark.replica.KeyStatus;
+import io.tidemark.replica.DataKeyStatus;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,14 +28,14 @@ public final class EncryptionComponents {
   private final ScheduledExecutorService driverThread = thread("tidemark-key-change");
   private final ScheduledExecutorService reportThread = thread("tidemark-key-report");
   private final ScheduledExecutorService reloadThread = thread("tidemark-key-reload");
-  private final KeySource keys;
-  private final Supplier<KeyStatus> status;
-  private final Supplier<KeyStatus.Need> advance;
+  private final MasterKeySource keys;
+  private final Supplier<DataKeyStatus> status;
+  private final Supplier<DataKeyStatus.Need> advance;
   private final int segmentBytes;
-  private final KeyReporter reporter;
+  private final EncryptionKeyReporter reporter;
 
   /** The status after the latest step, so that a scrape reads no files. */
-  private volatile @Nullable KeyStatus sampled;
+  private volatile @Nullable DataKeyStatus sampled;
 
   /**
    * @param status reads the replica's status; may block
@@ -43,9 +43,9 @@ public final class EncryptionComponents {
    */
   public EncryptionComponents(
       NodeConfig config,
-      KeySource keys,
-      Supplier<KeyStatus> status,
-      Supplier<KeyStatus.Need> advance) {
+      MasterKeySource keys,
+      Supplier<DataKeyStatus> status,
+      Supplier<DataKeyStatus.Need> advance) {
     this.keys = keys;
     this.status = status;
     this.advance = advance;
@@ -55,7 +55,7 @@ public final class EncryptionComponents {
   }
 
   /** Returns what responds to the members' requests for this node's state. */
-  public KeyReporter reporter() {
+  public EncryptionKeyReporter reporter() {
     return reporter;
   }
 
@@ -71,7 +71,7 @@ public final class EncryptionComponents {
 
   /** Starts following key changes. Call it once the node has caught up. */
   public void start(Proposer proposer, MeterRegistry registry) {
-    KeyChangeDriver driver = new KeyChangeDriver(advance, proposer, segmentBytes);
+    DataKeyChangeDriver driver = new DataKeyChangeDriver(advance, proposer, segmentBytes);
     Recurring.run(
         driverThread,
         "replace files under a former key",
@@ -81,7 +81,7 @@ public final class EncryptionComponents {
           driver.step();
         });
     gauge(registry, "enabled", "1 if the cluster is encrypted", now -> now.current() != null);
-    gauge(registry, "clear.data", "1 if this node has unencrypted files", KeyStatus::clearData);
+    gauge(registry, "clear.data", "1 if this node has unencrypted files", DataKeyStatus::clearData);
     gauge(
         registry,
         "pending",
@@ -100,11 +100,11 @@ public final class EncryptionComponents {
   }
 
   private void gauge(
-      MeterRegistry registry, String name, String description, Predicate<KeyStatus> holds) {
+      MeterRegistry registry, String name, String description, Predicate<DataKeyStatus> holds) {
     Gauge.builder(
             "tidemark.encryption." + name,
             () -> {
-              KeyStatus now = sampled;
+              DataKeyStatus now = sampled;
               return now == null ? Double.NaN : holds.test(now) ? 1 : 0;
             })
         .description(description)

@@ -11,7 +11,7 @@ import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
-import io.tidemark.node.peer.KeyReport;
+import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -124,7 +124,7 @@ public final class EncryptionService {
 
   /** Proposes a new key, if every member can follow. */
   private Status change(RequestContext context, @Nullable EncryptionRecord before, KeyKind kind) {
-    KeyChangeCheck check = new KeyChangeCheck(survey(true));
+    EncryptionKeyChangeCheck check = new EncryptionKeyChangeCheck(survey(true));
     MasterKey master = masterFor(before, kind);
     if (master != null) {
       check.requireMasterKey(master.id());
@@ -168,7 +168,7 @@ public final class EncryptionService {
         wrapped.dataKeyId(),
         wrapped.masterKeyId());
     var command = new EncryptionCommand.ChangeKey(replacedGeneration, wrapped);
-    commands.untilDecided(context, command, EncryptionOutcome.KeyChanged.class);
+    commands.untilDecided(context, command, EncryptionOutcome.EncryptionKeyChanged.class);
     return new Status(wrapped, members(false));
   }
 
@@ -210,7 +210,7 @@ public final class EncryptionService {
    *
    * @param report null if it did not respond
    */
-  public record MemberKeys(NodeName name, @Nullable KeyReport report) {}
+  public record MemberKeys(NodeName name, @Nullable EncryptionKeyReport report) {}
 
   /**
    * The state of the cluster.
@@ -225,7 +225,7 @@ public final class EncryptionService {
     }
 
     /** Returns what a member has yet to do for the committed key; empty if nothing. */
-    public String pending(KeyReport report) {
+    public String pending(EncryptionKeyReport report) {
       return Objects.equals(key, report.current()) ? report.pending() : "applying the key change";
     }
 
@@ -238,7 +238,7 @@ public final class EncryptionService {
 
     /** Returns whether the cluster is not encrypted, or a member reports unencrypted files. */
     public boolean hasClearData() {
-      return key == null || reports().anyMatch(KeyReport::clearData);
+      return key == null || reports().anyMatch(EncryptionKeyReport::clearData);
     }
 
     /** Returns the ids of the committed master key and of those that reachable members need. */
@@ -272,7 +272,7 @@ public final class EncryptionService {
           .toList();
     }
 
-    private Stream<KeyReport> reports() {
+    private Stream<EncryptionKeyReport> reports() {
       return members.stream().flatMap(member -> Stream.ofNullable(member.report()));
     }
   }

@@ -1,9 +1,9 @@
 package io.tidemark.node.encryption;
 
 import io.tidemark.crypto.MasterKey;
-import io.tidemark.node.peer.KeyReport;
-import io.tidemark.node.peer.KeyReporter;
-import io.tidemark.replica.KeyStatus;
+import io.tidemark.node.peer.EncryptionKeyReport;
+import io.tidemark.node.peer.EncryptionKeyReporter;
+import io.tidemark.replica.DataKeyStatus;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,20 +14,20 @@ import java.util.function.Supplier;
  * Makes this member's reports off the caller's thread, because they may read the whole log or run
  * the key command. Only a report for a key change does the latter.
  */
-final class LocalKeyReporter implements KeyReporter {
+final class LocalKeyReporter implements EncryptionKeyReporter {
 
-  private final KeySource keys;
-  private final Supplier<KeyStatus> status;
+  private final MasterKeySource keys;
+  private final Supplier<DataKeyStatus> status;
   private final Path dataDir;
-  private final SharedTask<KeyReport> plain;
-  private final SharedTask<KeyReport> reloading;
+  private final SharedTask<EncryptionKeyReport> plain;
+  private final SharedTask<EncryptionKeyReport> reloading;
 
   /**
    * @param reloader separate from {@code reader}, so that a stuck key command delays no status
    */
   LocalKeyReporter(
-      KeySource keys,
-      Supplier<KeyStatus> status,
+      MasterKeySource keys,
+      Supplier<DataKeyStatus> status,
       Path dataDir,
       Executor reader,
       Executor reloader) {
@@ -39,7 +39,7 @@ final class LocalKeyReporter implements KeyReporter {
   }
 
   @Override
-  public CompletableFuture<KeyReport> report(boolean reload) {
+  public CompletableFuture<EncryptionKeyReport> report(boolean reload) {
     return (reload ? reloading : plain).request();
   }
 
@@ -48,14 +48,14 @@ final class LocalKeyReporter implements KeyReporter {
     try {
       keys.reload();
       return "";
-    } catch (KeySourceException e) {
+    } catch (MasterKeySourceException e) {
       return String.valueOf(e.getMessage());
     }
   }
 
-  private KeyReport read(String reloadFailure) {
-    KeyStatus files = status.get();
-    return new KeyReport(
+  private EncryptionKeyReport read(String reloadFailure) {
+    DataKeyStatus files = status.get();
+    return new EncryptionKeyReport(
         files.current(),
         List.copyOf(files.inUse()),
         files.clearData(),

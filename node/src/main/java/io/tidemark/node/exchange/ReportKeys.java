@@ -1,6 +1,6 @@
 package io.tidemark.node.exchange;
 
-import io.tidemark.node.peer.KeyReport;
+import io.tidemark.node.peer.EncryptionKeyReport;
 
 /** Requests the receiver's encryption state. */
 public final class ReportKeys {
@@ -14,5 +14,5 @@ public final class ReportKeys {
   public record Request(String clusterId, boolean reload) {}
 
   /** The receiver's state. */
-  public record Response(KeyReport report) {}
+  public record Response(EncryptionKeyReport report) {}
 }

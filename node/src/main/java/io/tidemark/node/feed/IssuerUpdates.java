@@ -1,8 +1,8 @@
 package io.tidemark.node.feed;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
@@ -56,8 +56,8 @@ final class IssuerUpdates {
             request.namespaces().stream().limit(IssuerPoll.MISSING_MAX).map(namespaces::decodeKey)),
         request.keys().stream()
             .distinct()
-            .map(KeyId::new)
-            .map(id -> Row.of(KeyRecord.TABLE, id, view.table(KeyRecord.TABLE).get(id)))
+            .map(AccessKeyId::new)
+            .map(id -> Row.of(ApiKeyRecord.TABLE, id, view.table(ApiKeyRecord.TABLE).get(id)))
             .toList(),
         request.withAccess() ? access(view) : null);
   }

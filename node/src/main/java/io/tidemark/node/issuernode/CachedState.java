@@ -1,8 +1,8 @@
 package io.tidemark.node.issuernode;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
@@ -14,8 +14,8 @@ import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.encoding.Schema;
+import io.tidemark.node.access.AccessKeyIds;
 import io.tidemark.node.access.AccessState;
-import io.tidemark.node.access.KeyIds;
 import io.tidemark.node.access.TokenState;
 import io.tidemark.node.exchange.IssuerPoll;
 import io.tidemark.node.issue.support.AppliedState;
@@ -43,7 +43,8 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
 
   private final OnDemand<NamespaceKey, NamespaceRecord> namespaces =
       new OnDemand<>(NamespaceRecord.TABLE, NAMESPACES_MAX);
-  private final OnDemand<KeyId, KeyRecord> keys = new OnDemand<>(KeyRecord.TABLE, KEYS_MAX);
+  private final OnDemand<AccessKeyId, ApiKeyRecord> keys =
+      new OnDemand<>(ApiKeyRecord.TABLE, KEYS_MAX);
   private final AtomicLong replicatedMillis = new AtomicLong();
   private volatile @Nullable ClusterRecord cluster;
   private volatile @Nullable AccessSettings settings;
@@ -63,7 +64,7 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   private record AccessSettings(
       AccessRecord access,
       Map<TenantId, TenantRecord> tenants,
-      Map<KeyId, SigningKeyRecord> signingKeys,
+      Map<AccessKeyId, SigningKeyRecord> signingKeys,
       List<TokenIssuerRecord> tokenIssuers) {
     static AccessSettings of(IssuerPoll.Access rows) {
       return new AccessSettings(
@@ -89,7 +90,8 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   /** Returns the next poll of a registered process. */
   IssuerPoll.Request request(
       long incarnation, String processNonce, boolean withAccess, long timeoutMillis) {
-    Stream<KeyId> ids = withAccess ? Stream.concat(keys.missing(), keys.loaded()) : keys.missing();
+    Stream<AccessKeyId> ids =
+        withAccess ? Stream.concat(keys.missing(), keys.loaded()) : keys.missing();
     return new IssuerPoll.Request(
         incarnation,
         processNonce,
@@ -98,7 +100,7 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
             .missing()
             .map(Schema.CURRENT.encodingOf(NamespaceRecord.TABLE)::encodeKey)
             .toList(),
-        ids.map(KeyId::value).toList(),
+        ids.map(AccessKeyId::value).toList(),
         withAccess,
         timeoutMillis);
   }
@@ -162,19 +164,19 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   }
 
   @Override
-  public boolean isAbsent(KeyId id) {
+  public boolean isAbsent(AccessKeyId id) {
     return !mayExist(id) || keys.isAbsent(id);
   }
 
   @Override
-  public @Nullable KeyRecord key(KeyId id) {
+  public @Nullable ApiKeyRecord key(AccessKeyId id) {
     return mayExist(id) ? keys.get(id) : null;
   }
 
   /** Made-up ids cause no polls. Only a founder's root key has an id from outside the cluster. */
-  private boolean mayExist(KeyId id) {
+  private boolean mayExist(AccessKeyId id) {
     ClusterSecret secret = secret();
-    return secret == null || access().roots().contains(id) || new KeyIds(secret).isOwn(id);
+    return secret == null || access().roots().contains(id) || new AccessKeyIds(secret).isOwn(id);
   }
 
   @Override
@@ -220,7 +222,7 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   }
 
   @Override
-  public @Nullable SigningKeyRecord signingKey(KeyId id) {
+  public @Nullable SigningKeyRecord signingKey(AccessKeyId id) {
     return settings().signingKeys().get(id);
   }
 

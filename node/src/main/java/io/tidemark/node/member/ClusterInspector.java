@@ -12,7 +12,7 @@ import io.tidemark.node.exchange.WrongPeerException;
 import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.MemberStatus;
-import io.tidemark.replica.KeyStatus;
+import io.tidemark.replica.DataKeyStatus;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -32,7 +32,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
   private final PeerSurvey survey;
   private final ExchangeClient client;
   private final List<String> agreed;
-  private final Supplier<KeyStatus> keys;
+  private final Supplier<DataKeyStatus> keys;
 
   /**
    * @param agreed the log entries that the members have agreed to skip
@@ -43,7 +43,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
       PeerSurvey survey,
       ExchangeClient client,
       List<String> agreed,
-      Supplier<KeyStatus> keys) {
+      Supplier<DataKeyStatus> keys) {
     this.keys = keys;
     this.agreed = List.copyOf(agreed);
     this.division = division;
@@ -126,7 +126,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
 
   /** A new node gets the leader's files, which may still need a former key during a rotation. */
   private SortedSet<String> missingMasterKeys(Probe.Response response) {
-    KeyStatus status = keys.get();
+    DataKeyStatus status = keys.get();
     return Stream.concat(Stream.ofNullable(status.current()), status.inUse().stream())
         .map(WrappedKey::masterKeyId)
         .filter(id -> !response.masterKeys().contains(id))

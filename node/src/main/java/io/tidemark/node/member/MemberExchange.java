@@ -31,7 +31,7 @@ import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.DrainControl;
-import io.tidemark.node.peer.KeyReporter;
+import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.SnapshotResult;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +64,7 @@ final class MemberExchange implements PeerExchange {
       MembershipWatch membership,
       OnDemandSnapshots snapshot,
       CheckpointExchange checkpoints,
-      KeyReporter keys,
+      EncryptionKeyReporter keys,
       IssuerFeedService issuers) {}
 
   /**

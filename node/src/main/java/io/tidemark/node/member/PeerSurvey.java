@@ -18,7 +18,7 @@ import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.ReportTraffic;
 import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.peer.DrainControl;
-import io.tidemark.node.peer.KeyReport;
+import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.NodeTraffic;
@@ -223,7 +223,7 @@ final class PeerSurvey implements Peers {
   }
 
   @Override
-  public CompletableFuture<SortedMap<NodeName, Optional<KeyReport>>> keyReports(
+  public CompletableFuture<SortedMap<NodeName, Optional<EncryptionKeyReport>>> keyReports(
       boolean reload, long timeoutMillis) {
     ReportKeys.Request request = new ReportKeys.Request(division.clusterId(), reload);
     return pending(PENDING_MILLIS_MAX)
@@ -232,7 +232,8 @@ final class PeerSurvey implements Peers {
               SortedMap<NodeName, HostPort> members = allMembers();
               joining.ifPresent(
                   node -> members.put(node.name(), HostPort.parse(node.raftAddress())));
-              SortedMap<NodeName, Optional<KeyReport>> reports = new ConcurrentSkipListMap<>();
+              SortedMap<NodeName, Optional<EncryptionKeyReport>> reports =
+                  new ConcurrentSkipListMap<>();
               List<CompletableFuture<Void>> received = new ArrayList<>();
               members.forEach(
                   (name, address) ->
@@ -243,7 +244,7 @@ final class PeerSurvey implements Peers {
             });
   }
 
-  private CompletableFuture<Optional<KeyReport>> keyReport(
+  private CompletableFuture<Optional<EncryptionKeyReport>> keyReport(
       NodeName name, HostPort address, ReportKeys.Request request, long timeoutMillis) {
     CompletableFuture<ReportKeys.Response> response =
         name.equals(division.self())

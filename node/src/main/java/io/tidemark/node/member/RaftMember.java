@@ -36,12 +36,12 @@ import io.tidemark.node.member.watch.LeaderWatch;
 import io.tidemark.node.member.watch.MajorityWatch;
 import io.tidemark.node.member.watch.PeerProgressWatch;
 import io.tidemark.node.member.watch.RollCall;
-import io.tidemark.node.peer.KeyReporter;
+import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.tls.PeerTransport;
-import io.tidemark.replica.KeyStatus;
+import io.tidemark.replica.DataKeyStatus;
 import io.tidemark.replica.ReplicaStateMachine;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.snapshot.LogicalBackup;
@@ -106,7 +106,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final PeerIdentity peerIdentity;
   private final CertificateWatch certificate;
   private final ScheduledExecutorService timer;
-  private volatile KeyReporter keyReporter = KeyReporter.STARTING;
+  private volatile EncryptionKeyReporter keyReporter = EncryptionKeyReporter.STARTING;
 
   /**
    * Everything that is needed to start a member.
@@ -361,17 +361,17 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   }
 
   /** See {@link ReplicaStateMachine#keyStatus}. */
-  public KeyStatus keyStatus() {
+  public DataKeyStatus keyStatus() {
     return stateMachine.keyStatus();
   }
 
   /** See {@link ReplicaStateMachine#advanceKeyChange}. */
-  public KeyStatus.Need advanceKeyChange() {
+  public DataKeyStatus.Need advanceKeyChange() {
     return stateMachine.advanceKeyChange();
   }
 
   /** Sets what responds to requests for this member's encryption state. */
-  public void reportKeysWith(KeyReporter reporter) {
+  public void reportKeysWith(EncryptionKeyReporter reporter) {
     keyReporter = reporter;
   }
 

@@ -77,7 +77,7 @@ public interface Peers {
    * @return completes normally; a report is empty if its member did not respond within the timeout,
    *     or runs a release without encryption
    */
-  CompletableFuture<SortedMap<NodeName, Optional<KeyReport>>> keyReports(
+  CompletableFuture<SortedMap<NodeName, Optional<EncryptionKeyReport>>> keyReports(
       boolean reload, long timeoutMillis);
 
   /** Returns the names of all members that this node knows, including itself. */

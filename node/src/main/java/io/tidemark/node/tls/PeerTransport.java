@@ -47,7 +47,7 @@ public final class PeerTransport {
 
   /** The state that exists only with TLS. */
   private record Secure(
-      KeyMaterial keyMaterial,
+      TlsKeyMaterial keyMaterial,
       ReloadingKeyManager key,
       PeerTrust trust,
       SslContext serverContext,
@@ -76,7 +76,7 @@ public final class PeerTransport {
   }
 
   private Secure secure(PeerTls settings, InstantSource wall, Runnable mismatchCounter) {
-    KeyMaterial keyMaterial = new KeyMaterial(settings);
+    TlsKeyMaterial keyMaterial = new TlsKeyMaterial(settings);
     ReloadingKeyManager key = new ReloadingKeyManager(keyMaterial);
     RefusedConnections log = new RefusedConnections(wall);
     PeerTrust trust = new PeerTrust(keyMaterial, expectedPeers, wall, log, mismatchCounter);

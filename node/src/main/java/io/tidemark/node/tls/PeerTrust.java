@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerTrust extends X509ExtendedTrustManager {
 
-  private final KeyMaterial keyMaterial;
+  private final TlsKeyMaterial keyMaterial;
   private final ExpectedPeers expectedPeers;
   private final InstantSource wall;
   private final RefusedConnections log;
   private final Runnable mismatchCounter;
 
   PeerTrust(
-      KeyMaterial keyMaterial,
+      TlsKeyMaterial keyMaterial,
       ExpectedPeers expectedPeers,
       InstantSource wall,
       RefusedConnections log,

@@ -22,11 +22,11 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
   /** More than the number of concurrent handshakes. */
   private static final int ALIASES_MAX = 1 << 10;
 
-  private final KeyMaterial keyMaterial;
-  private final Map<String, KeyMaterial.Loaded> chosen = new ConcurrentHashMap<>();
+  private final TlsKeyMaterial keyMaterial;
+  private final Map<String, TlsKeyMaterial.Loaded> chosen = new ConcurrentHashMap<>();
   private final AtomicInteger next = new AtomicInteger();
 
-  ReloadingKeyManager(KeyMaterial keyMaterial) {
+  ReloadingKeyManager(TlsKeyMaterial keyMaterial) {
     this.keyMaterial = keyMaterial;
   }
 
@@ -43,7 +43,7 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
   }
 
   private @Nullable String choose(String... keyTypes) {
-    KeyMaterial.Loaded loaded = keyMaterial.current();
+    TlsKeyMaterial.Loaded loaded = keyMaterial.current();
     if (!Arrays.asList(keyTypes).contains(loaded.key().getAlgorithm())) {
       return null;
     }
@@ -54,13 +54,13 @@ final class ReloadingKeyManager extends X509ExtendedKeyManager {
 
   @Override
   public X509Certificate @Nullable [] getCertificateChain(@Nullable String alias) {
-    KeyMaterial.Loaded loaded = alias == null ? null : chosen.get(alias);
+    TlsKeyMaterial.Loaded loaded = alias == null ? null : chosen.get(alias);
     return loaded == null ? null : loaded.chain().toArray(X509Certificate[]::new);
   }
 
   @Override
   public @Nullable PrivateKey getPrivateKey(@Nullable String alias) {
-    KeyMaterial.Loaded loaded = alias == null ? null : chosen.get(alias);
+    TlsKeyMaterial.Loaded loaded = alias == null ? null : chosen.get(alias);
     return loaded == null ? null : loaded.key();
   }
 

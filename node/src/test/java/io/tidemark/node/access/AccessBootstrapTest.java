@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.RootKey;
@@ -33,7 +33,7 @@ final class AccessBootstrapTest {
   private static final long PASSED_MILLIS = 10_000;
 
   private final TestingScheduler scheduler = new TestingScheduler();
-  private final KeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
+  private final ApiKeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
   private final RootKey root = new RootKey(key.id(), key.hash());
 
   /** A founding node's connection to the shared cluster. */

@@ -9,14 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
@@ -102,7 +102,7 @@ final class AccessControlServiceTest {
     return Files.readString(proof.file());
   }
 
-  private RequestContext by(KeyText key) {
+  private RequestContext by(ApiKeyText key) {
     return new RequestContext(
         authorizer.authenticate(new Credential(key.reveal(), HERE)).orThrow(), "request-1");
   }
@@ -124,7 +124,7 @@ final class AccessControlServiceTest {
 
   @Test
   void aRevokedKeyCanNoLongerMakeChanges() {
-    KeyText admin = create(root, new Grants(List.of(new Grant(Role.ADMIN)))).key();
+    ApiKeyText admin = create(root, new Grants(List.of(new Grant(Role.ADMIN)))).key();
     RequestContext known = by(admin);
     assertDoesNotThrow(() -> create(known, ISSUER));
     assertEquals(admin.id(), service.revokeKey(root, admin.id()).value());
@@ -135,9 +135,9 @@ final class AccessControlServiceTest {
   @Test
   void theOutcomeOfALostResponseIsReadFromTheState() {
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    KeyText made = create(root, ISSUER).key();
+    ApiKeyText made = create(root, ISSUER).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
-    KeyText next = service.rotateKey(root, made.id(), Duration.ZERO).key();
+    ApiKeyText next = service.rotateKey(root, made.id(), Duration.ZERO).key();
     assertEquals("", by(next).caller().fault());
     assertFalse(by(made).caller().fault().isEmpty());
     assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
@@ -156,7 +156,7 @@ final class AccessControlServiceTest {
 
   @Test
   void aRevocationWhoseResponseIsLostIsNotReportedAsFailed() {
-    KeyText key = create(root, ISSUER).key();
+    ApiKeyText key = create(root, ISSUER).key();
     node.log.next(FakeLog.Fate.LOSE_REPLY);
     assertEquals(
         Problem.Effect.UNKNOWN, problemOf(() -> service.revokeKey(root, key.id())).effect());
@@ -169,14 +169,15 @@ final class AccessControlServiceTest {
     service.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there =
         new RequestContext(authorizer.switchTenant(root.caller(), ACME).orThrow(), "");
-    KeyText theirs = create(there, ISSUER).key();
-    KeyText ours = create(root, ISSUER).key();
+    ApiKeyText theirs = create(there, ISSUER).key();
+    ApiKeyText ours = create(root, ISSUER).key();
     assertEquals(
         Problem.Code.KEY_NOT_FOUND, problemOf(() -> service.key(root, theirs.id())).code());
     assertEquals(
         Problem.Code.KEY_NOT_FOUND, problemOf(() -> service.revokeKey(root, theirs.id())).code());
     assertEquals(
-        List.of(theirs.id()), service.keys(there, null, 10).stream().map(KeyRecord::id).toList());
+        List.of(theirs.id()),
+        service.keys(there, null, 10).stream().map(ApiKeyRecord::id).toList());
     assertEquals(2, service.keys(root, null, 10).size());
     assertEquals(TenantId.DEFAULT, service.key(root, ours.id()).tenant());
     assertEquals(
@@ -186,7 +187,7 @@ final class AccessControlServiceTest {
 
   @Test
   void aPermissionCheckReportsWhatAKeyMayDoAndWhy() {
-    KeyText key = create(root, ISSUER).key();
+    ApiKeyText key = create(root, ISSUER).key();
     var orders = Optional.of(new NamespaceName("orders-eu"));
     var refunds = Optional.of(new NamespaceName("refunds"));
     assertTrue(service.check(root, key.id(), Permission.ISSUE, orders).allowed());
@@ -213,9 +214,9 @@ final class AccessControlServiceTest {
 
   @Test
   void keyUsageIsReportedOnceAnHour() {
-    KeyText key = create(root, ISSUER).key();
-    KeyUsageReporter use =
-        new KeyUsageReporter(authorizer, new StoredAccess(stored(), false), node.proposer);
+    ApiKeyText key = create(root, ISSUER).key();
+    ApiKeyUsageReporter use =
+        new ApiKeyUsageReporter(authorizer, new StoredAccess(stored(), false), node.proposer);
     Caller caller = by(key).caller();
     assertEquals(key.id(), caller.principal().key().orElseThrow());
     use.report();
@@ -256,7 +257,8 @@ final class AccessControlServiceTest {
     assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(there, operator)).code());
 
     StoredAccess access = new StoredAccess(stored(), false);
-    KeyText old = new ApiKeyGenerator(Objects.requireNonNull(access.secret()), random).generate();
+    ApiKeyText old =
+        new ApiKeyGenerator(Objects.requireNonNull(access.secret()), random).generate();
     node.proposer
         .propose(
             new AccessCommand.CreateKey(old.id(), old.hash(), "", operator, List.of(), 0, 0), there)

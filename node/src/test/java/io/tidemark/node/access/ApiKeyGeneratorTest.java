@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.value.ClusterSecret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,12 +28,12 @@ final class ApiKeyGeneratorTest {
 
   @Test
   void onlyTheClusterThatGeneratedAKeyIdRecognizesIt() {
-    KeyIds ours = new KeyIds(OURS);
-    KeyIds theirs = new KeyIds(THEIRS);
+    AccessKeyIds ours = new AccessKeyIds(OURS);
+    AccessKeyIds theirs = new AccessKeyIds(THEIRS);
     int mistaken = 0;
-    Set<KeyId> generated = new HashSet<>();
+    Set<AccessKeyId> generated = new HashSet<>();
     for (int i = 0; i < 2_000; i++) {
-      KeyId id = new ApiKeyGenerator(OURS, random).generate().id();
+      AccessKeyId id = new ApiKeyGenerator(OURS, random).generate().id();
       generated.add(id);
       assertTrue(ours.isOwn(id), id::value);
       mistaken += theirs.isOwn(id) ? 1 : 0;
@@ -44,9 +44,9 @@ final class ApiKeyGeneratorTest {
 
   @Test
   void aKeyCanBeParsedAndKeepsItsIdWhenRotated() {
-    KeyText key = new ApiKeyGenerator(OURS, random).generate();
-    assertEquals(Optional.of(key), KeyText.parse(key.reveal()));
-    KeyText next = ApiKeyGenerator.secretFor(key.id(), random);
+    ApiKeyText key = new ApiKeyGenerator(OURS, random).generate();
+    assertEquals(Optional.of(key), ApiKeyText.parse(key.reveal()));
+    ApiKeyText next = ApiKeyGenerator.secretFor(key.id(), random);
     assertEquals(key.id(), next.id());
     assertNotEquals(key.secret(), next.secret());
   }

@@ -34,13 +34,13 @@ final class AuthorizationServerTest {
           stored,
           cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
-          new KeyFetcher(new OutboundTrust(null)));
+          new PublicKeyFetcher(new OutboundTrust(null)));
   private final TokenIssuerKeys keys =
       new TokenIssuerKeys(
           stored,
           cluster.authorizer.externalTokens(),
           () -> true,
-          new KeyFetcher(new OutboundTrust(null)),
+          new PublicKeyFetcher(new OutboundTrust(null)),
           cluster.node.proposer,
           cluster.node.ticker);
 

@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -64,15 +64,15 @@ final class AuthorizerTest {
     return new Credential(text, InetAddress.ofLiteral(from));
   }
 
-  private static Credential present(KeyText key) {
+  private static Credential present(ApiKeyText key) {
     return present(key.reveal(), "10.1.2.3");
   }
 
-  private Caller known(KeyText key) {
+  private Caller known(ApiKeyText key) {
     return Objects.requireNonNull(authorizer.authenticateCached(present(key)), "not known");
   }
 
-  private Caller identified(KeyText key) {
+  private Caller identified(ApiKeyText key) {
     if (authorizer.authenticate(present(key)) instanceof Result.Success<Caller>(Caller caller)) {
       return caller;
     }
@@ -93,7 +93,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyJustCreatedOnAnotherNodeCostsOneLinearizableRead() {
-    KeyText key = state.generateKey();
+    ApiKeyText key = state.generateKey();
     state.commit(
         () -> {
           state.put(FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, 0, List.of()));
@@ -107,7 +107,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyIsNotReportedAsInvalidWhileNoQuorumIsAvailable() {
-    KeyText key = state.generateKey();
+    ApiKeyText key = state.generateKey();
     state.reachable = false;
     Problem problem = problem(authorizer.authenticate(present(key)));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
@@ -116,7 +116,7 @@ final class AuthorizerTest {
 
   @Test
   void aRevokedKeyIsCachedAsInvalidForASecondThenLookedUpAgain() {
-    KeyText key = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
     state.remove(key);
     authorizer.renew();
@@ -130,7 +130,8 @@ final class AuthorizerTest {
 
   @Test
   void aKeyThatThisClusterNeverGeneratedCostsNoRead() {
-    KeyText invented = KeyText.of(new KeyId("0123456789abcdef"), new byte[KeyText.SECRET_BYTES]);
+    ApiKeyText invented =
+        ApiKeyText.of(new AccessKeyId("0123456789abcdef"), new byte[ApiKeyText.SECRET_BYTES]);
     Map<String, String> faults =
         Map.of(
             invented.reveal(),
@@ -153,7 +154,7 @@ final class AuthorizerTest {
 
   @Test
   void guessedSecretsDoNotOverloadTheLeader() {
-    KeyText key = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText key = state.make(TenantId.DEFAULT, ISSUER);
     for (int i = 0; i < 200; i++) {
       authorizer.authenticate(present(state.rotated(key)));
     }
@@ -168,7 +169,7 @@ final class AuthorizerTest {
 
   @Test
   void aCachedKeyStillExpires() {
-    KeyText key = state.generateKey();
+    ApiKeyText key = state.generateKey();
     state.put(
         FakeAccessState.record(key, TenantId.DEFAULT, ISSUER, START_MILLIS + HOUR, List.of()));
     assertNull(refusal(known(key)));
@@ -185,9 +186,9 @@ final class AuthorizerTest {
 
   @Test
   void thePreviousSecretExpiresWhenTheOverlapEnds() {
-    KeyText former = state.make(TenantId.DEFAULT, ISSUER);
-    KeyText next = state.rotated(former);
-    KeyRecord stored = Objects.requireNonNull(state.key(former.id()));
+    ApiKeyText former = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText next = state.rotated(former);
+    ApiKeyRecord stored = Objects.requireNonNull(state.key(former.id()));
     assertNull(refusal(known(former)));
     state.put(FakeAccessState.rotated(stored, next, START_MILLIS + HOUR));
     authorizer.renew();
@@ -201,7 +202,7 @@ final class AuthorizerTest {
 
   @Test
   void aKeyIsValidOnlyFromItsNetworks() {
-    KeyText key = state.make(TenantId.DEFAULT, ISSUER, "10.1.0.0/16", "2001:db8::/32");
+    ApiKeyText key = state.make(TenantId.DEFAULT, ISSUER, "10.1.0.0/16", "2001:db8::/32");
     for (String from : List.of("10.1.255.1", "2001:db8::1")) {
       assertNull(
           refusal(
@@ -238,7 +239,7 @@ final class AuthorizerTest {
     Caller refused =
         Objects.requireNonNull(authorizer.authenticateCached(present(null, "10.1.2.3")));
     assertEquals(Problem.Code.CREDENTIALS_REQUIRED, refusal(refused));
-    KeyText key = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
     Problem beyond = authorizer.refusal(known(key), Permission.ISSUE, REFUNDS);
     assertEquals(Problem.Code.NOT_ALLOWED, Objects.requireNonNull(beyond).code());
@@ -250,9 +251,9 @@ final class AuthorizerTest {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
     authorizer.renew();
-    KeyText acme = state.make(ACME, ISSUER);
-    KeyText own = state.make(TenantId.DEFAULT, ISSUER);
-    KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
+    ApiKeyText acme = state.make(ACME, ISSUER);
+    ApiKeyText own = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     assertEquals(ACME, known(acme).tenant());
     assertNull(refusal(known(acme)));
     assertNotNull(authorizer.refusal(known(acme), Permission.ISSUE, REFUNDS));
@@ -280,11 +281,11 @@ final class AuthorizerTest {
     state.in(mode);
     state.put(ACME, TenantLimits.NONE);
     authorizer.renew();
-    KeyText revoked = state.generateKey();
-    KeyText expired = state.generateKey();
+    ApiKeyText revoked = state.generateKey();
+    ApiKeyText expired = state.generateKey();
     state.put(FakeAccessState.record(expired, ACME, ISSUER, START_MILLIS, List.of()));
-    KeyText elsewhere = state.make(ACME, ISSUER, "192.0.2.0/24");
-    for (KeyText key : List.of(revoked, expired, elsewhere)) {
+    ApiKeyText elsewhere = state.make(ACME, ISSUER, "192.0.2.0/24");
+    for (ApiKeyText key : List.of(revoked, expired, elsewhere)) {
       assertEquals(Problem.Code.CREDENTIALS_INVALID, refusal(identified(key)));
     }
   }
@@ -337,20 +338,20 @@ final class AuthorizerTest {
   @Test
   void aRootKeyConsumesTheTenantsQuota() {
     state.put(ACME, new TenantLimits(10, 0, 0));
-    KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
+    ApiKeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     Caller there =
         authorizer.switchTenant(known(root), ACME) instanceof Result.Success<Caller>(Caller caller)
             ? caller
             : Caller.ANYONE;
     assertTrue(there.quota().take(10) instanceof Result.Success<Long>);
-    KeyText acme = state.make(ACME, ISSUER);
+    ApiKeyText acme = state.make(ACME, ISSUER);
     assertEquals(Problem.Code.LIMIT_REACHED, problem(known(acme).quota().take(1)).code());
     assertTrue(known(root).quota().take(1) instanceof Result.Success<Long>);
   }
 
   @Test
   void eachUsedKeyIsReportedOnlyOnce() {
-    KeyText key = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText key = state.make(TenantId.DEFAULT, ISSUER);
     assertNull(refusal(known(key)));
     assertEquals(Set.of(key.id()), authorizer.takeUsed());
     assertEquals(Set.of(), authorizer.takeUsed());

@@ -53,13 +53,13 @@ final class ExternalTokensTest {
           new StoredTokens(cluster.state),
           cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
-          new KeyFetcher(new OutboundTrust(null)));
+          new PublicKeyFetcher(new OutboundTrust(null)));
   private final TokenIssuerKeys keys =
       new TokenIssuerKeys(
           new StoredTokens(cluster.state),
           authorizer.externalTokens(),
           () -> true,
-          new KeyFetcher(new OutboundTrust(null)),
+          new PublicKeyFetcher(new OutboundTrust(null)),
           cluster.node.proposer,
           cluster.node.ticker);
   private TestingTokenIssuer tokenIssuer;

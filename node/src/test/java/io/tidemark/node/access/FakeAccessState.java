@@ -1,11 +1,11 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
@@ -31,7 +31,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   private static final ClusterSecret SECRET = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));
 
   private final SecureRandom random = new SecureRandom();
-  private final Map<KeyId, KeyRecord> keys = new HashMap<>();
+  private final Map<AccessKeyId, ApiKeyRecord> keys = new HashMap<>();
   private final Map<TenantId, TenantRecord> tenants = new HashMap<>();
   private final List<Runnable> committed = new ArrayList<>();
   private AccessMode mode = AccessMode.ENFORCE;
@@ -42,24 +42,24 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   int linearizableReads;
 
   /** A key generated for this cluster that is not stored yet. */
-  KeyText generateKey() {
+  ApiKeyText generateKey() {
     return new ApiKeyGenerator(SECRET, random).generate();
   }
 
-  KeyText rotated(KeyText key) {
+  ApiKeyText rotated(ApiKeyText key) {
     return ApiKeyGenerator.secretFor(key.id(), random);
   }
 
   /** A key that this node knows. */
-  KeyText make(TenantId tenant, Grants grants, String... networks) {
-    KeyText key = generateKey();
+  ApiKeyText make(TenantId tenant, Grants grants, String... networks) {
+    ApiKeyText key = generateKey();
     put(record(key, tenant, grants, 0, List.of(networks)));
     return key;
   }
 
-  static KeyRecord record(
-      KeyText key, TenantId tenant, Grants grants, long endMillis, List<String> networks) {
-    return new KeyRecord(
+  static ApiKeyRecord record(
+      ApiKeyText key, TenantId tenant, Grants grants, long endMillis, List<String> networks) {
+    return new ApiKeyRecord(
         key.id(),
         tenant,
         "",
@@ -78,8 +78,8 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   }
 
   /** Rotates the key's secret. The previous one stays valid until the given time. */
-  static KeyRecord rotated(KeyRecord key, KeyText next, long formerEndMillis) {
-    return new KeyRecord(
+  static ApiKeyRecord rotated(ApiKeyRecord key, ApiKeyText next, long formerEndMillis) {
+    return new ApiKeyRecord(
         key.id(),
         key.tenant(),
         "",
@@ -97,11 +97,11 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
         IncarnationNumber.NONE);
   }
 
-  void put(KeyRecord key) {
+  void put(ApiKeyRecord key) {
     keys.put(key.id(), key);
   }
 
-  void remove(KeyText key) {
+  void remove(ApiKeyText key) {
     keys.remove(key.id());
   }
 
@@ -147,7 +147,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   }
 
   @Override
-  public @Nullable KeyRecord key(KeyId id) {
+  public @Nullable ApiKeyRecord key(AccessKeyId id) {
     return keys.get(id);
   }
 
@@ -173,7 +173,7 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   }
 
   @Override
-  public @Nullable SigningKeyRecord signingKey(KeyId id) {
+  public @Nullable SigningKeyRecord signingKey(AccessKeyId id) {
     return null;
   }
 

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.TenantLimits;
@@ -89,7 +89,7 @@ final class GuardedIssuingTest {
     state.put(ACME, new TenantLimits(10, 0, 0));
   }
 
-  private static Credential present(KeyText key) {
+  private static Credential present(ApiKeyText key) {
     return new Credential(key.reveal(), InetAddress.ofLiteral("10.1.2.3"));
   }
 
@@ -110,7 +110,7 @@ final class GuardedIssuingTest {
     return guarded.issue(request, BlockingRunner.CALLING_THREAD).join();
   }
 
-  private Caller known(KeyText key) {
+  private Caller known(ApiKeyText key) {
     return Objects.requireNonNull(authorizer.authenticateCached(present(key)));
   }
 
@@ -124,7 +124,7 @@ final class GuardedIssuingTest {
 
   @Test
   void whoeverIsNotKnownYetIsAskedForOnAThreadThatMayWait() {
-    KeyText key = state.generateKey();
+    ApiKeyText key = state.generateKey();
     state.commit(() -> state.put(FakeAccessState.record(key, ACME, ISSUER, 0, List.of())));
     Caller pending = Caller.pending(present(key));
     assertNull(guarded.tryIssue(request(pending, "orders", 1), new IdText()));
@@ -137,8 +137,8 @@ final class GuardedIssuingTest {
 
   @Test
   void aTenantThatIsNamedTooEarlyIsJudgedAllTheSame() {
-    KeyText acme = state.make(ACME, ISSUER);
-    KeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
+    ApiKeyText acme = state.make(ACME, ISSUER);
+    ApiKeyText root = state.make(TenantId.DEFAULT, Grants.ROOT);
     Caller toDefault = Caller.pending(present(acme)).in(TenantId.DEFAULT);
     assertEquals(Problem.Code.NOT_ALLOWED, code(issue(request(toDefault, "orders", 1))));
     assertEquals(List.of(), issuing.asked);
@@ -162,7 +162,7 @@ final class GuardedIssuingTest {
 
   @Test
   void aRequestThatNeedsAThreadIsChargedOnce() {
-    KeyText key = state.make(ACME, ISSUER);
+    ApiKeyText key = state.make(ACME, ISSUER);
     assertNull(code(issue(request(Caller.pending(present(key)), "orders", 5))));
     assertNull(code(issue(request(known(key), "orders", 5))));
     assertEquals(Problem.Code.LIMIT_REACHED, code(issue(request(known(key), "orders", 1))));
@@ -170,7 +170,7 @@ final class GuardedIssuingTest {
 
   @Test
   void aNodeThatWasCutOffIssuesNothingByAKeyThatWasRevokedMeanwhile() {
-    KeyText key = state.make(TenantId.DEFAULT, ISSUER);
+    ApiKeyText key = state.make(TenantId.DEFAULT, ISSUER);
     IssueRequest request = request(known(key), "orders", 1);
     state.live = false;
     state.reachable = false;

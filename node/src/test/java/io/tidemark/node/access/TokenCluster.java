@@ -1,10 +1,10 @@
 package io.tidemark.node.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
@@ -35,7 +35,7 @@ final class TokenCluster {
 
   final TestingNode node = new TestingNode();
   final AtomicInteger linearizableReads = new AtomicInteger();
-  final KeyText root;
+  final ApiKeyText root;
   final Authorizer authorizer;
   final TokenService service;
   final StateReader state =
@@ -93,13 +93,13 @@ final class TokenCluster {
     return new ClientCommands(node.proposer, node.sight);
   }
 
-  KeyText generateKey() {
+  ApiKeyText generateKey() {
     return new ApiKeyGenerator(access.secret(), random).generate();
   }
 
   /** Creates a key that may generate IDs. */
-  KeyText key(long lifeMillis) {
-    KeyText key = generateKey();
+  ApiKeyText key(long lifeMillis) {
+    ApiKeyText key = generateKey();
     byRoot(
         new AccessCommand.CreateKey(
             key.id(),
@@ -112,8 +112,8 @@ final class TokenCluster {
     return key;
   }
 
-  KeyText rotate(KeyId id, long overlapMillis) {
-    KeyText next = ApiKeyGenerator.secretFor(id, random);
+  ApiKeyText rotate(AccessKeyId id, long overlapMillis) {
+    ApiKeyText next = ApiKeyGenerator.secretFor(id, random);
     byRoot(new AccessCommand.RotateKey(id, next.hash(), overlapMillis));
     return next;
   }

@@ -19,7 +19,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.value.ClusterSecret;
@@ -41,7 +41,7 @@ final class TokensTest {
   private final TokenCluster cluster = new TokenCluster();
   private final Authorizer authorizer = cluster.authorizer;
 
-  private Token token(KeyText key, Duration life) {
+  private Token token(ApiKeyText key, Duration life) {
     return cluster.service.create(present(key.reveal()), life);
   }
 
@@ -53,7 +53,7 @@ final class TokensTest {
 
   @Test
   void aTokenHasThePermissionsOfItsKeyOnEveryNode() {
-    KeyText key = cluster.key(0);
+    ApiKeyText key = cluster.key(0);
     Token token = token(key, Duration.ofMinutes(10));
     Caller asKey = caller(authorizer, key.reveal());
     for (Authorizer verifier : new Authorizer[] {authorizer, cluster.authorizer()}) {
@@ -79,7 +79,7 @@ final class TokensTest {
 
   @Test
   void aTokenExpiresOnTimeOrWithItsKey() {
-    KeyText key = cluster.key(HOUR);
+    ApiKeyText key = cluster.key(HOUR);
     Token brief = token(key, Duration.ofMinutes(10));
     Token greedy = token(key, Duration.ofHours(24));
     Instant keyEnd = Instant.ofEpochMilli(cluster.node.clock.millis() + HOUR);
@@ -93,9 +93,9 @@ final class TokensTest {
 
   @Test
   void aTokenExpiresWithTheSecretThatItWasExchangedFor() {
-    KeyText key = cluster.key(0);
+    ApiKeyText key = cluster.key(0);
     Token old = token(key, Duration.ofHours(24));
-    KeyText next = cluster.rotate(key.id(), HOUR);
+    ApiKeyText next = cluster.rotate(key.id(), HOUR);
     Token young = token(next, Duration.ofHours(24));
     assertFalse(caller(authorizer, old.text()).isAnonymous());
     cluster.passMillis(HOUR + 60_000);
@@ -120,7 +120,7 @@ final class TokensTest {
 
   @Test
   void aProcessRotatesItsSigningKeyAboutOnceADay() {
-    KeyText key = cluster.key(0);
+    ApiKeyText key = cluster.key(0);
     token(key, Duration.ofHours(24));
     cluster.passMillis(23 * HOUR);
     token(key, Duration.ofHours(24));

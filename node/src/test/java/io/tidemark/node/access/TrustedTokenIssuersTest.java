@@ -50,7 +50,7 @@ final class TrustedTokenIssuersTest {
           stored,
           cluster.node.state,
           position -> new Propagation(List.of(), List.of(), null),
-          new KeyFetcher(new OutboundTrust(null)));
+          new PublicKeyFetcher(new OutboundTrust(null)));
 
   @BeforeAll
   static void generateKey() throws JOSEException {

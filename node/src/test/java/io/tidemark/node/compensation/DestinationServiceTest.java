@@ -4,7 +4,7 @@ import static io.tidemark.node.issue.TestingNode.problemOf;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 final class DestinationServiceTest {
 
-  private static final KeyId KEY = new KeyId("1000000000000000");
+  private static final AccessKeyId KEY = new AccessKeyId("1000000000000000");
   private static final RequestContext ROOT = by(Principal.of(KEY));
   private static final NamespaceName SHOP = new NamespaceName("shop");
 

@@ -20,8 +20,8 @@ import io.tidemark.node.encryption.EncryptionService.Status;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.FakePeers;
-import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
@@ -56,13 +56,13 @@ final class EncryptionServiceTest {
     long usableBytes = 30 * MIB;
     boolean down;
 
-    Optional<KeyReport> report(boolean reload) {
+    Optional<EncryptionKeyReport> report(boolean reload) {
       loaded = reload ? file : loaded;
       List<String> ids = loaded.stream().map(MasterKey::id).toList();
       return down
           ? Optional.empty()
           : Optional.of(
-              new KeyReport(
+              new EncryptionKeyReport(
                   current,
                   inUse,
                   current == null,

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.crypto.MasterKey;
-import io.tidemark.node.peer.KeyReport;
-import io.tidemark.replica.KeyStatus;
+import io.tidemark.node.peer.EncryptionKeyReport;
+import io.tidemark.replica.DataKeyStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,8 +31,8 @@ final class LocalKeyReporterTest {
     file = Files.writeString(directory.resolve("keys"), first.reveal());
     reporter =
         new LocalKeyReporter(
-            KeySource.of(file, null),
-            () -> new KeyStatus(null, Set.of(), true, "", 7),
+            MasterKeySource.of(file, null),
+            () -> new DataKeyStatus(null, Set.of(), true, "", 7),
             directory,
             reader::add,
             reloader::add);
@@ -48,15 +48,15 @@ final class LocalKeyReporterTest {
   @Test
   void aFailedReloadIsReportedWithTheEarlierKeys() throws IOException {
     Files.delete(file);
-    KeyReport report = report(true);
+    EncryptionKeyReport report = report(true);
     assertTrue(report.reloadFailure().contains("does not exist"), report::reloadFailure);
     assertEquals(List.of(first.id()), report.masterKeys());
   }
 
   @Test
   void waitingRequestsShareOneRunAndSurviveEachOthersTimeouts() {
-    CompletableFuture<KeyReport> impatient = reporter.report(false);
-    CompletableFuture<KeyReport> patient = reporter.report(false);
+    CompletableFuture<EncryptionKeyReport> impatient = reporter.report(false);
+    CompletableFuture<EncryptionKeyReport> patient = reporter.report(false);
     impatient.cancel(false);
     assertEquals(1, reader.size());
     reader.remove().run();
@@ -65,13 +65,13 @@ final class LocalKeyReporterTest {
 
   @Test
   void aStuckReloadDelaysNoStatus() {
-    CompletableFuture<KeyReport> stuck = reporter.report(true);
+    CompletableFuture<EncryptionKeyReport> stuck = reporter.report(true);
     assertTrue(report(false).clearData());
     assertFalse(stuck.isDone());
   }
 
-  private KeyReport report(boolean reload) {
-    CompletableFuture<KeyReport> report = reporter.report(reload);
+  private EncryptionKeyReport report(boolean reload) {
+    CompletableFuture<EncryptionKeyReport> report = reporter.report(reload);
     (reload ? reloader : reader).remove().run();
     return report.resultNow();
   }

@@ -12,8 +12,8 @@ import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Probe.ObservedProgress;
 import io.tidemark.node.peer.DrainControl;
+import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.HistoryReport;
-import io.tidemark.node.peer.KeyReport;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.PendingMember;
@@ -95,8 +95,10 @@ class ExchangeTest {
   @Test
   void keyReportsArriveUnchanged() throws Exception {
     WrappedKey key = DataKey.generate(MasterKey.generate()).wrapped();
-    KeyReport clear = new KeyReport(null, List.of(), true, "", List.of(), "", 1, 2, 3);
-    KeyReport encrypted = new KeyReport(key, List.of(key), false, "p", List.of("m"), "f", 1, 2, 3);
+    EncryptionKeyReport clear =
+        new EncryptionKeyReport(null, List.of(), true, "", List.of(), "", 1, 2, 3);
+    EncryptionKeyReport encrypted =
+        new EncryptionKeyReport(key, List.of(key), false, "p", List.of("m"), "f", 1, 2, 3);
     EchoExchange reporting =
         new EchoExchange() {
           @Override

@@ -3,8 +3,8 @@ package io.tidemark.node.feed;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.access.KeyId;
-import io.tidemark.access.KeyText;
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.TenantLimits;
@@ -137,7 +137,9 @@ public final class FakeVoter {
 
   /** Changes the access settings, and returns the log index. */
   public long putTenant(String name) {
-    KeyText root = KeyText.of(new KeyId("r".repeat(KeyId.LENGTH)), new byte[KeyText.SECRET_BYTES]);
+    ApiKeyText root =
+        ApiKeyText.of(
+            new AccessKeyId("r".repeat(AccessKeyId.LENGTH)), new byte[ApiKeyText.SECRET_BYTES]);
     commit(
         new AccessCommand.ResetRootKey(root.id(), root.hash()),
         Principal.ofDisk(N1.value()).text());

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
@@ -217,7 +217,7 @@ class FormationModelTest {
   }
 
   private static Optional<RootKey> root(String secret) {
-    return Optional.of(new RootKey(new KeyId("k".repeat(16)), SecretHash.of(secret)));
+    return Optional.of(new RootKey(new AccessKeyId("k".repeat(16)), SecretHash.of(secret)));
   }
 
   @Test

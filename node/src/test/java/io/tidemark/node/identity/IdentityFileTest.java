@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
@@ -25,7 +25,7 @@ final class IdentityFileTest {
 
   private static final NodeName SELF = new NodeName("n1");
   private static final RootKey ROOT =
-      new RootKey(new KeyId("a".repeat(16)), SecretHash.of("secret"));
+      new RootKey(new AccessKeyId("a".repeat(16)), SecretHash.of("secret"));
 
   /** The file as written by versions without access control. */
   private static final String BEFORE_ROOT_KEYS =

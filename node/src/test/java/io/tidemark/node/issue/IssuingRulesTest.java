@@ -6,7 +6,7 @@ import static io.tidemark.node.issue.TestingNode.problem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.access.AccessCommand;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 final class IssuingRulesTest {
 
   private static final TenantId ACME = new TenantId("acme");
-  private static final KeyId ROOT = new KeyId("root000000000000");
+  private static final AccessKeyId ROOT = new AccessKeyId("root000000000000");
   private static final NamespaceKey DEFAULT = new NamespaceKey(ACME, NamespaceName.DEFAULT);
   private static final IssueRequest PLAIN = request(NamespaceName.DEFAULT);
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -128,7 +128,7 @@ final class CachedStateTest implements CachedState.Listener {
 
   @Test
   void aMadeUpKeyIsAbsentWithoutAPoll() {
-    KeyId id = new KeyId("0123456789abcdef");
+    AccessKeyId id = new AccessKeyId("0123456789abcdef");
 
     assertNull(state.key(id));
     assertTrue(state.isAbsent(id));

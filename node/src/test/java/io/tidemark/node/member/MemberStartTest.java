@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyText;
+import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.ApiKeyGenerator;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
@@ -127,9 +127,9 @@ class MemberStartTest {
   @Test
   void foundersWaitUntilAllHaveTheSameRootKeyAndDoNotNeedItLater() throws Exception {
     cluster = new LocalCluster(root.resolve("a"), 2);
-    KeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
+    ApiKeyText key = ApiKeyGenerator.forNewCluster(new SecureRandom());
     Path file = root.resolve("root.key");
-    KeyFile.write(file, key);
+    ApiKeyFile.write(file, key);
     LocalNode first = cluster.node(1);
     LocalNode second = cluster.node(2);
     first.config = NodeConfigs.with(first.config, "rootKeyFile", file);

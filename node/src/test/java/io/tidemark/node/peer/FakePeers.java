@@ -42,7 +42,7 @@ public final class FakePeers implements Peers {
   public volatile List<MemberStatus> statuses = List.of();
 
   /** Returns the members' key reports; its argument says whether they should reload. */
-  public volatile Function<Boolean, SortedMap<NodeName, Optional<KeyReport>>> keyReports =
+  public volatile Function<Boolean, SortedMap<NodeName, Optional<EncryptionKeyReport>>> keyReports =
       _ -> new TreeMap<>();
 
   /** Runs while a change waits for the members to apply it. */
@@ -100,7 +100,7 @@ public final class FakePeers implements Peers {
   }
 
   @Override
-  public CompletableFuture<SortedMap<NodeName, Optional<KeyReport>>> keyReports(
+  public CompletableFuture<SortedMap<NodeName, Optional<EncryptionKeyReport>>> keyReports(
       boolean reload, long timeoutMillis) {
     return CompletableFuture.completedFuture(keyReports.apply(reload));
   }

@@ -5,7 +5,7 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.limit.LimitCommand;
@@ -88,13 +88,13 @@ final class AdminSteps {
     int choice = dice.below(100);
     int action = dice.below(3);
     return client -> {
-      List<KeyRecord> keys =
+      List<ApiKeyRecord> keys =
           List.copyOf(
-              client.cluster().log().read(view -> Backups.rows(view, KeyRecord.TABLE)).values());
+              client.cluster().log().read(view -> Backups.rows(view, ApiKeyRecord.TABLE)).values());
       if (keys.isEmpty()) {
         return;
       }
-      KeyRecord key = keys.get(choice % keys.size());
+      ApiKeyRecord key = keys.get(choice % keys.size());
       AccessControlService access = client.node().access;
       switch (action) {
         case 0 ->

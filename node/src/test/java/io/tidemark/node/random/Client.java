@@ -1,7 +1,7 @@
 package io.tidemark.node.random;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.TenantRecord;
@@ -49,7 +49,7 @@ record Client(Cluster cluster, NodeName nodeName, String prefix) {
 
   /** Returns the context of a request with a root key. */
   RequestContext context(TenantId tenant) {
-    List<KeyId> roots = cluster.log().read(view -> AccessRecord.of(view).roots());
+    List<AccessKeyId> roots = cluster.log().read(view -> AccessRecord.of(view).roots());
     return context(tenant, Principal.of(roots.isEmpty() ? Cluster.ROOT.id() : roots.getFirst()));
   }
 

@@ -1,6 +1,6 @@
 package io.tidemark.node.random;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** The cluster of one run, with its successors after restores, and what its clients were told. */
 final class Cluster implements AutoCloseable {
   static final RootKey ROOT =
-      new RootKey(new KeyId("r".repeat(KeyId.LENGTH)), SecretHash.of("root"));
+      new RootKey(new AccessKeyId("r".repeat(AccessKeyId.LENGTH)), SecretHash.of("root"));
 
   private static final long MAP_BYTES = 64L << 20;
 

@@ -1,8 +1,8 @@
 package io.tidemark.node.random;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.TokenCommand;
@@ -129,7 +129,7 @@ final class NodeSteps {
             new AccessCommand.TakeQuota(1, 3),
             new EncryptionCommand.PadLog(16),
             new TokenCommand.RegisterSigningKey(
-                new KeyId(dice.pick("a", "b").repeat(KeyId.LENGTH)), "{}"),
+                new AccessKeyId(dice.pick("a", "b").repeat(AccessKeyId.LENGTH)), "{}"),
             new EventCommand.RecordDenials(
                 List.of(
                     new EventCommand.DeniedRequests(

@@ -1,8 +1,8 @@
 package io.tidemark.core.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
@@ -36,7 +36,7 @@ public sealed interface AccessCommand extends Command
    * @param lifeMillis how long the key is valid; 0 if it never expires
    */
   record CreateKey(
-      KeyId id,
+      AccessKeyId id,
       SecretHash secret,
       String description,
       Grants grants,
@@ -60,10 +60,11 @@ public sealed interface AccessCommand extends Command
    *
    * @param overlapMillis how long the previous secret stays valid
    */
-  record RotateKey(KeyId id, SecretHash secret, long overlapMillis) implements AccessCommand {}
+  record RotateKey(AccessKeyId id, SecretHash secret, long overlapMillis)
+      implements AccessCommand {}
 
   /** Revokes a key immediately and permanently. */
-  record RevokeKey(KeyId id) implements AccessCommand {}
+  record RevokeKey(AccessKeyId id) implements AccessCommand {}
 
   /** Sets how unauthorized requests are treated. */
   record SetAccessMode(AccessMode mode) implements AccessCommand {}
@@ -71,17 +72,17 @@ public sealed interface AccessCommand extends Command
   /**
    * Replaces all root keys with a new one. Requires read access to the proposer's data directory.
    */
-  record ResetRootKey(KeyId id, SecretHash secret) implements AccessCommand {}
+  record ResetRootKey(AccessKeyId id, SecretHash secret) implements AccessCommand {}
 
   /** Enables access enforcement in a new cluster, with this root key. */
-  record BootstrapAccess(KeyId id, SecretHash secret) implements AccessCommand {}
+  record BootstrapAccess(AccessKeyId id, SecretHash secret) implements AccessCommand {}
 
   /**
    * Records that keys were used recently.
    *
    * @param ids at most {@link #IDS_MAX}
    */
-  record NoteKeyUse(List<KeyId> ids) implements AccessCommand {
+  record NoteKeyUse(List<AccessKeyId> ids) implements AccessCommand {
 
     /** The maximum number of keys in one command. */
     public static final int IDS_MAX = 500;

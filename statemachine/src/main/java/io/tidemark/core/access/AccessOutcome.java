@@ -1,6 +1,6 @@
 package io.tidemark.core.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.value.TenantId;
 
@@ -8,9 +8,9 @@ import io.tidemark.core.value.TenantId;
 public sealed interface AccessOutcome extends Outcome
     permits AccessOutcome.AccessSet,
         AccessOutcome.QuotaTaken,
-        AccessOutcome.KeyRevoked,
-        AccessOutcome.KeyStored,
-        AccessOutcome.KeyUseNoted,
+        AccessOutcome.ApiKeyRevoked,
+        AccessOutcome.ApiKeyStored,
+        AccessOutcome.ApiKeyUseNoted,
         AccessOutcome.TenantDeleted,
         AccessOutcome.TenantStored,
         TokenOutcome {
@@ -21,16 +21,16 @@ public sealed interface AccessOutcome extends Outcome
   }
 
   /** The key was created or updated. */
-  record KeyStored(KeyRecord key) implements AccessOutcome {}
+  record ApiKeyStored(ApiKeyRecord key) implements AccessOutcome {}
 
   /** The key was revoked. */
-  record KeyRevoked(KeyId id) implements AccessOutcome {}
+  record ApiKeyRevoked(AccessKeyId id) implements AccessOutcome {}
 
   /** The current access settings. */
   record AccessSet(AccessRecord access) implements AccessOutcome {}
 
   /** The use of the keys was recorded. */
-  record KeyUseNoted() implements AccessOutcome {
+  record ApiKeyUseNoted() implements AccessOutcome {
 
     @Override
     public boolean affectsAuthorization() {

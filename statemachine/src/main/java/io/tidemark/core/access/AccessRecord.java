@@ -1,7 +1,7 @@
 package io.tidemark.core.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.KeyId;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
@@ -15,7 +15,7 @@ import java.util.List;
  * @param generation increases with every change of permissions, which invalidates cached decisions
  * @param roots the root keys, at most {@link #ROOTS_MAX}
  */
-public record AccessRecord(AccessMode mode, long generation, List<KeyId> roots) {
+public record AccessRecord(AccessMode mode, long generation, List<AccessKeyId> roots) {
 
   /** Where this record is stored. */
   public static final TableId<OneRow, AccessRecord> TABLE =
@@ -46,13 +46,13 @@ public record AccessRecord(AccessMode mode, long generation, List<KeyId> roots) 
     return new AccessRecord(changed, generation, roots);
   }
 
-  AccessRecord with(KeyId root) {
-    List<KeyId> more = new ArrayList<>(roots);
+  AccessRecord with(AccessKeyId root) {
+    List<AccessKeyId> more = new ArrayList<>(roots);
     more.add(root);
     return new AccessRecord(mode, generation, more);
   }
 
-  AccessRecord without(KeyId root) {
+  AccessRecord without(AccessKeyId root) {
     return new AccessRecord(
         mode, generation, roots.stream().filter(id -> !id.equals(root)).toList());
   }

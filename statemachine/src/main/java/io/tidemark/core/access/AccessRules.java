@@ -1,8 +1,8 @@
 package io.tidemark.core.access;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
@@ -42,10 +42,10 @@ public final class AccessRules {
 
   public static Outcome create(
       Transition transition, Envelope envelope, AccessCommand.CreateKey command) {
-    KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(command.id());
+    ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
     if (stored != null) {
       return stored.isChangeOf(envelope)
-          ? new AccessOutcome.KeyStored(stored)
+          ? new AccessOutcome.ApiKeyStored(stored)
           : Rejected.of(
               RejectionReason.BAD_COMMAND, "key %s exists already".formatted(command.id()));
     }
@@ -83,12 +83,12 @@ public final class AccessRules {
 
   public static Outcome rotate(
       Transition transition, Envelope envelope, AccessCommand.RotateKey command) {
-    KeyRecord stored = ownKey(transition, envelope, command.id());
+    ApiKeyRecord stored = ownKey(transition, envelope, command.id());
     if (stored == null) {
       return unknown(command.id());
     }
     if (stored.isChangeOf(envelope)) {
-      return new AccessOutcome.KeyStored(stored);
+      return new AccessOutcome.ApiKeyStored(stored);
     }
     Grants own = grantsOf(transition, envelope);
     Rejected denied = denied(own, envelope, Permission.KEYS);
@@ -112,15 +112,15 @@ public final class AccessRules {
         command.overlapMillis() == 0
             ? 0
             : transition.lifetimeStartMillis(envelope) + command.overlapMillis();
-    KeyRecord rotated = stored.rotated(command.secret(), formerEndMillis, envelope);
-    transition.put(KeyRecord.TABLE, stored.id(), rotated);
+    ApiKeyRecord rotated = stored.rotated(command.secret(), formerEndMillis, envelope);
+    transition.put(ApiKeyRecord.TABLE, stored.id(), rotated);
     changed(transition);
-    return new AccessOutcome.KeyStored(rotated);
+    return new AccessOutcome.ApiKeyStored(rotated);
   }
 
   public static Outcome revoke(
       Transition transition, Envelope envelope, AccessCommand.RevokeKey command) {
-    KeyRecord stored = ownKey(transition, envelope, command.id());
+    ApiKeyRecord stored = ownKey(transition, envelope, command.id());
     if (stored == null) {
       return unknown(command.id());
     }
@@ -140,7 +140,7 @@ public final class AccessRules {
       return lastRoot();
     }
     remove(transition, stored);
-    return new AccessOutcome.KeyRevoked(command.id());
+    return new AccessOutcome.ApiKeyRevoked(command.id());
   }
 
   public static Outcome setMode(
@@ -162,15 +162,15 @@ public final class AccessRules {
   /** Replaces all root keys with a new one, for a caller that can read the node's disk. */
   public static Outcome resetRoot(
       Transition transition, Envelope envelope, AccessCommand.ResetRootKey command) {
-    KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(command.id());
+    ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
     if (stored != null && stored.isChangeOf(envelope)) {
-      return new AccessOutcome.KeyStored(stored);
+      return new AccessOutcome.ApiKeyStored(stored);
     }
     if (!new Principal(envelope.principal()).isDiskOf(envelope.proposer().value())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED, "a new root key needs proof of access to a node's disk");
     }
-    for (KeyId root : AccessRecord.of(transition.view()).roots()) {
+    for (AccessKeyId root : AccessRecord.of(transition.view()).roots()) {
       remove(transition, rootOf(transition, root));
     }
     return store(transition, rootKey(transition, envelope, command.id(), command.secret()));
@@ -194,13 +194,13 @@ public final class AccessRules {
   /** Records the last use of keys. Ignores keys that no longer exist. */
   public static Outcome noteUse(Transition transition, AccessCommand.NoteKeyUse command) {
     long hour = transition.replicatedTimeMillis() / USE_MILLIS * USE_MILLIS;
-    for (KeyId id : command.ids()) {
-      KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(id);
+    for (AccessKeyId id : command.ids()) {
+      ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(id);
       if (stored != null && stored.usedMillis() < hour) {
-        transition.put(KeyRecord.TABLE, id, stored.used(hour));
+        transition.put(ApiKeyRecord.TABLE, id, stored.used(hour));
       }
     }
-    return new AccessOutcome.KeyUseNoted();
+    return new AccessOutcome.ApiKeyUseNoted();
   }
 
   /** Returns a rejection if the caller lacks the permission, or null. */
@@ -221,10 +221,10 @@ public final class AccessRules {
 
   /** Returns the current grants of the caller's key in the envelope's tenant. */
   private static Grants grantsOf(Transition transition, Envelope envelope) {
-    KeyRecord key =
+    ApiKeyRecord key =
         new Principal(envelope.principal())
             .key()
-            .map(id -> transition.view().table(KeyRecord.TABLE).get(id))
+            .map(id -> transition.view().table(ApiKeyRecord.TABLE).get(id))
             .orElse(null);
     return key != null
             && key.isLive(transition.replicatedTimeMillis())
@@ -234,37 +234,38 @@ public final class AccessRules {
   }
 
   /** Returns the key if it belongs to the envelope's tenant, or null. */
-  private static @Nullable KeyRecord ownKey(Transition transition, Envelope envelope, KeyId id) {
-    KeyRecord stored = transition.view().table(KeyRecord.TABLE).get(id);
+  private static @Nullable ApiKeyRecord ownKey(
+      Transition transition, Envelope envelope, AccessKeyId id) {
+    ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(id);
     return stored == null || !stored.tenant().equals(envelope.tenant()) ? null : stored;
   }
 
   private static boolean isWithinBounds(AccessCommand.CreateKey command) {
-    return command.description().length() <= KeyRecord.DESCRIPTION_LENGTH_MAX
-        && command.networks().size() <= KeyRecord.NETWORKS_MAX
+    return command.description().length() <= ApiKeyRecord.DESCRIPTION_LENGTH_MAX
+        && command.networks().size() <= ApiKeyRecord.NETWORKS_MAX
         && command.networks().stream()
-            .allMatch(network -> network.length() <= KeyRecord.NETWORK_LENGTH_MAX)
+            .allMatch(network -> network.length() <= ApiKeyRecord.NETWORK_LENGTH_MAX)
         && command.idsPerSecond() >= 0
         && command.lifeMillis() >= 0
         && command.lifeMillis() <= LIFE_MILLIS_MAX;
   }
 
-  private static KeyRecord rootKey(
-      Transition transition, Envelope envelope, KeyId id, SecretHash secret) {
+  private static ApiKeyRecord rootKey(
+      Transition transition, Envelope envelope, AccessKeyId id, SecretHash secret) {
     return record(transition, envelope, id, secret, "root", Grants.ROOT, List.of(), 0, 0);
   }
 
-  private static KeyRecord record(
+  private static ApiKeyRecord record(
       Transition transition,
       Envelope envelope,
-      KeyId id,
+      AccessKeyId id,
       SecretHash secret,
       String description,
       Grants grants,
       List<String> networks,
       long idsPerSecond,
       long lifeMillis) {
-    return new KeyRecord(
+    return new ApiKeyRecord(
         id,
         grants.isRoot() ? TenantId.DEFAULT : envelope.tenant(),
         description,
@@ -282,7 +283,7 @@ public final class AccessRules {
         envelope.incarnation());
   }
 
-  private static Outcome store(Transition transition, KeyRecord key) {
+  private static Outcome store(Transition transition, ApiKeyRecord key) {
     TenantRecord tenant = TenantRecord.of(transition.view(), key.tenant());
     if (tenant == null) {
       return unknownTenant(key.tenant());
@@ -293,7 +294,8 @@ public final class AccessRules {
     boolean full =
         root
             ? access.roots().size() >= AccessRecord.ROOTS_MAX
-            : tenant.keys() >= KeyRecord.PER_TENANT_MAX || transition.isNearlyFull(KeyRecord.TABLE);
+            : tenant.keys() >= ApiKeyRecord.PER_TENANT_MAX
+                || transition.isNearlyFull(ApiKeyRecord.TABLE);
     if (full) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
@@ -301,19 +303,19 @@ public final class AccessRules {
               .formatted(key.tenant(), tenant.keys(), access.roots().size()));
     }
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withKeys(tenant.keys() + 1));
-    transition.put(KeyRecord.TABLE, key.id(), key);
+    transition.put(ApiKeyRecord.TABLE, key.id(), key);
     put(transition, root ? access.with(key.id()) : access);
-    return new AccessOutcome.KeyStored(key);
+    return new AccessOutcome.ApiKeyStored(key);
   }
 
-  private static void remove(Transition transition, KeyRecord key) {
+  private static void remove(Transition transition, ApiKeyRecord key) {
     TenantRecord tenant = TenantRecord.of(transition.view(), key.tenant());
     if (tenant == null || tenant.keys() < 1) {
       throw new BrokenInvariantException(
           "tenant %s of key %s counts no keys".formatted(key.tenant(), key.id()));
     }
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withKeys(tenant.keys() - 1));
-    transition.delete(KeyRecord.TABLE, key.id());
+    transition.delete(ApiKeyRecord.TABLE, key.id());
     put(transition, AccessRecord.of(transition.view()).without(key.id()));
   }
 
@@ -334,15 +336,15 @@ public final class AccessRules {
     return access.roots().stream().anyMatch(id -> rootOf(transition, id).endMillis() == 0);
   }
 
-  private static KeyRecord rootOf(Transition transition, KeyId id) {
-    KeyRecord root = transition.view().table(KeyRecord.TABLE).get(id);
+  private static ApiKeyRecord rootOf(Transition transition, AccessKeyId id) {
+    ApiKeyRecord root = transition.view().table(ApiKeyRecord.TABLE).get(id);
     if (root == null) {
       throw new BrokenInvariantException("root key %s is missing".formatted(id));
     }
     return root;
   }
 
-  private static Rejected unknown(KeyId id) {
+  private static Rejected unknown(AccessKeyId id) {
     return Rejected.of(RejectionReason.KEY_NOT_FOUND, "key %s does not exist".formatted(id));
   }
 

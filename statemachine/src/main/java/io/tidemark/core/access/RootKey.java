@@ -1,6 +1,6 @@
 package io.tidemark.core.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.SecretHash;
 
 /**
@@ -8,7 +8,7 @@ import io.tidemark.access.SecretHash;
  *
  * @param secret the hash of the secret
  */
-public record RootKey(KeyId id, SecretHash secret) {
+public record RootKey(AccessKeyId id, SecretHash secret) {
 
   private static final char SEPARATOR = ':';
 
@@ -23,7 +23,8 @@ public record RootKey(KeyId id, SecretHash secret) {
       throw new IllegalArgumentException("'%s' is not the hash of a root key".formatted(text));
     }
     return new RootKey(
-        new KeyId(text.substring(0, separator)), new SecretHash(text.substring(separator + 1)));
+        new AccessKeyId(text.substring(0, separator)),
+        new SecretHash(text.substring(separator + 1)));
   }
 
   /** Returns the form used in files and on command lines. */

@@ -1,6 +1,6 @@
 package io.tidemark.core.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -14,10 +14,10 @@ import io.tidemark.core.value.IncarnationNumber;
  * @param endMillis the replicated time by which all tokens signed with it have expired
  */
 public record SigningKeyRecord(
-    KeyId id, IncarnationNumber incarnation, String publicKey, long endMillis) {
+    AccessKeyId id, IncarnationNumber incarnation, String publicKey, long endMillis) {
 
   /** Where these records are stored. */
-  public static final TableId<KeyId, SigningKeyRecord> TABLE =
+  public static final TableId<AccessKeyId, SigningKeyRecord> TABLE =
       new TableId<>("signing_keys", 10, FeatureLevel.ACCESS, 10_000);
 
   /** The maximum lifetime of a token. */

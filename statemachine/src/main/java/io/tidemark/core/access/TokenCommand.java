@@ -1,6 +1,6 @@
 package io.tidemark.core.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import java.util.List;
 
 /** Commands on signing keys and trusted token issuers, decided by {@link TokenRules}. */
@@ -12,7 +12,7 @@ public sealed interface TokenCommand extends AccessCommand {
    *
    * @param publicKey a JWK, at most {@link SigningKeyRecord#PUBLIC_KEY_LENGTH_MAX} characters
    */
-  record RegisterSigningKey(KeyId id, String publicKey) implements TokenCommand {}
+  record RegisterSigningKey(AccessKeyId id, String publicKey) implements TokenCommand {}
 
   /**
    * Creates or replaces a trusted issuer. Its tokens are valid in the envelope's tenant.

@@ -1,6 +1,6 @@
 package io.tidemark.core.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -149,7 +149,7 @@ public final class TokenRules {
   }
 
   private static void removeEnded(Transition transition) {
-    List<KeyId> ended = new ArrayList<>();
+    List<AccessKeyId> ended = new ArrayList<>();
     transition
         .view()
         .table(SigningKeyRecord.TABLE)

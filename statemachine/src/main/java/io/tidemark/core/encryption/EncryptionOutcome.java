@@ -4,7 +4,7 @@ import io.tidemark.core.command.Outcome;
 
 /** The outcomes of {@link EncryptionCommand}s. */
 public sealed interface EncryptionOutcome extends Outcome {
-  record KeyChanged(EncryptionRecord current) implements EncryptionOutcome {}
+  record EncryptionKeyChanged(EncryptionRecord current) implements EncryptionOutcome {}
 
   record LogPadded() implements EncryptionOutcome {}
 }

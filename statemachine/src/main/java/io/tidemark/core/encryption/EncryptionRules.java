@@ -48,7 +48,7 @@ public final class EncryptionRules {
     if (before != null
         && generation == command.replacedGeneration() + 1
         && before.key().equals(command.key())) {
-      return new EncryptionOutcome.KeyChanged(before);
+      return new EncryptionOutcome.EncryptionKeyChanged(before);
     }
     if (generation != command.replacedGeneration()) {
       return Outcome.Rejected.of(
@@ -67,6 +67,6 @@ public final class EncryptionRules {
         new EventText()
             .put("master_key_id", next.key().masterKeyId())
             .put("data_key_id", next.key().dataKeyId()));
-    return new EncryptionOutcome.KeyChanged(next);
+    return new EncryptionOutcome.EncryptionKeyChanged(next);
   }
 }

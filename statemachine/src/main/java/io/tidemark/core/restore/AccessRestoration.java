@@ -1,10 +1,10 @@
 package io.tidemark.core.restore;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.core.access.AccessRecord;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantRecord;
@@ -42,14 +42,14 @@ final class AccessRestoration {
     if (access == null && root == null) {
       return;
     }
-    deleteAll(tables, KeyRecord.TABLE);
+    deleteAll(tables, ApiKeyRecord.TABLE);
     deleteAll(tables, SigningKeyRecord.TABLE);
     deleteAll(tables, TokenIssuerRecord.TABLE);
     for (TenantRecord tenant : tenants(tables)) {
       tables.table(TenantRecord.TABLE).put(tenant.name(), tenant.withKeys(0));
     }
     AccessRecord before = access == null ? AccessRecord.OPEN : access;
-    List<KeyId> roots = new ArrayList<>();
+    List<AccessKeyId> roots = new ArrayList<>();
     if (root != null) {
       roots.add(root.id());
       store(tables, root, nowMillis);
@@ -61,10 +61,10 @@ final class AccessRestoration {
 
   private static void store(Tables tables, RootKey root, long now) {
     tables
-        .table(KeyRecord.TABLE)
+        .table(ApiKeyRecord.TABLE)
         .put(
             root.id(),
-            new KeyRecord(
+            new ApiKeyRecord(
                 root.id(),
                 TenantId.DEFAULT,
                 "root",

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
@@ -38,10 +38,10 @@ final class AccessRulesTest {
 
   private final TestCluster cluster = TestCluster.withTime();
   private final TestProcess n1 = cluster.start("n1");
-  private final KeyId root = id("root");
+  private final AccessKeyId root = id("root");
 
-  private static KeyId id(String text) {
-    return new KeyId((text + "0000000000000000").substring(0, KeyId.LENGTH));
+  private static AccessKeyId id(String text) {
+    return new AccessKeyId((text + "0000000000000000").substring(0, AccessKeyId.LENGTH));
   }
 
   private static SecretHash secret(String text) {
@@ -78,15 +78,15 @@ final class AccessRulesTest {
 
   private void makeRoot() {
     assertInstanceOf(
-        AccessOutcome.KeyStored.class,
+        AccessOutcome.ApiKeyStored.class,
         propose(
             Principal.ofDisk("n1"),
             TenantId.DEFAULT,
             new AccessCommand.ResetRootKey(root, secret("root"))));
   }
 
-  private @Nullable KeyRecord stored(String name) {
-    return cluster.find(view -> view.table(KeyRecord.TABLE).get(id(name))).orElse(null);
+  private @Nullable ApiKeyRecord stored(String name) {
+    return cluster.find(view -> view.table(ApiKeyRecord.TABLE).get(id(name))).orElse(null);
   }
 
   private AccessRecord access() {
@@ -119,7 +119,7 @@ final class AccessRulesTest {
     byRoot(create("other", Grants.ROOT));
     assertEquals(List.of(root, id("other")), access().roots());
 
-    KeyId next = id("next");
+    AccessKeyId next = id("next");
     propose(
         Principal.ofDisk("n1"),
         TenantId.DEFAULT,
@@ -137,7 +137,8 @@ final class AccessRulesTest {
     propose(Principal.of(root), ACME, create("admin", ADMIN));
     Principal admin = Principal.of(id("admin"));
 
-    assertInstanceOf(AccessOutcome.KeyStored.class, propose(admin, ACME, create("shop", ISSUER)));
+    assertInstanceOf(
+        AccessOutcome.ApiKeyStored.class, propose(admin, ACME, create("shop", ISSUER)));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(admin, ACME, create("mine", Grants.ROOT)));
     assertRejected(
         RejectionReason.NOT_ALLOWED, propose(admin, TenantId.DEFAULT, create("mine", ISSUER)));
@@ -155,7 +156,7 @@ final class AccessRulesTest {
     byRoot(create("admin", ADMIN));
     Principal admin = Principal.of(id("admin"));
     assertInstanceOf(
-        AccessOutcome.KeyRevoked.class, byRoot(new AccessCommand.RevokeKey(id("admin"))));
+        AccessOutcome.ApiKeyRevoked.class, byRoot(new AccessCommand.RevokeKey(id("admin"))));
 
     cluster.assertRejectedWithoutTrace(
         RejectionReason.NOT_ALLOWED,
@@ -168,10 +169,10 @@ final class AccessRulesTest {
     AccessCommand command =
         new AccessCommand.CreateKey(
             id("shop"), secret("old"), "", ADMIN, List.of("10.0.0.0/8"), 5, 10 * DAY);
-    assertInstanceOf(AccessOutcome.KeyStored.class, byRoot(command));
+    assertInstanceOf(AccessOutcome.ApiKeyStored.class, byRoot(command));
     byRoot(new AccessCommand.RotateKey(id("shop"), secret("new"), DAY));
 
-    KeyRecord key = stored("shop");
+    ApiKeyRecord key = stored("shop");
     assertTrue(key != null);
     long now = cluster.nowMillis();
     assertTrue(key.accepts(secret("old"), now));
@@ -202,7 +203,7 @@ final class AccessRulesTest {
             id("short"), secret("short"), "", Grants.ROOT, List.of(), 0, DAY));
     assertRejected(RejectionReason.LAST_ROOT_KEY, byRoot(new AccessCommand.RevokeKey(root)));
     byRoot(create("other", Grants.ROOT));
-    assertInstanceOf(AccessOutcome.KeyRevoked.class, byRoot(new AccessCommand.RevokeKey(root)));
+    assertInstanceOf(AccessOutcome.ApiKeyRevoked.class, byRoot(new AccessCommand.RevokeKey(root)));
   }
 
   @Test
@@ -225,7 +226,7 @@ final class AccessRulesTest {
     makeRoot();
     byRoot(create("shop", ISSUER));
     byRoot(new AccessCommand.RotateKey(id("shop"), secret("next"), 0));
-    KeyRecord key = stored("shop");
+    ApiKeyRecord key = stored("shop");
     assertTrue(key != null);
     assertFalse(key.accepts(secret("shop"), cluster.nowMillis() - 1));
     assertTrue(key.accepts(secret("next"), cluster.nowMillis() - 1));
@@ -256,7 +257,7 @@ final class AccessRulesTest {
         Principal.ANONYMOUS,
         TenantId.DEFAULT,
         new AccessCommand.NoteKeyUse(List.of(root, id("gone"))));
-    KeyRecord key = stored("root");
+    ApiKeyRecord key = stored("root");
     assertTrue(key != null && key.usedMillis() % 3_600_000 == 0 && key.usedMillis() > 0);
     assertEquals(before, access());
   }
@@ -273,7 +274,7 @@ final class AccessRulesTest {
     assertRejected(
         RejectionReason.NOT_ALLOWED,
         propose(Principal.of(id("admin")), TenantId.DEFAULT, create("wide", grants)));
-    assertInstanceOf(AccessOutcome.KeyStored.class, byRoot(create("wide", grants)));
+    assertInstanceOf(AccessOutcome.ApiKeyStored.class, byRoot(create("wide", grants)));
   }
 
   @Test
@@ -290,7 +291,7 @@ final class AccessRulesTest {
             List.of("k"));
     cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     propose(Principal.of(root), ACME, create("old", operator));
-    assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, rotation));
+    assertInstanceOf(AccessOutcome.ApiKeyStored.class, propose(old, ACME, rotation));
     assertInstanceOf(
         TokenOutcome.TokenIssuerStored.class, propose(Principal.of(root), ACME, trust));
 
@@ -298,9 +299,9 @@ final class AccessRulesTest {
     assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, create("copy", operator)));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, rotation));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, trust));
-    assertInstanceOf(AccessOutcome.KeyStored.class, propose(old, ACME, create("admin", ADMIN)));
+    assertInstanceOf(AccessOutcome.ApiKeyStored.class, propose(old, ACME, create("admin", ADMIN)));
     assertInstanceOf(
-        AccessOutcome.KeyRevoked.class,
+        AccessOutcome.ApiKeyRevoked.class,
         propose(Principal.of(root), ACME, new AccessCommand.RevokeKey(id("old"))));
   }
 }

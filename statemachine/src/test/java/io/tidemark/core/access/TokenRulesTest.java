@@ -4,9 +4,9 @@ import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.access.SecretHash;
@@ -25,20 +25,20 @@ import org.junit.jupiter.api.Test;
 
 final class TokenRulesTest {
 
-  private static final KeyId FIRST = new KeyId("1000000000000000");
-  private static final KeyId SECOND = new KeyId("2000000000000000");
+  private static final AccessKeyId FIRST = new AccessKeyId("1000000000000000");
+  private static final AccessKeyId SECOND = new AccessKeyId("2000000000000000");
 
   private final TestCluster cluster = TestCluster.withTime();
   private final TestProcess n1 = cluster.start("n1");
 
-  private static Command register(KeyId id, String key) {
+  private static Command register(AccessKeyId id, String key) {
     return new TokenCommand.RegisterSigningKey(id, key);
   }
 
-  private List<KeyId> known() {
+  private List<AccessKeyId> known() {
     return cluster.store.read(
         view -> {
-          List<KeyId> ids = new ArrayList<>();
+          List<AccessKeyId> ids = new ArrayList<>();
           view.table(SigningKeyRecord.TABLE).scanAll((id, key) -> ids.add(id));
           return ids;
         });
@@ -61,12 +61,12 @@ final class TokenRulesTest {
     n1.propose(register(SECOND, "b"));
     assertEquals(List.of(FIRST, SECOND), known());
     cluster.passMillis(120_000);
-    n1.propose(register(new KeyId("3000000000000000"), "c"));
-    assertEquals(List.of(SECOND, new KeyId("3000000000000000")), known());
+    n1.propose(register(new AccessKeyId("3000000000000000"), "c"));
+    assertEquals(List.of(SECOND, new AccessKeyId("3000000000000000")), known());
   }
 
   private static final TokenIssuerName CORP = new TokenIssuerName("corp");
-  private static final KeyId ROOT = new KeyId("4000000000000000");
+  private static final AccessKeyId ROOT = new AccessKeyId("4000000000000000");
 
   private Outcome by(Principal principal, Command command) {
     return cluster

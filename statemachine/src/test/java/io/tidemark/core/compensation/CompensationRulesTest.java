@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.TestCluster;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 final class CompensationRulesTest {
 
   private static final long MINUTE = 60_000;
-  private static final KeyId ROOT = new KeyId("1000000000000000");
+  private static final AccessKeyId ROOT = new AccessKeyId("1000000000000000");
   private static final NamespaceName SHOP = new NamespaceName("shop");
   private static final WebhookSecret SECRET = WebhookSecret.of(new byte[24]);
   private static final Compensation REFUND = call("refund");

@@ -4,9 +4,9 @@ import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
-import io.tidemark.access.KeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.access.SecretHash;
@@ -48,8 +48,8 @@ import org.junit.jupiter.api.Test;
 
 final class TenantRulesTest {
   private static final TenantId ACME = new TenantId("acme");
-  private static final KeyId ROOT = new KeyId("root000000000000");
-  private static final KeyId SHOP = new KeyId("shop000000000000");
+  private static final AccessKeyId ROOT = new AccessKeyId("root000000000000");
+  private static final AccessKeyId SHOP = new AccessKeyId("shop000000000000");
   private static final SecretHash SECRET = SecretHash.of("secret");
   private static final long DAY = 86_400_000;
 

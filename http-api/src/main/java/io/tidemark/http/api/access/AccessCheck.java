@@ -1,7 +1,7 @@
 package io.tidemark.http.api.access;
 
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.http.api.NameChecks;
 import io.tidemark.http.json.FieldErrors;
@@ -29,7 +29,7 @@ public record AccessCheck(
 
   @Override
   public void validate(FieldErrors errors) {
-    if (!KeyId.isValid(key)) {
+    if (!AccessKeyId.isValid(key)) {
       errors.addError("key", KEY_REQUIRED);
     }
     NameChecks.checkNamespace(errors, "namespace", namespace);

@@ -5,8 +5,8 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ClusterRoles;
-import io.tidemark.core.access.KeyRecord;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.node.access.AccessControlService.Issued;
 import java.time.Instant;
@@ -51,7 +51,7 @@ public record Key(
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
 
   /** Converts a key's metadata. */
-  public static Key of(KeyRecord stored) {
+  public static Key of(ApiKeyRecord stored) {
     return of(stored, null);
   }
 
@@ -60,7 +60,7 @@ public record Key(
     return of(issued.record(), issued);
   }
 
-  private static Key of(KeyRecord stored, @Nullable Issued issued) {
+  private static Key of(ApiKeyRecord stored, @Nullable Issued issued) {
     return new Key(
         issued == null ? null : issued.key().reveal(),
         stored.id().value(),

@@ -1,7 +1,7 @@
 package io.tidemark.http.api.access;
 
 import io.tidemark.access.Grants;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.http.json.DurationString;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.node.access.Network;
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyRequest(
     @Nullable String tenant,
-    @Size(max = KeyRecord.DESCRIPTION_LENGTH_MAX) @Nullable String description,
+    @Size(max = ApiKeyRecord.DESCRIPTION_LENGTH_MAX) @Nullable String description,
     @NotNull(message = GRANTS_REQUIRED) @Size(max = Grants.COUNT_MAX) List<RoleGrant> grants,
-    @Size(max = KeyRecord.NETWORKS_MAX) @Nullable List<String> networks,
+    @Size(max = ApiKeyRecord.NETWORKS_MAX) @Nullable List<String> networks,
     @Nullable KeyLimits limits,
     @DurationString @Nullable String expiresIn)
     implements GrantingRequest {

@@ -1,6 +1,6 @@
 package io.tidemark.http.api.access;
 
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.node.access.AccessControlService.Changed;
 import java.util.List;
@@ -17,7 +17,7 @@ public record RevokedKey(
     String id, boolean revoked, List<String> inForceOn, List<HoldingNode> stillHolding) {
 
   /** Converts the node's result. */
-  public static RevokedKey of(Changed<KeyId> revoked) {
+  public static RevokedKey of(Changed<AccessKeyId> revoked) {
     return new RevokedKey(
         revoked.value().value(),
         true,

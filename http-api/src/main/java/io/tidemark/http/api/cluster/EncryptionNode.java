@@ -2,7 +2,7 @@ package io.tidemark.http.api.cluster;
 
 import io.tidemark.node.encryption.EncryptionService;
 import io.tidemark.node.encryption.EncryptionService.KeyKind;
-import io.tidemark.node.peer.KeyReport;
+import io.tidemark.node.peer.EncryptionKeyReport;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ public record EncryptionNode(
 
   static EncryptionNode of(EncryptionService.Status status, EncryptionService.MemberKeys member) {
     String name = member.name().value();
-    KeyReport report = member.report();
+    EncryptionKeyReport report = member.report();
     return report == null
         ? new EncryptionNode(name, false, null, List.of(), List.of(), List.of(), null)
         : new EncryptionNode(
@@ -41,7 +41,7 @@ public record EncryptionNode(
             status.pending(report));
   }
 
-  private static List<String> inUse(KeyReport report, KeyKind kind) {
+  private static List<String> inUse(EncryptionKeyReport report, KeyKind kind) {
     return report.inUse().stream().map(kind::idIn).distinct().sorted().toList();
   }
 }

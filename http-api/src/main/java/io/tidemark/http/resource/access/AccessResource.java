@@ -10,7 +10,7 @@ import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
 import io.micronaut.http.annotation.Status;
 import io.swagger.v3.oas.annotations.tags.Tag;
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
@@ -61,7 +61,7 @@ final class AccessResource {
   @RequiresPermission(Permission.AUDIT)
   @Errors(Code.KEY_NOT_FOUND)
   Verdict checkAccess(Exchange exchange, @Body AccessCheck body) {
-    KeyId key = new KeyId(body.key());
+    AccessKeyId key = new AccessKeyId(body.key());
     Permission permission = ApiNames.find(Permission.class, body.permission()).orElseThrow();
     Optional<NamespaceName> namespace =
         Optional.ofNullable(body.namespace()).map(NamespaceName::new);

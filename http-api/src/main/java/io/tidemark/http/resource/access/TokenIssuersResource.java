@@ -74,7 +74,7 @@ final class TokenIssuersResource {
       Exchange exchange, @PathVariable String issuer, @Body byte[] body) {
     TokenIssuerName name = name(issuer);
     JsonFields fields = Requests.fields(body);
-    Optional<String> keys = fields.object("jwks").map(KeySetParser::parse);
+    Optional<String> keys = fields.object("jwks").map(PublicKeySetParser::parse);
     TokenIssuerRequest request = RecordBinder.bind(fields, TokenIssuerRequest.class);
     if (keys.isPresent() == (request.jwksUri() != null)) {
       fields.addError("jwks_uri", "or jwks is required, and not both");

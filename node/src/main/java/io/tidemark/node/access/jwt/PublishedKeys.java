@@ -20,7 +20,8 @@ public final class PublishedKeys {
    * Returns the keys that can verify tokens, stripped to the fields needed for that. Issuers add
    * certificates that are longer than the keys.
    *
-   * @return all such keys, for {@link KeySelection} to limit; none if the text is not a JWK set
+   * @return all such keys, for {@link PublicKeySelection} to limit; none if the text is not a JWK
+   *     set
    */
   public static List<String> in(String text) {
     try {

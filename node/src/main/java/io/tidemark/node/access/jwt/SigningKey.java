@@ -11,9 +11,9 @@ import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.tidemark.access.KeyId;
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.core.access.ApiKeyRecord;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.Date;
@@ -41,7 +41,7 @@ public final class SigningKey {
     this.key = key;
   }
 
-  public static SigningKey generate(KeyId id, SecureRandom random) {
+  public static SigningKey generate(AccessKeyId id, SecureRandom random) {
     try {
       return new SigningKey(
           new ECKeyGenerator(Curve.P_256)
@@ -60,8 +60,8 @@ public final class SigningKey {
     return ISSUER + clusterId;
   }
 
-  public KeyId id() {
-    return new KeyId(key.getKeyID());
+  public AccessKeyId id() {
+    return new AccessKeyId(key.getKeyID());
   }
 
   /** Returns the public key as a JWK. */
@@ -76,7 +76,7 @@ public final class SigningKey {
    * @param secret identifies the presented secret of that key; see {@code TokenVerifier#nameOf}
    */
   public String sign(
-      String clusterId, KeyRecord holder, String secret, long nowMillis, long endMillis) {
+      String clusterId, ApiKeyRecord holder, String secret, long nowMillis, long endMillis) {
     return signed(
         JOSEObjectType.JWT,
         new JWTClaimsSet.Builder()

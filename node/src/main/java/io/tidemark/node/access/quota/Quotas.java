@@ -1,7 +1,7 @@
 package io.tidemark.node.access.quota;
 
-import io.tidemark.access.KeyId;
-import io.tidemark.core.access.KeyRecord;
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.value.TenantId;
@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  */
 public final class Quotas {
 
-  private final Map<KeyId, RateQuota> ofKeys = new ConcurrentHashMap<>();
+  private final Map<AccessKeyId, RateQuota> ofKeys = new ConcurrentHashMap<>();
   private final Map<TenantId, RateQuota> ofTenants = new ConcurrentHashMap<>();
   private final Map<TenantId, DailyQuota> ofDays = new ConcurrentHashMap<>();
   private final Function<TenantId, Shares> shares;
@@ -39,7 +39,7 @@ public final class Quotas {
   }
 
   /** Returns the key's quota combined with its tenant's. */
-  public IdQuota of(KeyRecord key, TenantRecord tenant) {
+  public IdQuota of(ApiKeyRecord key, TenantRecord tenant) {
     return CombinedQuota.of(ofKey(key), of(tenant));
   }
 
@@ -67,7 +67,7 @@ public final class Quotas {
     return CombinedQuota.of(rate, day);
   }
 
-  private IdQuota ofKey(KeyRecord key) {
+  private IdQuota ofKey(ApiKeyRecord key) {
     return key.idsPerSecond() == 0
         ? IdQuota.UNLIMITED
         : ofKeys.compute(

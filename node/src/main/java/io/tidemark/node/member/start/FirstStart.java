@@ -2,8 +2,8 @@ package io.tidemark.node.member.start;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.config.KeyFile;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Probe;
@@ -178,7 +178,7 @@ public final class FirstStart {
   private @Nullable RootKey rootKey() throws StartRefusedException {
     Path file = config.rootKeyFile();
     try {
-      return file == null ? null : KeyFile.readRoot(file);
+      return file == null ? null : ApiKeyFile.readRoot(file);
     } catch (IllegalArgumentException e) {
       throw new StartRefusedException(
           Kind.USAGE,

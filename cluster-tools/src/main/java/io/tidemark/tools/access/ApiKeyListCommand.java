@@ -1,0 +1,42 @@
+package io.tidemark.tools.access;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.http.api.access.Key;
+import io.tidemark.http.api.access.KeyPage;
+import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.Pages;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** Prints the keys of a tenant. */
+@Command(
+    name = "list",
+    description = "List valid and expired keys, without their secrets.",
+    footer = {"", "Example:", "  tidemark key list"})
+final class ApiKeyListCommand implements Callable<Integer> {
+  private static final List<String> HEADER =
+      List.of("ID", "MAY", "DESCRIPTION", "CREATED", "EXPIRES", "LAST USED");
+
+  @Spec private CommandSpec spec;
+  @Mixin private ClientOptions client;
+
+  @Override
+  public Integer call() throws JsonProcessingException {
+    return WarnedList.print(
+        spec, client, "/v1/keys", KeyPage.class, HEADER, ApiKeyListCommand::row, Key::warnings);
+  }
+
+  private static List<String> row(Key key) {
+    List<String> cells =
+        new ArrayList<>(
+            Pages.cells(
+                key.id(), key.description(), key.createdAt(), key.expiresAt(), key.lastUsed()));
+    cells.add(HEADER.indexOf("MAY"), GrantOptions.cell(key.grants()));
+    return cells;
+  }
+}

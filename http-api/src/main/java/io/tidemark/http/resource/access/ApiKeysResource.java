@@ -1,0 +1,125 @@
+package io.tidemark.http.resource.access;
+
+import io.micronaut.http.HttpResponse;
+import io.micronaut.http.HttpStatus;
+import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
+import io.micronaut.http.annotation.Controller;
+import io.micronaut.http.annotation.Delete;
+import io.micronaut.http.annotation.Get;
+import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
+import io.micronaut.http.annotation.Status;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.Permission;
+import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.access.Key;
+import io.tidemark.http.api.access.KeyPage;
+import io.tidemark.http.api.access.KeyRequest;
+import io.tidemark.http.api.access.RevokedKey;
+import io.tidemark.http.api.access.RotateRequest;
+import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.json.DurationText;
+import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.http.resource.Services;
+import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.AccessControlService.Issued;
+import io.tidemark.node.service.request.Problem.Code;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/keys}: a tenant's API keys. */
+@Controller(value = "/v1/keys", consumes = MediaType.ALL, produces = MediaType.ALL)
+@Tag(name = "Access")
+final class ApiKeysResource {
+
+  private final Services services;
+
+  ApiKeysResource(Services services) {
+    this.services = services;
+  }
+
+  /**
+   * List API keys, without their secrets.
+   *
+   * @param limit the maximum number of items to return
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   */
+  @Get
+  @RequiresPermission(Permission.AUDIT)
+  KeyPage listKeys(
+      Exchange exchange,
+      @QueryValue(defaultValue = "100") @Min(1) @Max(1_000) int limit,
+      @QueryValue("page_token") @Nullable String pageToken) {
+    AccessKeyId after = pageToken == null ? null : id(pageToken);
+    List<ApiKeyRecord> keys = access().keys(exchange.context(), after, limit + 1);
+    return new KeyPage(
+        keys.stream().limit(limit).map(Key::of).toList(),
+        keys.size() > limit ? keys.get(limit - 1).id().value() : null);
+  }
+
+  /** Create an API key. */
+  @Post
+  @RequiresPermission(Permission.KEYS)
+  @Status(HttpStatus.CREATED)
+  @Errors(Code.TENANT_NOT_FOUND)
+  HttpResponse<Key> createKey(Exchange exchange, @Body KeyRequest body) {
+    Issued issued =
+        access()
+            .createKey(
+                services.forTenant(exchange, body.toTenant()),
+                Objects.requireNonNullElse(body.description(), ""),
+                body.toGrants(),
+                body.toNetworks(),
+                body.toIdsPerSecond(),
+                DurationText.duration(body.expiresIn()));
+    return HttpResponse.created(Key.withSecret(issued));
+  }
+
+  /** Get an API key's metadata. */
+  @Get("/{id}")
+  @RequiresPermission(Permission.AUDIT)
+  @Errors(Code.KEY_NOT_FOUND)
+  Key getKey(Exchange exchange, @PathVariable String id) {
+    return Key.of(access().key(exchange.context(), id(id)));
+  }
+
+  /** Revoke an API key. */
+  @Delete("/{id}")
+  @RequiresPermission(Permission.KEYS)
+  @Errors({Code.KEY_NOT_FOUND, Code.LAST_ROOT_KEY})
+  RevokedKey revokeKey(Exchange exchange, @PathVariable String id) {
+    return RevokedKey.of(access().revokeKey(exchange.context(), id(id)));
+  }
+
+  /** Rotate an API key's secret. */
+  @Post("/{id}/rotate")
+  @RequiresPermission(Permission.KEYS)
+  @Errors(Code.KEY_NOT_FOUND)
+  Key rotateKey(Exchange exchange, @PathVariable String id, @Body RotateRequest body) {
+    Duration overlap = DurationText.duration(body.overlap()).orElse(Duration.ZERO);
+    return Key.withSecret(access().rotateKey(exchange.context(), id(id), overlap));
+  }
+
+  private AccessControlService access() {
+    return services.open().access();
+  }
+
+  private static AccessKeyId id(String text) {
+    if (!AccessKeyId.isValid(text)) {
+      throw HttpProblems.invalid(
+          "id",
+          "is not the id of a key: %d characters of a-z and 0-9, the ones between tmk_ and _"
+              .formatted(AccessKeyId.LENGTH));
+    }
+    return new AccessKeyId(text);
+  }
+}

@@ -1,0 +1,165 @@
+package io.tidemark.redis;
+
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.layout.DecimalText;
+import io.tidemark.node.service.IssueRequest;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * A command about one key, with valid arguments.
+ *
+ * <p>Expiry times are validated as Redis validates them, and then dropped: a key that expired would
+ * start again at 1 and repeat its numbers.
+ */
+record RedisKeyRequest(Verb verb, NamespaceName name, Action action) {
+
+  private static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
+  private static final String FOR_LOCKS = "; for a lock, get a lease over HTTP";
+  private static final Set<String> EXPIRY_OPTIONS = Set.of("EX", "PX", "EXAT", "PXAT");
+  private static final Set<String> EXPIRE_CONDITIONS = Set.of("NX", "XX", "GT", "LT");
+
+  /** What a command does. */
+  sealed interface Action {}
+
+  /** Takes {@code count} consecutive numbers. */
+  record Increment(int count) implements Action {}
+
+  /**
+   * Creates the key, so that its first number is {@code last + 1}.
+   *
+   * @param ifAbsent whether an existing key is expected and is no error
+   * @param expiring whether the command has an expiry time
+   */
+  record Create(long last, boolean ifAbsent, boolean expiring) implements Action {}
+
+  /**
+   * Sets or removes an expiry time, which has no effect.
+   *
+   * @param applies whether Redis returns 1 for a key that has no expiry time
+   */
+  record Expire(boolean applies) implements Action {}
+
+  /** The commands that only read. */
+  enum Read implements Action {
+    VALUE,
+    EXISTENCE,
+    TYPE,
+    TIME_TO_LIVE
+  }
+
+  /** Parses a command that is about a key and has a valid number of words. */
+  static RedisKeyRequest parse(Verb verb, RedisCommand command) throws RefusedCommandException {
+    NamespaceName name = RedisKeys.namespace(command.bytes(1));
+    if (name == null) {
+      throw new RefusedCommandException(RedisKeys.invalidKeyError(command.text(1)));
+    }
+    Action action =
+        switch (verb) {
+          case INCR -> new Increment(1);
+          case INCRBY -> increment(command.text(2));
+          case GET -> Read.VALUE;
+          case EXISTS -> Read.EXISTENCE;
+          case TYPE -> Read.TYPE;
+          case TTL, PTTL, EXPIRETIME, PEXPIRETIME -> Read.TIME_TO_LIVE;
+          case SET -> set(command);
+          case SETNX -> new Create(last(command.text(2)), true, false);
+          case SETEX, PSETEX -> {
+            requirePositiveTime(verb, command.text(2));
+            yield new Create(last(command.text(3)), false, true);
+          }
+          case EXPIRE, PEXPIRE, EXPIREAT, PEXPIREAT -> expire(command);
+          case PERSIST -> new Expire(false);
+          default -> throw new IllegalArgumentException(verb + " is not about a key");
+        };
+    return new RedisKeyRequest(verb, name, action);
+  }
+
+  /** Returns how many numbers the command takes. */
+  int count() {
+    return action instanceof Increment(int count) ? count : 0;
+  }
+
+  private static Increment increment(String text) throws RefusedCommandException {
+    long count = DecimalText.parse(text).orElse(0);
+    if (count < 1 || count > IssueRequest.COUNT_MAX) {
+      throw new RefusedCommandException(
+          "ERR increment must be 1 to %d: numbers only rise".formatted(IssueRequest.COUNT_MAX));
+    }
+    return new Increment((int) count);
+  }
+
+  private static Create set(RedisCommand command) throws RefusedCommandException {
+    boolean ifAbsent = false;
+    boolean keepsExpiry = false;
+    boolean expiring = false;
+    int next = 3;
+    while (next < command.size()) {
+      String option = command.text(next++).toUpperCase(Locale.ROOT);
+      if (option.equals("NX")) {
+        ifAbsent = true;
+      } else if (option.equals("KEEPTTL") && !expiring) {
+        keepsExpiry = true;
+      } else if (EXPIRY_OPTIONS.contains(option)
+          && !expiring
+          && !keepsExpiry
+          && next < command.size()) {
+        requirePositiveTime(Verb.SET, command.text(next++));
+        expiring = true;
+      } else {
+        throw new RefusedCommandException(
+            "ERR syntax error: SET takes NX, and one of EX, PX, EXAT, PXAT and KEEPTTL");
+      }
+    }
+    return new Create(last(command.text(2)), ifAbsent, expiring);
+  }
+
+  private static long last(String text) throws RefusedCommandException {
+    OptionalLong last = DecimalText.parse(text);
+    if (last.isEmpty() || last.getAsLong() >= SequenceRule.VALUE_MAX) {
+      throw new RefusedCommandException(
+          "%s: a key starts at 0 to %d%s"
+              .formatted(NOT_AN_INTEGER, SequenceRule.VALUE_MAX - 1, FOR_LOCKS));
+    }
+    return last.getAsLong();
+  }
+
+  private static Expire expire(RedisCommand command) throws RefusedCommandException {
+    Set<String> conditions = new HashSet<>();
+    for (int i = 3; i < command.size(); i++) {
+      conditions.add(command.text(i).toUpperCase(Locale.ROOT));
+    }
+    if (!EXPIRE_CONDITIONS.containsAll(conditions)) {
+      throw new RefusedCommandException("ERR Unsupported option; use NX, XX, GT or LT");
+    }
+    if (conditions.contains("NX") && conditions.size() > 1) {
+      throw new RefusedCommandException(
+          "ERR NX and XX, GT or LT options at the same time are not compatible");
+    }
+    if (conditions.contains("GT") && conditions.contains("LT")) {
+      throw new RefusedCommandException(
+          "ERR GT and LT options at the same time are not compatible");
+    }
+    var _ = time(command.text(2));
+    return new Expire(!conditions.contains("XX") && !conditions.contains("GT"));
+  }
+
+  private static void requirePositiveTime(Verb verb, String text) throws RefusedCommandException {
+    if (time(text) <= 0) {
+      throw new RefusedCommandException(
+          "ERR invalid expire time in '%s' command"
+              .formatted(verb.name().toLowerCase(Locale.ROOT)));
+    }
+  }
+
+  private static long time(String text) throws RefusedCommandException {
+    try {
+      return Long.parseLong(text);
+    } catch (NumberFormatException e) {
+      throw new RefusedCommandException(NOT_AN_INTEGER);
+    }
+  }
+}
