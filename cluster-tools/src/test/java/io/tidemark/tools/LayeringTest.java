@@ -63,7 +63,7 @@ final class LayeringTest {
           "document",
           "compensation",
           "transaction",
-          "registry",
+          "register",
           "lease",
           "tenant",
           "limit",

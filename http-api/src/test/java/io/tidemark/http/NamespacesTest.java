@@ -397,7 +397,7 @@ final class NamespacesTest extends SharedServer {
   }
 
   @Test
-  void theFieldsOfTheRegistrySurviveAPatch() throws Exception {
+  void theFieldsOfTheRegisterSurviveAPatch() throws Exception {
     server.put(
         ORDERS,
         """

@@ -13,13 +13,13 @@ final class Bounds {
   private Bounds() {}
 
   /** Prints a measured time and checks it. */
-  static void check(String name, double millis, double promisedMillisMax) {
+  static void check(String name, double millis, double boundMillis) {
     Measured.print(name + "_millis", millis);
     assertTrue(
-        millis <= promisedMillisMax * SLACK,
+        millis <= boundMillis * SLACK,
         () ->
             "%s took %.0f ms, more than %.0f ms x %.1f"
-                .formatted(name, millis, promisedMillisMax, SLACK));
+                .formatted(name, millis, boundMillis, SLACK));
   }
 
   static double millisSince(long nanos) {

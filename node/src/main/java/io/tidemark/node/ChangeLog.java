@@ -9,8 +9,8 @@ import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -88,8 +88,8 @@ final class ChangeLog {
           when !executed.replayed()
               && executed.stored().outcome() instanceof LineOutcome.HighWaterMarkRaised raised ->
           text(envelope, raised);
-      case RegistryOutcome.Resumed(boolean wasHeld)
-          when wasHeld && envelope.command() instanceof RegistryCommand.Resume resume ->
+      case RegisterOutcome.Resumed(boolean wasHeld)
+          when wasHeld && envelope.command() instanceof RegisterCommand.Resume resume ->
           Optional.of("%s was resumed".formatted(named(envelope.tenant(), resume.namespace())));
       case CompensationOutcome.DestinationPut(
               NamespaceName name,

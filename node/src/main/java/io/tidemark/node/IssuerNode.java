@@ -336,14 +336,14 @@ public final class IssuerNode implements NodeServices {
   @Override
   public Health health() {
     NodeName leader = log.leader();
-    String trouble = trouble();
+    String notReadyReason = notReadyReason();
     return new Health(
         true,
-        trouble.isEmpty(),
+        notReadyReason.isEmpty(),
         List.of(
             new Check(
                 "leader", leader != null, leader == null ? "no leader is known" : leader.value()),
-            new Check("issuing", trouble.isEmpty(), trouble)));
+            new Check("issuing", notReadyReason.isEmpty(), notReadyReason)));
   }
 
   private @Nullable Authorizer authorizer() {
@@ -352,7 +352,7 @@ public final class IssuerNode implements NodeServices {
   }
 
   /** Returns why this issuer can't issue IDs, or an empty string if it can. */
-  private String trouble() {
+  private String notReadyReason() {
     if (draining) {
       return "draining";
     }
@@ -368,7 +368,8 @@ public final class IssuerNode implements NodeServices {
 
   private Problem notReady() {
     return Problem.unavailable(
-        Problem.Code.NOT_READY, "issuer %s is not ready: %s".formatted(config.name(), trouble()));
+        Problem.Code.NOT_READY,
+        "issuer %s is not ready: %s".formatted(config.name(), notReadyReason()));
   }
 
   private void waiting(String reason) {

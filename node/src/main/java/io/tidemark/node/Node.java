@@ -195,7 +195,7 @@ public final class Node implements NodeServices {
     drainService = service;
     new LeaderZoneService(config.name(), config.zones(), started, started.peers(), nanos)
         .start(drainThread);
-    checks.start(drainThread, started, watch, () -> trouble().isEmpty());
+    checks.start(drainThread, started, watch, () -> notReadyReason().isEmpty());
     try {
       started.requireOnlyCluster();
     } catch (StartRefusedException e) {
@@ -300,7 +300,7 @@ public final class Node implements NodeServices {
 
   @Override
   public Overview overview() {
-    return ClusterStatusService.overview(config, member, trouble(), wall.millis());
+    return ClusterStatusService.overview(config, member, notReadyReason(), wall.millis());
   }
 
   @Override
@@ -316,12 +316,12 @@ public final class Node implements NodeServices {
 
   @Override
   public Health health() {
-    return ClusterStatusService.health(member, trouble());
+    return ClusterStatusService.health(member, notReadyReason());
   }
 
   @Override
   public Health issuingHealth() {
-    return ClusterStatusService.health(member, trouble(Serving::issuingTrouble));
+    return ClusterStatusService.health(member, notReadyReason(Serving::notIssuingReason));
   }
 
   /** Returns the serving part, or null until access control is initialized. */
@@ -336,15 +336,16 @@ public final class Node implements NodeServices {
 
   private Problem notReady() {
     return Problem.unavailable(
-        Problem.Code.NOT_READY, "node %s is not ready: %s".formatted(config.name(), trouble()));
+        Problem.Code.NOT_READY,
+        "node %s is not ready: %s".formatted(config.name(), notReadyReason()));
   }
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
-  private String trouble() {
-    return trouble(Serving::trouble);
+  private String notReadyReason() {
+    return notReadyReason(Serving::notReadyReason);
   }
 
-  private String trouble(Function<Serving, String> whileServing) {
+  private String notReadyReason(Function<Serving, String> whileServing) {
     if (isDraining()) {
       return "draining";
     }
@@ -389,8 +390,8 @@ public final class Node implements NodeServices {
     }
 
     @Override
-    public String trouble() {
-      return Node.this.trouble();
+    public String notReadyReason() {
+      return Node.this.notReadyReason();
     }
 
     @Override

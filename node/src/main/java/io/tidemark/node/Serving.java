@@ -114,7 +114,7 @@ public final class Serving implements IdIssuing {
 
   private final Proposer proposer;
   private final Registration registration;
-  private final AccessBootstrap founding;
+  private final AccessBootstrap accessBootstrap;
   private final ClockReports clockReports;
 
   private final ExtraClockReports extraReports;
@@ -172,7 +172,7 @@ public final class Serving implements IdIssuing {
             config.upgrade() == UpgradeMode.MANUAL
                 ? new HeldLevel(log, state, scheduler)
                 : LevelAnnouncement.LATEST);
-    this.founding = new AccessBootstrap(rootKey, proposer, state, scheduler);
+    this.accessBootstrap = new AccessBootstrap(rootKey, proposer, state, scheduler);
     this.clockReports = new ClockReports(proposer, wall, limits);
     this.printing =
         new SequencePrinting(
@@ -305,7 +305,7 @@ public final class Serving implements IdIssuing {
    * Returns whether access control is initialized. Until then the node must not serve any request.
    */
   boolean isAccessInitialized() {
-    return founding.isDone();
+    return accessBootstrap.isDone();
   }
 
   Authorizer authorizer() {
@@ -340,7 +340,7 @@ public final class Serving implements IdIssuing {
             .thenAcceptAsync(
                 caughtUp -> {
                   if (caughtUp) {
-                    var _ = founding.start().thenRunAsync(() -> open(number), scheduler);
+                    var _ = accessBootstrap.start().thenRunAsync(() -> open(number), scheduler);
                   } else {
                     var _ =
                         scheduler.schedule(
@@ -353,10 +353,10 @@ public final class Serving implements IdIssuing {
   }
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
-  String trouble() {
+  String notReadyReason() {
     if (!issuance.isOpen()) {
-      String unregistered = registration.trouble();
-      return unregistered.isEmpty() && !founding.isDone()
+      String unregistered = registration.notReadyReason();
+      return unregistered.isEmpty() && !accessBootstrap.isDone()
           ? "the root key is installed once all founding nodes have registered"
           : unregistered.isEmpty() ? "catching up with the log" : unregistered;
     }
@@ -367,10 +367,13 @@ public final class Serving implements IdIssuing {
     return issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
   }
 
-  /** Like {@link #trouble}, but a lost majority counts only once the confirmation has expired. */
-  String issuingTrouble() {
+  /**
+   * Like {@link #notReadyReason}, but a lost majority counts only once the confirmation has
+   * expired.
+   */
+  String notIssuingReason() {
     if (!issuance.isOpen()) {
-      return trouble();
+      return notReadyReason();
     }
     if (!issuance.confirmation().isLive(nanos.getAsLong())) {
       return "no majority of the voters has confirmed its rules";

@@ -111,7 +111,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     Awaitility.await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
-        .until(serving::trouble, String::isEmpty);
+        .until(serving::notReadyReason, String::isEmpty);
   }
 
   private static Path createDirectory() {
@@ -225,7 +225,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
 
   @Override
   public Health health() {
-    return new Health(true, serving.trouble().isEmpty(), List.of());
+    return new Health(true, serving.notReadyReason().isEmpty(), List.of());
   }
 
   /** Stops the node, and fails if it has halted. */

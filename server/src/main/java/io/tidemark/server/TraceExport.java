@@ -53,7 +53,7 @@ final class TraceExport implements AccessLog.Tracing {
   private final URI collector;
   private final String node;
   private volatile boolean overflown;
-  private String lastTrouble = "";
+  private String lastFailure = "";
   private @Nullable HttpClient client;
 
   private TraceExport(URI collector, String node, OutboundTrust trust) {
@@ -110,7 +110,7 @@ final class TraceExport implements AccessLog.Tracing {
   }
 
   private void send(List<Span> spans) throws InterruptedException {
-    String trouble = "";
+    String failure = "";
     try {
       HttpRequest request =
           HttpRequest.newBuilder(collector)
@@ -119,19 +119,19 @@ final class TraceExport implements AccessLog.Tracing {
               .POST(HttpRequest.BodyPublishers.ofString(json(spans)))
               .build();
       int status = client().send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-      trouble = status < SUCCESS_END ? "" : "it responded with status " + status;
+      failure = status < SUCCESS_END ? "" : "it responded with status " + status;
     } catch (IOException e) {
-      trouble = RequestFailure.describe(e);
+      failure = RequestFailure.describe(e);
     }
-    if (trouble.isEmpty() && overflown) {
-      trouble = "more than %d were queued".formatted(WAITING_MAX);
+    if (failure.isEmpty() && overflown) {
+      failure = "more than %d were queued".formatted(WAITING_MAX);
     }
     overflown = false;
-    if (!trouble.isEmpty() && !trouble.equals(lastTrouble)) {
+    if (!failure.isEmpty() && !failure.equals(lastFailure)) {
       // Omit the path, in which some collectors expect a secret.
-      LOG.warn("spans are dropped: {} doesn't accept them: {}", collector.getAuthority(), trouble);
+      LOG.warn("spans are dropped: {} doesn't accept them: {}", collector.getAuthority(), failure);
     }
-    lastTrouble = trouble;
+    lastFailure = failure;
   }
 
   /** Returns the HTTP client, which is recreated whenever the trusted CAs change. */

@@ -31,15 +31,15 @@ import io.tidemark.core.limit.LimitCommand;
 import io.tidemark.core.limit.LimitRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineRules;
-import io.tidemark.core.line.Promises;
 import io.tidemark.core.line.RangeHistory;
+import io.tidemark.core.line.ReservedCapacity;
 import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRules;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryRules;
-import io.tidemark.core.registry.RetentionSweep;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterRules;
+import io.tidemark.core.register.RetentionSweep;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.TenantRules;
 import io.tidemark.core.transaction.CompensationSweep;
@@ -100,7 +100,7 @@ final class Dispatcher {
         RetentionSweep.occasionally(transition, envelope);
         yield TransactionRules.decide(transition, envelope, c);
       }
-      case RegistryCommand c -> RegistryRules.decide(transition, envelope, c);
+      case RegisterCommand c -> RegisterRules.decide(transition, envelope, c);
       case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
       case EventCommand c -> EventRules.decide(transition, envelope, c);
       case CompensationCommand c -> compensation(transition, envelope, c);
@@ -139,7 +139,7 @@ final class Dispatcher {
       Transition transition, Envelope envelope, NamespaceCommand command) {
     return switch (command) {
       case NamespaceCommand.PutNamespace c -> {
-        Outcome outcome = NamespaceRules.put(transition, envelope, c, Promises::leftUnder);
+        Outcome outcome = NamespaceRules.put(transition, envelope, c, ReservedCapacity::leftUnder);
         if (outcome instanceof NamespaceOutcome.NamespacePut put) {
           RetentionSweep.ruleChanged(transition, put.namespace());
         }

@@ -60,7 +60,7 @@ final class CommandEncoding {
     IssuerEncoding.addCommands(union);
     LeaseEncoding.addCommands(union);
     LimitEncoding.addCommands(union);
-    RegistryEncoding.addCommands(union);
+    RegisterEncoding.addCommands(union);
     TokenEncoding.addCommands(union);
     TransactionEncoding.addCommands(union);
     return union;

@@ -55,7 +55,7 @@ final class CompensationEncoding {
                   f.field(CALL, CompensationRecord::call),
                   f.field(EnumEncoding.COMPENSATION, CompensationRecord::state),
                   f.integer(CompensationRecord::attempts),
-                  f.integer(CompensationRecord::forgiven),
+                  f.integer(CompensationRecord::attemptsBeforeRetry),
                   f.flag(CompensationRecord::underway),
                   f.number(CompensationRecord::dueMillis),
                   f.integer(CompensationRecord::status),

@@ -9,7 +9,7 @@ import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.SequenceMode;
-import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;

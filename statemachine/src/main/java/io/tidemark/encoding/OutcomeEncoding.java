@@ -46,7 +46,7 @@ final class OutcomeEncoding {
     IssuerEncoding.addOutcomes(union);
     LeaseEncoding.addOutcomes(union);
     LimitEncoding.addOutcomes(union);
-    RegistryEncoding.addOutcomes(union);
+    RegisterEncoding.addOutcomes(union);
     TokenEncoding.addOutcomes(union);
     TransactionEncoding.addOutcomes(union);
     return union;

@@ -16,7 +16,7 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.ReservedKey;
 import io.tidemark.core.line.SeriesKey;
-import io.tidemark.core.registry.SweepKey;
+import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.TransactionDeadline;

@@ -35,7 +35,7 @@ public final class Schema {
               TransactionEncoding.TRANSACTIONS,
               TransactionEncoding.DEADLINES,
               TransactionEncoding.GAPS,
-              TransactionEncoding.PROMISED,
+              TransactionEncoding.RESERVED_CAPACITY,
               TransactionEncoding.BY_VALUE,
               LeaseEncoding.LEASES,
               LeaseEncoding.ENDS,
@@ -51,19 +51,19 @@ public final class Schema {
               CompensationEncoding.DESTINATIONS,
               LimitEncoding.LIMITS,
               CompensationEncoding.SWEEP,
-              RegistryEncoding.SERIES,
-              RegistryEncoding.RESTORES,
-              RegistryEncoding.RESUMES,
-              RegistryEncoding.IN_ORDER,
-              RegistryEncoding.BY_ID,
-              RegistryEncoding.SERIALS,
-              RegistryEncoding.SWEEPS,
-              RegistryEncoding.SERIES_PROMISED,
-              RegistryEncoding.SWEPT,
+              RegisterEncoding.SERIES,
+              RegisterEncoding.RESTORES,
+              RegisterEncoding.RESUMES,
+              RegisterEncoding.IN_ORDER,
+              RegisterEncoding.BY_ID,
+              RegisterEncoding.SERIALS,
+              RegisterEncoding.SWEEPS,
+              RegisterEncoding.SERIES_RESERVED_CAPACITY,
+              RegisterEncoding.SWEPT,
               EncryptionEncoding.ENCRYPTION,
               IssuerEncoding.ISSUERS,
               IssuerEncoding.PACE,
-              RegistryEncoding.UNUSED));
+              RegisterEncoding.UNUSED));
 
   private static final int ABSENT = -1;
 

@@ -21,15 +21,15 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
-import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionAttempts;
-import io.tidemark.core.transaction.TransactionCommand.Annul;
 import io.tidemark.core.transaction.TransactionCommand.Cancel;
 import io.tidemark.core.transaction.TransactionCommand.Commit;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Reserve;
+import io.tidemark.core.transaction.TransactionCommand.VoidTransaction;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
@@ -93,8 +93,8 @@ final class TransactionEncoding {
   private static final Codec<TransactionRecord> TRANSACTION =
       versioned(TransactionEncoding::transaction);
 
-  static final Codec<PromisedRecord> PROMISED_RECORD =
-      versioned(f -> new PromisedRecord(f.number(PromisedRecord::count)));
+  static final Codec<ReservedCapacityRecord> RESERVED_CAPACITY_RECORD =
+      versioned(f -> new ReservedCapacityRecord(f.number(ReservedCapacityRecord::count)));
 
   static final TableEncoding<TransactionKey, TransactionRecord> TRANSACTIONS =
       new TableEncoding<>(TransactionRecord.TABLE, RowKeys.TRANSACTION, TRANSACTION);
@@ -117,8 +117,9 @@ final class TransactionEncoding {
                       f.text(GapRecord::transaction),
                       f.optional(DETAILS, GapRecord::details, DocumentDetails.NONE))));
 
-  static final TableEncoding<NamespaceKey, PromisedRecord> PROMISED =
-      new TableEncoding<>(PromisedRecord.TABLE, RowKeys.NAMESPACE, PROMISED_RECORD);
+  static final TableEncoding<NamespaceKey, ReservedCapacityRecord> RESERVED_CAPACITY =
+      new TableEncoding<>(
+          ReservedCapacityRecord.TABLE, RowKeys.NAMESPACE, RESERVED_CAPACITY_RECORD);
 
   static final TableEncoding<RangeKey, TransactionOfValues> BY_VALUE =
       new TableEncoding<>(
@@ -154,13 +155,13 @@ final class TransactionEncoding {
                 f.optional(SCOPE, Commit::scope, IssueScope.UNSTATED)));
     union.add(
         "tx_void",
-        Annul.class,
+        VoidTransaction.class,
         f ->
-            new Annul(
-                f.text(Annul::id),
-                f.text(Annul::reason),
-                f.optional(NUMBER, Annul::attempt, TransactionAttempts.NONE),
-                f.withPrevious(SCOPE, Annul::scope, IssueScope.UNSTATED)));
+            new VoidTransaction(
+                f.text(VoidTransaction::id),
+                f.text(VoidTransaction::reason),
+                f.optional(NUMBER, VoidTransaction::attempt, TransactionAttempts.NONE),
+                f.withPrevious(SCOPE, VoidTransaction::scope, IssueScope.UNSTATED)));
     union.add(
         "tx_cancel",
         Cancel.class,

@@ -31,7 +31,7 @@ record HiddenKey(int numberBytes, int trailingBytes) {
       Map.ofEntries(
           Map.entry(RefRecord.TABLE.tag(), AFTER_NUMBER),
           Map.entry(SeriesRecord.TABLE.tag(), AFTER_NUMBER),
-          Map.entry(SeriesRecord.PROMISED.tag(), AFTER_NUMBER),
+          Map.entry(SeriesRecord.RESERVED_CAPACITY.tag(), AFTER_NUMBER),
           Map.entry(DocumentIndex.BY_ID.tag(), new HiddenKey(0, Long.BYTES)),
           Map.entry(TransactionRecord.TABLE.tag(), AFTER_TENANT),
           Map.entry(TransactionDeadline.TABLE.tag(), new HiddenKey(1 + Long.BYTES, 0)),

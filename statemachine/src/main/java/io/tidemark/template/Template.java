@@ -187,9 +187,9 @@ public final class Template {
 
   /**
    * Returns whether it uses a series, the document's date, an unpadded month or day, a space or a
-   * character outside ASCII. Nodes from before the registry reject these.
+   * character outside ASCII. Nodes from before the register reject these.
    */
-  public boolean usesRegistrySyntax() {
+  public boolean usesRegisterSyntax() {
     return hasSeries
         || printsDocumentDate()
         || !LiteralText.isPlain(text)

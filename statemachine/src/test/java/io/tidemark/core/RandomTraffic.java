@@ -36,9 +36,9 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportRow;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -178,7 +178,7 @@ public final class RandomTraffic {
       case IdempotentOutcome ignored -> {}
       case TransactionOutcome ignored -> {}
       case LeaseOutcome ignored -> {}
-      case RegistryOutcome ignored -> {}
+      case RegisterOutcome ignored -> {}
       case EventOutcome.Recorded ignored -> {}
       case CompensationOutcome.CompensationStored(
               CompensationKey key,
@@ -226,7 +226,7 @@ public final class RandomTraffic {
     NamespaceName name = new NamespaceName(oneOf(NAMES));
     long windowEnd = clockMillis + random.nextInt(70_000);
     return switch (random.nextInt(23)) {
-      case 21, 22 -> nextOfRegistry(name, tenant);
+      case 21, 22 -> nextOfRegister(name, tenant);
       case 20 -> new EventCommand.RecordBackup();
       case 18, 19 -> nextCompensation();
       case 17 -> nextLease(name);
@@ -268,7 +268,7 @@ public final class RandomTraffic {
         1 + random.nextInt(50));
   }
 
-  private Command nextOfRegistry(NamespaceName name, TenantId tenant) {
+  private Command nextOfRegister(NamespaceName name, TenantId tenant) {
     long generation = generations.getOrDefault(new NamespaceKey(tenant, name), 1L);
     String ref = "INV-" + random.nextInt(20);
     ForeignValue value =
@@ -284,7 +284,7 @@ public final class RandomTraffic {
     return switch (random.nextInt(6)) {
       case 0 -> new IdempotentCommand.BindId(ref, name, "id-" + random.nextInt(50));
       case 1 -> new IdempotentCommand.CancelRef(name, RequestHash.of(List.of(ref)), "");
-      case 2 -> new RegistryCommand.Resume(name, generation, List.of(value));
+      case 2 -> new RegisterCommand.Resume(name, generation, List.of(value));
       case 3 ->
           new LineCommand.SkipValues(
               name,
@@ -295,7 +295,7 @@ public final class RandomTraffic {
               value.value(),
               GapRecord.Cause.EXTERNAL,
               "");
-      default -> new RegistryCommand.Import(name, generation, List.of(row));
+      default -> new RegisterCommand.Import(name, generation, List.of(row));
     };
   }
 
@@ -347,7 +347,7 @@ public final class RandomTraffic {
               1 + random.nextInt(60_000),
               random.nextBoolean() ? List.of() : List.of(nextCall()));
       case 2 -> new TransactionCommand.Commit(id, List.of(place));
-      case 3 -> new TransactionCommand.Annul(id, "");
+      case 3 -> new TransactionCommand.VoidTransaction(id, "");
       default -> new TransactionCommand.Cancel(id, "");
     };
   }

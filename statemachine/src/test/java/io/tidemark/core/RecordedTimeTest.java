@@ -97,7 +97,7 @@ final class RecordedTimeTest {
         cluster,
         later + error,
         Map.of(N2, later, N3, later),
-        new TransactionCommand.Annul("t", ""));
+        new TransactionCommand.VoidTransaction("t", ""));
 
     TransactionRecord voided = rows(cluster, TransactionRecord.TABLE).getFirst();
     assertEquals(NOW, voided.openedMillis());

@@ -32,6 +32,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
@@ -116,7 +117,7 @@ final class GoldenFilesTest {
     commands.add(EncryptionSamples.CHANGE.getClass());
     commands.add(EncryptionSamples.PAD.getClass());
     IssuerSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
-    RegistrySamples.commands().values().forEach(command -> commands.add(command.getClass()));
+    RegisterSamples.commands().values().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
     assertEquals(
@@ -128,7 +129,7 @@ final class GoldenFilesTest {
                 TransactionSamples.outcomes(),
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
-                RegistrySamples.outcomes(),
+                RegisterSamples.outcomes(),
                 EncryptionSamples.OUTCOMES,
                 IssuerSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
@@ -253,7 +254,7 @@ final class GoldenFilesTest {
     addLimits(goldens);
     addEncryption(goldens);
     addIssuers(goldens);
-    addRegistry(goldens);
+    addRegister(goldens);
     addEvents(goldens);
     addCompensations(goldens);
     goldens.add(
@@ -421,9 +422,9 @@ final class GoldenFilesTest {
     }
     addRow(
         goldens,
-        TransactionEncoding.PROMISED,
+        TransactionEncoding.RESERVED_CAPACITY,
         new NamespaceKey(Samples.TENANT, Samples.ORDERS),
-        TransactionSamples.PROMISED);
+        TransactionSamples.RESERVED_CAPACITY);
     addRow(
         goldens,
         TransactionEncoding.BY_VALUE,
@@ -470,26 +471,26 @@ final class GoldenFilesTest {
     addRow(goldens, EncryptionEncoding.ENCRYPTION, OneRow.KEY, EncryptionSamples.RECORD);
   }
 
-  private static void addRegistry(List<Golden<?>> goldens) throws IOException {
-    for (Map.Entry<String, Command> command : RegistrySamples.commands().entrySet()) {
+  private static void addRegister(List<Golden<?>> goldens) throws IOException {
+    for (Map.Entry<String, Command> command : RegisterSamples.commands().entrySet()) {
       goldens.add(entry("entry-registry-" + command.getKey(), 6, command.getValue()));
     }
-    goldens.add(replies("reply-registry", RegistrySamples.outcomes()));
-    goldens.add(replies("reply-registry-rejections", RegistrySamples.rejections()));
-    for (RegistrySamples.Row<?, ?> row : RegistrySamples.rows()) {
+    goldens.add(replies("reply-registry", RegisterSamples.outcomes()));
+    goldens.add(replies("reply-registry-rejections", RegisterSamples.rejections()));
+    for (RegisterSamples.Row<?, ?> row : RegisterSamples.rows()) {
       addRow(goldens, row);
     }
-    for (RegistrySamples.Extended<?> record : RegistrySamples.extendedRecords()) {
+    for (RegisterSamples.Extended<?> record : RegisterSamples.extendedRecords()) {
       goldens.add(extended(record));
     }
   }
 
   private static <K extends Comparable<? super K>, V> void addRow(
-      List<Golden<?>> goldens, RegistrySamples.Row<K, V> row) throws IOException {
+      List<Golden<?>> goldens, RegisterSamples.Row<K, V> row) throws IOException {
     addRow(goldens, row.table(), row.key(), row.value());
   }
 
-  private static <V> Golden<V> extended(RegistrySamples.Extended<V> record) throws IOException {
+  private static <V> Golden<V> extended(RegisterSamples.Extended<V> record) throws IOException {
     TableEncoding<?, V> table = record.table();
     return cbor(
         "record-%s-%s".formatted(table.id(), record.name()),
@@ -616,6 +617,7 @@ final class GoldenFilesTest {
       case IdempotentCommand.Execute _ -> "once";
       case IdempotentOutcome.Executed _ -> "answered";
       case TokenCommand.RenewTokenIssuerKeys _ -> "renewissuerkeys";
+      case TransactionCommand.VoidTransaction _ -> "annul";
       default -> value.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     };
   }

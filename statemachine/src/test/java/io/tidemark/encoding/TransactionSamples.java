@@ -6,7 +6,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.line.GapRecord;
-import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
@@ -27,7 +27,7 @@ final class TransactionSamples {
   static final TransactionKey KEY = new TransactionKey(Samples.TENANT, "order-8812.A_1");
   static final TransactionDeadline DEADLINE =
       new TransactionDeadline(true, 1_800_086_400_000L, KEY);
-  static final PromisedRecord PROMISED = new PromisedRecord(4_711);
+  static final ReservedCapacityRecord RESERVED_CAPACITY = new ReservedCapacityRecord(4_711);
   static final TransactionOfValues OF_VALUES = new TransactionOfValues(1_000, KEY.id());
   static final GapRecord GAP = gap(GapRecord.Cause.VOIDED);
 
@@ -46,7 +46,7 @@ final class TransactionSamples {
           DocumentDetails.NONE,
           List.of(),
           DocumentIndex.NO_SERIAL);
-  private static final TransactionItem PROMISE =
+  private static final TransactionItem UNNUMBERED =
       new TransactionItem(
           Samples.ORDERS,
           12,
@@ -67,7 +67,7 @@ final class TransactionSamples {
       new TransactionRecord(
           KEY.id(),
           TransactionState.VOIDED,
-          List.of(PROMISE),
+          List.of(UNNUMBERED),
           "",
           1_800_000_000_123L,
           1_800_086_400_000L,
@@ -103,7 +103,7 @@ final class TransactionSamples {
   static List<Command> withAttempt() {
     return List.of(
         new TransactionCommand.Commit(KEY.id(), List.of(PLACE), ATTEMPT),
-        new TransactionCommand.Annul(KEY.id(), "timed out", ATTEMPT, SCOPE),
+        new TransactionCommand.VoidTransaction(KEY.id(), "timed out", ATTEMPT, SCOPE),
         new CompensationCommand.Register(KEY.id(), CompensationSamples.CALL, ATTEMPT));
   }
 
@@ -120,7 +120,7 @@ final class TransactionSamples {
     return new TransactionRecord(
         KEY.id(),
         state,
-        List.of(NUMBERED, PROMISE),
+        List.of(NUMBERED, UNNUMBERED),
         "Bestellung 8812 / für",
         1_800_000_000_123L,
         1_800_086_400_000L,
@@ -144,7 +144,7 @@ final class TransactionSamples {
             "Bestellung 8812 / für",
             900_000),
         new TransactionCommand.Commit(KEY.id(), List.of(PLACE, PLACE)),
-        new TransactionCommand.Annul(KEY.id(), "zurückgeschickt"),
+        new TransactionCommand.VoidTransaction(KEY.id(), "zurückgeschickt"),
         new TransactionCommand.Cancel(KEY.id(), "zurückgeschickt"));
   }
 

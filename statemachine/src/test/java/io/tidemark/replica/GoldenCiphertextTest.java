@@ -80,7 +80,7 @@ final class GoldenCiphertextTest {
                   "",
                   "",
                   1,
-                  new TransactionCommand.Annul("order-17", "out of stock"))));
+                  new TransactionCommand.VoidTransaction("order-17", "out of stock"))));
 
   @TempDir private Path home = Path.of("");
 

@@ -99,7 +99,7 @@ final class BrokenCompensations {
                 before.call(),
                 as,
                 before.attempts(),
-                before.forgiven(),
+                before.attemptsBeforeRetry(),
                 false,
                 dueMillis,
                 before.status(),

@@ -101,7 +101,7 @@ final class DocumentWorkload {
               chance.percent(60) ? List.of(PLACE) : List.of(PLACE, PLACE),
               attempt(transaction, count));
       case 14, 15 ->
-          new TransactionCommand.Annul(
+          new TransactionCommand.VoidTransaction(
               transaction,
               "of no use",
               attempt(transaction, count),

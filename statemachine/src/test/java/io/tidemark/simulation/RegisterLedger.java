@@ -11,9 +11,9 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.registry.ImportRow;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
@@ -94,10 +94,10 @@ final class RegisterLedger {
     switch (command) {
       case IdempotentCommand.CancelRef cancel ->
           cancelled(new Ref(namespace, cancel.ref()), (IdempotentOutcome.RefBound) outcome, now);
-      case RegistryCommand.Import rows ->
-          imported(namespace, rows, (RegistryOutcome.Imported) outcome, now);
-      case RegistryCommand.Resume resume ->
-          resumed(namespace, resume, (RegistryOutcome.Resumed) outcome);
+      case RegisterCommand.Import rows ->
+          imported(namespace, rows, (RegisterOutcome.Imported) outcome, now);
+      case RegisterCommand.Resume resume ->
+          resumed(namespace, resume, (RegisterOutcome.Resumed) outcome);
       case LineCommand.SkipValues skip -> {
         Line line = line(namespace, skip.series());
         line.next = Math.max(line.next, skip.to());
@@ -123,8 +123,8 @@ final class RegisterLedger {
       case IdempotentCommand.BindId c -> c.namespace();
       case IdempotentCommand.CancelRef c -> c.namespace();
       case LineCommand.SkipValues c -> c.namespace();
-      case RegistryCommand.Import c -> c.namespace();
-      case RegistryCommand.Resume c -> c.namespace();
+      case RegisterCommand.Import c -> c.namespace();
+      case RegisterCommand.Resume c -> c.namespace();
       default -> null;
     };
   }
@@ -210,8 +210,8 @@ final class RegisterLedger {
 
   private void imported(
       RegisterNamespace namespace,
-      RegistryCommand.Import command,
-      RegistryOutcome.Imported outcome,
+      RegisterCommand.Import command,
+      RegisterOutcome.Imported outcome,
       long now) {
     int added = 0;
     for (ImportRow row : command.rows()) {
@@ -245,8 +245,8 @@ final class RegisterLedger {
 
   private void resumed(
       RegisterNamespace namespace,
-      RegistryCommand.Resume command,
-      RegistryOutcome.Resumed outcome) {
+      RegisterCommand.Resume command,
+      RegisterOutcome.Resumed outcome) {
     if (outcome.wasHeld() != isHeld(namespace)) {
       throw new InvariantViolation(
           Invariant.HELD_UNTIL_RESUMED, "%s returned %s".formatted(command, outcome));

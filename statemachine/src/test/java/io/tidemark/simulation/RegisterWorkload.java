@@ -10,8 +10,8 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.registry.ImportRow;
-import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.value.DocumentDetails;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +65,7 @@ final class RegisterWorkload {
   private Command ofGapless(RegisterNamespace namespace, long generation) {
     return switch (chance.between(0, 13)) {
       case 0 -> cancel(namespace);
-      case 1, 2, 3 -> new RegistryCommand.Import(namespace.id(), generation, rows(namespace));
+      case 1, 2, 3 -> new RegisterCommand.Import(namespace.id(), generation, rows(namespace));
       case 4 ->
           new LineCommand.SkipValues(
               namespace.id(),
@@ -76,7 +76,7 @@ final class RegisterWorkload {
               foreignValue(namespace) + 1,
               GapRecord.Cause.EXTERNAL,
               "");
-      case 5, 6 -> new RegistryCommand.Resume(namespace.id(), generation, lastNumbers(namespace));
+      case 5, 6 -> new RegisterCommand.Resume(namespace.id(), generation, lastNumbers(namespace));
       default -> {
         int ref = chance.between(1, REFS);
         yield namespace.bind(generation, ref(ref), details(series(ref)));

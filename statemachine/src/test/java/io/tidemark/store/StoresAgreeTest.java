@@ -27,7 +27,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
@@ -252,7 +252,7 @@ final class StoresAgreeTest {
             TransactionOutcome.class,
             LeaseOutcome.class,
             IssuerOutcome.class,
-            RegistryOutcome.class,
+            RegisterOutcome.class,
             CompensationOutcome.class)
         .filter(subject -> subject.isAssignableFrom(outcome))
         .findFirst()

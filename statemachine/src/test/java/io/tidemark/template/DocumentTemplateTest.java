@@ -51,7 +51,7 @@ class DocumentTemplateTest {
     PrintedId read = template.read(id).orElseThrow();
     assertEquals(Optional.ofNullable(period), read.period());
     assertEquals(Optional.ofNullable(earliest), read.date());
-    assertTrue(template.usesRegistrySyntax());
+    assertTrue(template.usesRegisterSyntax());
   }
 
   @ParameterizedTest

@@ -34,7 +34,7 @@ record ClusterRoster(
    *
    * @param isUp whether it responds and runs Raft
    * @param isReady whether it serves requests
-   * @param trouble the reason it reports for not serving; empty if it reports none
+   * @param notReadyReason the reason it reports for not serving; empty if it reports none
    * @param lag entries that it has yet to apply; -1 if unknown
    * @param incarnation the incarnation of its process; -1 if unknown
    */
@@ -43,7 +43,7 @@ record ClusterRoster(
       String role,
       boolean isUp,
       boolean isReady,
-      String trouble,
+      String notReadyReason,
       String raftAddress,
       String httpAddress,
       long lag,
@@ -55,7 +55,9 @@ record ClusterRoster(
         return "is down";
       }
       if (!isReady) {
-        return trouble.isEmpty() ? "does not serve yet" : "does not serve: " + trouble;
+        return notReadyReason.isEmpty()
+            ? "does not serve yet"
+            : "does not serve: " + notReadyReason;
       }
       return lag >= 0 && lag <= LAG_ENTRIES_MAX ? "" : "has not caught up with the log";
     }

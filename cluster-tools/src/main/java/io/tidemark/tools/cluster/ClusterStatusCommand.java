@@ -121,6 +121,6 @@ final class ClusterStatusCommand implements Callable<Integer> {
           case TABLE -> table.table();
           case PLAIN -> table.plain();
         };
-    return new Status(text, new Failure(ExitCode.UNHEALTHY, table.troubles()));
+    return new Status(text, new Failure(ExitCode.UNHEALTHY, table.problems()));
   }
 }

@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@code GET /v1/cluster} response as table rows.
  *
- * @param troubles human-readable problems; empty if the cluster is healthy
+ * @param problems human-readable problems; empty if the cluster is healthy
  * @param notes lines below the table: clock offsets on serving nodes, disabled access control,
  *     expiring certificates, the next TLS migration step, the node being added, and the issuers
  */
 record ClusterTable(
-    List<String> header, List<List<String>> rows, List<String> troubles, String notes) {
+    List<String> header, List<List<String>> rows, List<String> problems, String notes) {
   private static final List<String> HEADER =
       List.of(
           "NODE", "ROLE", "LEADER", "TERM", "COMMIT", "APPLIED", "LAG", "RAFT", "HTTP", "VERSION",
@@ -45,12 +45,12 @@ record ClusterTable(
   ClusterTable {
     header = List.copyOf(header);
     rows = List.copyOf(rows);
-    troubles = List.copyOf(troubles);
+    problems = List.copyOf(problems);
   }
 
   static ClusterTable of(Cluster cluster) {
     List<List<String>> rows = new ArrayList<>();
-    List<String> troubles = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
     StringBuilder notes = new StringBuilder();
     PeerTlsOverview tls = new PeerTlsOverview(cluster);
     boolean zoned = hasZones(cluster);
@@ -62,7 +62,7 @@ record ClusterTable(
       header.add("ZONE");
     }
     if (cluster.leader() == null) {
-      troubles.add("there is no leader: a majority of the voters must be up and reach one another");
+      problems.add("there is no leader: a majority of the voters must be up and reach one another");
     }
     for (Member member : cluster.members()) {
       String health = health(member);
@@ -70,7 +70,7 @@ record ClusterTable(
       if (!health.equals(HEALTHY) && !health.equals(DRAINING)) {
         String reported = Objects.requireNonNullElse(member.trouble(), "");
         String why = clock.isEmpty() || reported.contains("its clock") ? reported : clock;
-        troubles.add(
+        problems.add(
             "%s is %s%s".formatted(text(member.name()), health, why.isEmpty() ? "" : ": " + why));
       } else if (!clock.isEmpty()) {
         notes.append("%s: %s%n".formatted(text(member.name()), clock));
@@ -79,14 +79,14 @@ record ClusterTable(
       rows.add(row(member, health, tls.isInUse(), zoned));
     }
     if (rows.isEmpty()) {
-      troubles.add("the response lists no members");
+      problems.add("the response lists no members");
     }
     notes.append(open(cluster));
     tls.expiringCertificates(Instant.now()).forEach(line -> notes.append(line).append('\n'));
     notes.append(tls.nextStep().isEmpty() ? "" : tls.nextStep() + "\n");
     notes.append(pending(cluster.pending()));
     notes.append(issuers(cluster.issuers()));
-    return new ClusterTable(header, rows, troubles, notes.toString());
+    return new ClusterTable(header, rows, problems, notes.toString());
   }
 
   /** Returns whether any member reports a zone. */

@@ -124,34 +124,34 @@ final class RollingRestartCommand implements Callable<Integer> {
       MemberSteps steps, String name, long incarnation) throws InterruptedException {
     while (true) {
       Optional<ClusterRoster> roster = roster();
-      String trouble =
+      String reasonToWait =
           roster
-              .map(known -> trouble(known, name, incarnation))
+              .map(known -> reasonToWait(known, name, incarnation))
               .orElse("no endpoint returns the cluster status");
-      if (trouble.isEmpty()) {
+      if (reasonToWait.isEmpty()) {
         return roster.flatMap(known -> known.member(name));
       }
-      if (!steps.waited(trouble)) {
+      if (!steps.waited(reasonToWait)) {
         return Optional.empty();
       }
     }
   }
 
   /** Describes the members still being waited for, or returns an empty string if there are none. */
-  static String trouble(ClusterRoster roster, String name, long incarnation) {
-    List<String> troubles = new ArrayList<>();
+  static String reasonToWait(ClusterRoster roster, String name, long incarnation) {
+    List<String> problems = new ArrayList<>();
     for (ClusterRoster.Entry member : roster.members()) {
-      String trouble = member.unhealthyReason();
-      if (!trouble.isEmpty()) {
-        troubles.add("%s %s".formatted(member.name(), trouble));
+      String reasonToWait = member.unhealthyReason();
+      if (!reasonToWait.isEmpty()) {
+        problems.add("%s %s".formatted(member.name(), reasonToWait));
       } else if (member.name().equals(name) && member.incarnation() <= incarnation) {
-        troubles.add("%s still runs as before".formatted(name));
+        problems.add("%s still runs as before".formatted(name));
       }
     }
     if (roster.member(name).isEmpty()) {
-      troubles.add("%s is not a member".formatted(name));
+      problems.add("%s is not a member".formatted(name));
     }
-    return String.join(", ", troubles);
+    return String.join(", ", problems);
   }
 
   /** Fetches the members without printing errors, which are expected while a node restarts. */

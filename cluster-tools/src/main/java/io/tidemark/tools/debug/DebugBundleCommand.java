@@ -46,7 +46,8 @@ final class DebugBundleCommand implements Callable<Integer> {
       return CommandOutput.fail(
           spec,
           Failure.of(
-              new ApiResult.Unreachable(sources.stream().map(DebugSource::trouble).toList())));
+              new ApiResult.Unreachable(
+                  sources.stream().map(DebugSource::unreachableReason).toList())));
     }
     DebugManifest manifest = new DebugManifest(Build.current().version(), InstantSource.system());
     try (DebugArchive archive = DebugArchive.create(file, InstantSource.system())) {
@@ -65,7 +66,8 @@ final class DebugBundleCommand implements Callable<Integer> {
             source ->
                 spec.commandLine()
                     .getErr()
-                    .println("%s is left out: %s".formatted(source.name(), source.trouble())));
+                    .println(
+                        "%s is left out: %s".formatted(source.name(), source.unreachableReason())));
     spec.commandLine().getErr().flush();
     CommandOutput.print(
         spec,

@@ -15,12 +15,12 @@ final class DebugManifest {
   }
 
   /** Adds a node and returns its entry, to which the caller adds the files. */
-  ObjectNode node(String name, String endpoint, boolean reachable, String trouble) {
+  ObjectNode node(String name, String endpoint, boolean reachable, String unreachableReason) {
     ObjectNode node = manifest.withArray("nodes").addObject();
     node.put("name", name);
     node.put("endpoint", endpoint);
     node.put("reachable", reachable);
-    node.put("trouble", trouble);
+    node.put("trouble", unreachableReason);
     node.putArray("files");
     return node;
   }

@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the node's name, or its endpoint if the name is unknown
  * @param endpoint its HTTP endpoint; null if unknown
- * @param trouble why it is unreachable; empty if it is reachable
+ * @param unreachableReason why it is unreachable; empty if it is reachable
  */
-record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
+record DebugSource(String name, @Nullable Endpoint endpoint, String unreachableReason) {
 
   /** The files collected from each node, with the request that produces each. */
   private static final Map<String, ApiCall> FILES = files();
@@ -47,7 +47,7 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
   }
 
   boolean isReachable() {
-    return trouble.isEmpty();
+    return unreachableReason.isEmpty();
   }
 
   /**
@@ -120,7 +120,8 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String trouble) {
   void copyTo(DebugArchive archive, DebugManifest manifest) throws IOException {
     Endpoint target = endpoint;
     ObjectNode node =
-        manifest.node(name, target == null ? "" : target.toString(), isReachable(), trouble);
+        manifest.node(
+            name, target == null ? "" : target.toString(), isReachable(), unreachableReason);
     if (target == null || !isReachable()) {
       return;
     }

@@ -66,7 +66,7 @@ public final class ShipCommand implements Callable<Integer> {
               + " filled with another one. Missing events stay missing.")
   private String acceptedScope = "";
 
-  private String trouble = "";
+  private String lastFailure = "";
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private boolean standingBy;
 
@@ -170,7 +170,7 @@ public final class ShipCommand implements Callable<Integer> {
       if (!events.isEmpty()) {
         target.put(kept, events, feed.last());
         kept = feed.last();
-        trouble = "";
+        lastFailure = "";
         pauseMillis = PAUSE_MILLIS_MIN;
       } else if (once) {
         return true;
@@ -188,10 +188,10 @@ public final class ShipCommand implements Callable<Integer> {
 
   /** Prints a message unless it repeats the previous one. */
   private void say(String news) {
-    if (!news.equals(trouble)) {
+    if (!news.equals(lastFailure)) {
       spec.commandLine().getErr().println("tidemark ship: " + news);
       spec.commandLine().getErr().flush();
-      trouble = news;
+      lastFailure = news;
     }
   }
 }

@@ -148,8 +148,8 @@ final class NodeCommandsTest {
     }
     ClusterRoster roster = ClusterRoster.of(ApiJson.MAPPER.readValue(cluster, Cluster.class));
     assertTrue(
-        RollingRestartCommand.trouble(roster, "n1", 4).startsWith("n1 still runs as before"));
-    assertEquals(waited, RollingRestartCommand.trouble(roster, "n1", 3));
+        RollingRestartCommand.reasonToWait(roster, "n1", 4).startsWith("n1 still runs as before"));
+    assertEquals(waited, RollingRestartCommand.reasonToWait(roster, "n1", 3));
   }
 
   private static CommandRun drainWithResponse(int status, String code) {

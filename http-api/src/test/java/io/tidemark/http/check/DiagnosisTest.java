@@ -132,7 +132,7 @@ final class DiagnosisTest {
   }
 
   @Test
-  void eachTroubleOfAMemberIsAFindingAndTheWorstComeFirst() throws IOException {
+  void eachProblemOfAMemberIsAFindingAndTheWorstComeFirst() throws IOException {
     Diagnosis diagnosis =
         of(
             "off",

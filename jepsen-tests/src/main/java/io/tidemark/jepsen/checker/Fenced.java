@@ -30,7 +30,7 @@ public final class Fenced implements Checker {
   private record PendingRequest(long nanos, long token) {}
 
   /** A holder, and the time until which its lease is guaranteed. */
-  private record Promise(String holder, long token, double untilMillis) {}
+  private record Guarantee(String holder, long token, double untilMillis) {}
 
   private static final class Lease {
     final Map<Long, String> holders = new HashMap<>();
@@ -38,7 +38,7 @@ public final class Fenced implements Checker {
     long token;
     long written;
     String writer = "";
-    @Nullable Promise promise;
+    @Nullable Guarantee guarantee;
   }
 
   @Override
@@ -66,7 +66,7 @@ public final class Fenced implements Checker {
     boolean clocks = fault.startsWith("clock-");
     timeIsTrue = !clocks || operation.f().equals("recovered");
     if (clocks || REWINDS.contains(fault)) {
-      leases.values().forEach(lease -> lease.promise = null);
+      leases.values().forEach(lease -> lease.guarantee = null);
       open.replaceAll((process, request) -> new PendingRequest(0, request.token()));
     }
   }
@@ -103,23 +103,23 @@ public final class Fenced implements Checker {
       lease.token = token;
       double until = request.nanos() / NANOS_PER_MILLI + value.path("left_millis").asLong();
       boolean lasts = timeIsTrue && !lease.givenBack.contains(token);
-      lease.promise = lasts ? new Promise(holder, token, until) : null;
+      lease.guarantee = lasts ? new Guarantee(holder, token, until) : null;
     }
   }
 
   private void checkNoEarlyTakeover(Operation operation, Lease lease, String holder, long token) {
-    Promise promise = lease.promise;
-    if (promise != null
-        && token > promise.token()
-        && !holder.equals(promise.holder())
-        && operation.millis() < promise.untilMillis()) {
+    Guarantee guarantee = lease.guarantee;
+    if (guarantee != null
+        && token > guarantee.token()
+        && !holder.equals(guarantee.holder())
+        && operation.millis() < guarantee.untilMillis()) {
       findings.violation(
           "operation %d: %s got a lease that was promised to %s for another %.0f ms"
               .formatted(
                   operation.index(),
                   holder,
-                  promise.holder(),
-                  promise.untilMillis() - operation.millis()));
+                  guarantee.holder(),
+                  guarantee.untilMillis() - operation.millis()));
     }
   }
 
@@ -128,8 +128,8 @@ public final class Fenced implements Checker {
     Lease lease = leaseOf(operation);
     long token = operation.value().path("token").asLong();
     lease.givenBack.add(token);
-    if (lease.promise != null && lease.promise.token() == token) {
-      lease.promise = null;
+    if (lease.guarantee != null && lease.guarantee.token() == token) {
+      lease.guarantee = null;
     }
   }
 

@@ -34,7 +34,7 @@ public final class OneNumber implements Checker {
   public void observe(Operation operation) {
     switch (operation.f()) {
       case "number" -> number(operation);
-      case "void" -> annul(operation);
+      case "void" -> voidTransaction(operation);
       case "gaps" -> report(operation);
       default -> {}
     }
@@ -90,7 +90,7 @@ public final class OneNumber implements Checker {
     }
   }
 
-  private void annul(Operation operation) {
+  private void voidTransaction(Operation operation) {
     String document = operation.value().path("document").asText();
     if (operation.type() == Operation.Type.OK) {
       voided.add(document);

@@ -13,7 +13,7 @@ final class Mutants {
   private Mutants() {}
 
   static List<Mutant> all() {
-    return Stream.of(general(), HistoryMutants.all(), RegistryMutants.all(), IssuerMutants.all())
+    return Stream.of(general(), HistoryMutants.all(), RegisterMutants.all(), IssuerMutants.all())
         .flatMap(List::stream)
         .toList();
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Clients request numbers for documents, by {@code Idempotency-Key}, {@code ref} or transaction.
- * They repeat each request on any node, regardless of earlier responses. {@link RegistryClients}
+ * They repeat each request on any node, regardless of earlier responses. {@link RegisterClients}
  * add UUIDs, series, cancellations and imports.
  */
 final class Documents implements Workload {
@@ -40,10 +40,10 @@ final class Documents implements Workload {
   /** How often a step simulates a stalled worker. */
   private static final int STALLED_EVERY = 20;
 
-  /** How often a step is one of the {@link RegistryClients}. */
-  private static final int REGISTRY_EVERY = 3;
+  /** How often a step is one of the {@link RegisterClients}. */
+  private static final int REGISTER_EVERY = 3;
 
-  private final RegistryClients registry = new RegistryClients();
+  private final RegisterClients registerClients = new RegisterClients();
   private final StalledWorkers stalled = new StalledWorkers(LINE);
   private final boolean refsOnly;
   private int documents;
@@ -81,7 +81,7 @@ final class Documents implements Workload {
 
   @Override
   public List<Rule> namespaces() {
-    List<Rule> rules = new ArrayList<>(refsOnly ? List.of() : RegistryClients.RULES);
+    List<Rule> rules = new ArrayList<>(refsOnly ? List.of() : RegisterClients.RULES);
     rules.add(new Rule(LINE, "{\"kind\":\"sequence\",\"mode\":\"gapless\"}"));
     return rules;
   }
@@ -96,8 +96,8 @@ final class Documents implements Workload {
       stalled.step(session);
       return;
     }
-    if (!refsOnly && session.random().nextInt(REGISTRY_EVERY) == 0) {
-      registry.step(session);
+    if (!refsOnly && session.random().nextInt(REGISTER_EVERY) == 0) {
+      registerClients.step(session);
       return;
     }
     int document = document(session.random());
@@ -220,7 +220,7 @@ final class Documents implements Workload {
   public void finish(Session session) {
     if (!refsOnly) {
       new RegisterCalls(LINE, "").auditLine(session);
-      registry.audit(session);
+      registerClients.audit(session);
     }
   }
 

@@ -41,7 +41,7 @@ public sealed interface Reading {
     }
   }
 
-  /** An interpretation of an ID that the registry knows as a document or a transaction. */
+  /** An interpretation of an ID that the register knows as a document or a transaction. */
   record Owned(Owner owner, Reading reading) implements Reading {
 
     @Override

@@ -3,7 +3,7 @@ package io.tidemark.node.decode;
 import io.tidemark.access.Permission;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.Document;
+import io.tidemark.core.register.Document;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;

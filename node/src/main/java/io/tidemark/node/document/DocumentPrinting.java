@@ -5,7 +5,7 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.Document;
+import io.tidemark.core.register.Document;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.node.document.DocumentService.State;

@@ -6,7 +6,7 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.Register;
+import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
@@ -132,7 +132,7 @@ public final class DocumentService {
 
   private Page list(
       View view, NamespaceRecord namespace, Filter filter, int limit, PageToken start) {
-    requireRegistry(view, "listing");
+    requireRegister(view, "listing");
     if (filter.series() != null) {
       Selections.requireSeries(namespace, filter.series());
     }
@@ -147,14 +147,14 @@ public final class DocumentService {
   }
 
   private static NamespaceRecord cancellable(View view, NamespaceRecord namespace, String ref) {
-    requireRegistry(view, "cancelling");
+    requireRegister(view, "cancelling");
     if (Register.byRef(view, namespace, ref) == null) {
       throw notFound(namespace, ref);
     }
     return namespace;
   }
 
-  private static void requireRegistry(View view, String action) {
+  private static void requireRegister(View view, String action) {
     if (view.cluster().featureLevel() < FeatureLevel.REGISTRY) {
       throw ProblemException.refused(
           Problem.Code.UNKNOWN_FEATURE,

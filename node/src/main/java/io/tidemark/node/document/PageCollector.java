@@ -1,8 +1,8 @@
 package io.tidemark.node.document;
 
-import io.tidemark.core.registry.Document;
-import io.tidemark.core.registry.Position;
-import io.tidemark.core.registry.Register;
+import io.tidemark.core.register.Document;
+import io.tidemark.core.register.Position;
+import io.tidemark.core.register.Register;
 import io.tidemark.node.document.DocumentService.Filter;
 import java.time.LocalDate;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.tidemark.node.document;
 
-import io.tidemark.core.registry.Position;
+import io.tidemark.core.register.Position;
 import io.tidemark.core.value.PeriodLabel;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -31,7 +31,7 @@ public final class DataDirectory implements AutoCloseable {
 
   private static final String RAFT = "raft";
   private static final String REPLICA = "replica";
-  private static final String SIGHTINGS = "sightings";
+  private static final String PEER_PROGRESS = "sightings";
   private static final String ADDRESSES = "addresses";
   private static final String OTHER_CLUSTER = "other-cluster";
   private static final String SET_ASIDE = "removed";
@@ -91,7 +91,7 @@ public final class DataDirectory implements AutoCloseable {
 
   /** Returns the file with the progress that this node has observed for its peers. */
   public Path peerProgress() {
-    return root.resolve(SIGHTINGS);
+    return root.resolve(PEER_PROGRESS);
   }
 
   /** Returns the file with former addresses of members and any move in progress. */
@@ -197,7 +197,7 @@ public final class DataDirectory implements AutoCloseable {
     if (!Files.isDirectory(target)) {
       return;
     }
-    for (String name : List.of(RAFT, REPLICA, SIGHTINGS, ADDRESSES, IdentityFile.NAME)) {
+    for (String name : List.of(RAFT, REPLICA, PEER_PROGRESS, ADDRESSES, IdentityFile.NAME)) {
       if (Files.exists(root.resolve(name))) {
         Files.move(root.resolve(name), target.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         DurableFile.fsyncDirectory(target);
@@ -254,7 +254,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private static void requireNothing(Path root) throws StartRefusedException {
-    for (String name : List.of(RAFT, REPLICA, SIGHTINGS)) {
+    for (String name : List.of(RAFT, REPLICA, PEER_PROGRESS)) {
       if (Files.exists(root.resolve(name))) {
         throw new StartRefusedException(
             Kind.CONFLICT,

@@ -4,10 +4,10 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportCheck;
-import io.tidemark.core.registry.ImportRow;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.register.ImportCheck;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
@@ -125,8 +125,8 @@ public final class ImportService {
     if (dryRun) {
       return check(namespace, parsed, places);
     }
-    var command = new RegistryCommand.Import(namespace.name(), namespace.generation(), parsed);
-    var committed = commands.untilDecided(context, command, RegistryOutcome.Imported.class);
+    var command = new RegisterCommand.Import(namespace.name(), namespace.generation(), parsed);
+    var committed = commands.untilDecided(context, command, RegisterOutcome.Imported.class);
     return new Imported(committed.outcome().imported(), places);
   }
 

@@ -180,7 +180,7 @@ public final class DatedNumbers {
               reserved.details()));
     }
     boolean periodEnded =
-        !placement.dated() && ReservationResult.isUntimely(proposal, context.periodClock());
+        !placement.dated() && ReservationResult.isOutsidePeriod(proposal, context.periodClock());
     return periodEnded || ReservationResult.isStale(proposal)
         ? null
         : Result.failure(refusal(proposal, span));

@@ -204,13 +204,13 @@ public final class IdGenerators {
    *     numbers than a cluster has issuer nodes
    */
   public void replenish(boolean claimWorkers) {
-    context.confirmation().keep(context.sight().deadlineNanos());
+    context.confirmation().keep(context.leaderTracker().deadlineNanos());
     timeLine.warmUp();
     if (claimWorkers && timeLine.hasStarted() && !warm) {
       warm = true; // Only once. If it is rejected, as after a restore, a request retries it.
       builtInWorkers.forEach(WorkerLine::warmUp);
     }
-    if (!context.sight().isLost()) {
+    if (!context.leaderTracker().isLost()) {
       timeLine.keepReady();
       workerLines.values().forEach(WorkerLine::keepReady);
       context.failed().retry();

@@ -33,7 +33,7 @@ final class IdempotentCommands {
   private final IssuingContext context;
 
   /** Caches that the cluster has reached feature level 6, which it never leaves. */
-  private volatile boolean registry;
+  private volatile boolean registerEnabled;
 
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;
 
@@ -76,7 +76,7 @@ final class IdempotentCommands {
   private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
     boolean isDocument =
         request.idempotency() instanceof Idempotency.ByRef || namespace.isGapless();
-    boolean storesDate = request.date() != null && isDocument && hasRegistry();
+    boolean storesDate = request.date() != null && isDocument && hasRegister();
     return switch (Placement.of(
         namespace,
         request.date(),
@@ -99,7 +99,7 @@ final class IdempotentCommands {
     if (namespace == null) {
       return Finish.with(needsNamespace("a ref"));
     }
-    if (!hasRegistry()) {
+    if (!hasRegister()) {
       return Finish.with(
           Problem.refused(
               Problem.Code.UNKNOWN_FEATURE,
@@ -180,11 +180,11 @@ final class IdempotentCommands {
     return context.shares().hasRoom(TenantShares.REFS, key) ? null : shareUsedUp(tenant);
   }
 
-  private boolean hasRegistry() {
-    if (!registry) {
-      registry = context.applied().featureLevel() >= FeatureLevel.REGISTRY;
+  private boolean hasRegister() {
+    if (!registerEnabled) {
+      registerEnabled = context.applied().featureLevel() >= FeatureLevel.REGISTRY;
     }
-    return registry;
+    return registerEnabled;
   }
 
   private Problem shareUsedUp(TenantId tenant) {

@@ -67,7 +67,7 @@ final class IdempotentRequest {
     this.outcomes = new IdempotentOutcomes(context, request);
     this.freshIds = freshIds;
     this.quorumRead = freshIds.quorumRead();
-    this.deadlineNanos = context.sight().changeDeadlineNanos();
+    this.deadlineNanos = context.leaderTracker().changeDeadlineNanos();
   }
 
   /** Starts the request. In the common case no thread waits, and the first proposal settles it. */
@@ -172,7 +172,7 @@ final class IdempotentRequest {
     while (true) {
       Proposal proposal = context.proposer().propose(step.command(), request.context()).join();
       if (request.date() == null
-          && ReservationResult.isUntimely(proposal, context.periodClock())
+          && ReservationResult.isOutsidePeriod(proposal, context.periodClock())
           && !caughtUp) {
         return CatchUp.TO_PROPOSE; // The entry showed that the period has ended; try the next one.
       }
@@ -187,7 +187,8 @@ final class IdempotentRequest {
           mayHaveEffect = true;
         }
       }
-      if (context.sight().isLost() || context.sight().millisUntil(deadlineNanos) <= 0) {
+      if (context.leaderTracker().isLost()
+          || context.leaderTracker().millisUntil(deadlineNanos) <= 0) {
         return Finish.with(withEffect(Problem.unavailable(Problem.Code.NO_QUORUM, detail)));
       }
       // The command is idempotent, so it is safe to retry.

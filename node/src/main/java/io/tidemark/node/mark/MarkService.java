@@ -13,8 +13,8 @@ import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.RegistryCommand;
-import io.tidemark.core.registry.RegistryOutcome;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
@@ -48,7 +48,7 @@ public final class MarkService {
   public static final int PAGE_MAX = 1_000;
 
   /** How many IDs a request to resume may name. */
-  public static final int RESUME_IDS_MAX = RegistryCommand.Resume.MARKS_MAX;
+  public static final int RESUME_IDS_MAX = RegisterCommand.Resume.MARKS_MAX;
 
   /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
@@ -81,7 +81,7 @@ public final class MarkService {
       RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
     commands.requireReady();
     if (!isPlain(raise)) {
-      requireRegistry("a raise with a reason or a series");
+      requireRegister("a raise with a reason or a series");
     }
     Command command = state.read(view -> raising(view, context.tenant(), name, raise));
     if (key == null) {
@@ -171,7 +171,7 @@ public final class MarkService {
    */
   public Moved continueAfter(RequestContext context, NamespaceName name, String id, String reason) {
     commands.requireReady();
-    requireRegistry("continuing after an ID");
+    requireRegister("continuing after an ID");
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
     LastId last = LastId.parse(namespace, id);
@@ -231,7 +231,7 @@ public final class MarkService {
   public List<LineEnd> resume(
       RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
     commands.requireReady();
-    requireRegistry("resuming a namespace");
+    requireRegister("resuming a namespace");
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
     List<LastId> lasts = after.stream().map(id -> LastId.parse(namespace, id)).toList();
@@ -240,11 +240,11 @@ public final class MarkService {
       return lines;
     }
     Command command =
-        new RegistryCommand.Resume(
+        new RegisterCommand.Resume(
             name,
             namespace.generation(),
             lasts.stream().map(last -> last.value(namespace)).toList());
-    if (move(context, command, RegistryOutcome.Resumed.class).wasHeld()) {
+    if (move(context, command, RegisterOutcome.Resumed.class).wasHeld()) {
       return lines;
     }
     // The command was ignored. If another request resumed it first, the marks may be too low.
@@ -290,7 +290,7 @@ public final class MarkService {
     return committed.outcome();
   }
 
-  private void requireRegistry(String feature) {
+  private void requireRegister(String feature) {
     state.requireFeatureLevel(
         FeatureLevel.REGISTRY,
         level ->

@@ -25,13 +25,13 @@ final class AddressUpdate {
   private static final Logger LOG = LoggerFactory.getLogger(AddressUpdate.class);
 
   private final Division division;
-  private final AddressBook book;
+  private final AddressBook addressBook;
   private final Supplier<LogPosition> applied;
   private CompletableFuture<?> change = CompletableFuture.completedFuture(null);
 
-  AddressUpdate(Division division, AddressBook book, Supplier<LogPosition> applied) {
+  AddressUpdate(Division division, AddressBook addressBook, Supplier<LogPosition> applied) {
     this.division = division;
-    this.book = book;
+    this.addressBook = addressBook;
     this.applied = applied;
   }
 
@@ -43,9 +43,9 @@ final class AddressUpdate {
       if (division.isLeaderReady() && change.isDone()) {
         change = division.rewriteConfiguration(raised ? 0 : 1);
       }
-    } else if (book.pending() != null && isSettled(index)) {
+    } else if (addressBook.pending() != null && isSettled(index)) {
       try {
-        book.finish();
+        addressBook.finish();
         LOG.info("the move is complete; remove the setting 'move' before the next start");
       } catch (IOException e) {
         LOG.warn("the end of the move was not recorded; retrying", e);
@@ -54,7 +54,9 @@ final class AddressUpdate {
   }
 
   private boolean isOutdated(RaftPeer peer) {
-    return !book.current(peer.getId().toString(), peer.getAddress()).equals(peer.getAddress());
+    return !addressBook
+        .current(peer.getId().toString(), peer.getAddress())
+        .equals(peer.getAddress());
   }
 
   /**

@@ -48,7 +48,7 @@ final class MemberExchange implements PeerExchange {
   private final String httpAddress;
   private final SelfReport self;
   private final DrainControl drainControl;
-  private final PeerProgressStore book;
+  private final PeerProgressStore progressStore;
   private final Probe.Skips skips;
   private final MasterKeys masterKeys;
   private volatile @Nullable Running running;
@@ -75,14 +75,14 @@ final class MemberExchange implements PeerExchange {
       String httpAddress,
       SelfReport self,
       DrainControl drainControl,
-      PeerProgressStore book,
+      PeerProgressStore progressStore,
       Probe.Skips skips,
       MasterKeys masterKeys) {
     this.directory = directory;
     this.httpAddress = httpAddress;
     this.self = self;
     this.drainControl = drainControl;
-    this.book = book;
+    this.progressStore = progressStore;
     this.skips = skips;
     this.masterKeys = masterKeys;
   }
@@ -95,7 +95,7 @@ final class MemberExchange implements PeerExchange {
   public CompletableFuture<Probe.Response> probe(Probe.Request request) {
     return CompletableFuture.completedFuture(
         StartExchange.recorded(
-            identity(), book.of(new NodeName(request.node())), skips, masterKeys));
+            identity(), progressStore.of(new NodeName(request.node())), skips, masterKeys));
   }
 
   @Override
@@ -333,7 +333,7 @@ final class MemberExchange implements PeerExchange {
         commit,
         applied,
         self.version(),
-        self.trouble(),
+        self.notReadyReason(),
         self.clockMillis(),
         request.history() ? self.vitals() : self.vitals().withHistory(null));
   }

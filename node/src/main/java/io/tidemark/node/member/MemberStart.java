@@ -164,7 +164,7 @@ public final class MemberStart {
         peerIdentity.setCluster(existing.get().clusterId());
       }
     }
-    PeerProgressStore book = PeerProgressStore.open(directory.peerProgress());
+    PeerProgressStore progressStore = PeerProgressStore.open(directory.peerProgress());
 
     if (move != Move.NONE) {
       requireNoDuplicate(directory.identity().orElseThrow(), exchange, client);
@@ -173,7 +173,7 @@ public final class MemberStart {
       // Before the directory is visible: the leader refuses a node that reports a membership.
       exchange.applyAgain(directory.identity().orElseThrow().clusterId());
     }
-    exchange.open(directory, book);
+    exchange.open(directory, progressStore);
     new TlsModeCheck(config, client)
         .require(
             move == Move.CLUSTER
@@ -236,7 +236,7 @@ public final class MemberStart {
     }
     log.repair();
     return new RaftMember.Setup(
-        config, ports, directory, book, addresses, transport, peerIdentity, guard);
+        config, ports, directory, progressStore, addresses, transport, peerIdentity, guard);
   }
 
   private static RaftStorageFiles storageOf(DataDirectory directory, Identity identity) {

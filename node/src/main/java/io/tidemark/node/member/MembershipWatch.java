@@ -28,14 +28,17 @@ import java.util.TreeMap;
 final class MembershipWatch {
 
   private final DataDirectory directory;
-  private final AddressBook book;
+  private final AddressBook addressBook;
   private final FaultHandler faults;
   private final PeerTransport transport;
 
   MembershipWatch(
-      DataDirectory directory, AddressBook book, FaultHandler faults, PeerTransport transport) {
+      DataDirectory directory,
+      AddressBook addressBook,
+      FaultHandler faults,
+      PeerTransport transport) {
     this.directory = directory;
-    this.book = book;
+    this.addressBook = addressBook;
     this.faults = faults;
     this.transport = transport;
   }
@@ -44,9 +47,9 @@ final class MembershipWatch {
   void onMembership(ClusterRecord cluster) {
     addresses(cluster.members()).forEach(transport::expect);
     try {
-      book.catchUp(addresses(cluster.members()), cluster.members().index());
+      addressBook.catchUp(addresses(cluster.members()), cluster.members().index());
       Identity known = directory.identity().orElseThrow();
-      book.retire(known.peers(), after(known, cluster).peers());
+      addressBook.retire(known.peers(), after(known, cluster).peers());
       Identity identity = directory.update(before -> after(before, cluster));
       Membership members = cluster.members();
       if (identity.phase() == Identity.Phase.FORMED
@@ -91,7 +94,8 @@ final class MembershipWatch {
       return before;
     }
     Identity moved =
-        before.withMembers(book.current(addresses(members)), members.listeners(), members.index());
+        before.withMembers(
+            addressBook.current(addresses(members)), members.listeners(), members.index());
     return before.phase() == Identity.Phase.JOINING
         ? moved.formed().withIncarnation(cluster.nextIncarnation() - 1)
         : moved;

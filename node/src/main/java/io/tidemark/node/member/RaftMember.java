@@ -80,7 +80,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
 
   private final DataDirectory directory;
   private final MemberFiles files;
-  private final PeerProgressStore book;
+  private final PeerProgressStore progressStore;
   private final RaftServer server;
   private final ReplicaStateMachine stateMachine;
   private final ExchangeClient client;
@@ -117,7 +117,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
       NodeConfig config,
       MemberPorts ports,
       DataDirectory directory,
-      PeerProgressStore book,
+      PeerProgressStore progressStore,
       AddressBook addresses,
       PeerTransport transport,
       PeerIdentity peerIdentity,
@@ -143,7 +143,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             directory.raft().resolve(setup.identity().clusterId()).resolve("current"),
             directory.replica().resolve("snapshots"),
             setup.ports().self().clockMillis());
-    this.book = setup.book();
+    this.progressStore = setup.progressStore();
     this.server = server;
     this.stateMachine = stateMachine;
     this.client = new ExchangeClient(setup.transport(), setup.peerIdentity());
@@ -212,7 +212,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             stateMachine::read,
             feed,
             setup.identity().rootKey() != null,
-            () -> setup.ports().self().trouble().isEmpty(),
+            () -> setup.ports().self().notReadyReason().isEmpty(),
             setup.ports().nanoTicker());
     exchange.open(
         new MemberExchange.Running(
@@ -235,7 +235,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             division.self(),
             transport,
             () -> Instant.ofEpochMilli(setup.ports().self().clockMillis()));
-    this.progress = new PeerProgressWatch(stateMachine::read, division::heldIndexes, book);
+    this.progress = new PeerProgressWatch(stateMachine::read, division::heldIndexes, progressStore);
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("tidemark-member").factory());
@@ -263,7 +263,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.config().httpAddress().toString(),
             new TransportReport(setup.ports().self(), setup.transport()),
             setup.ports().drainControl(),
-            setup.book(),
+            setup.progressStore(),
             SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null),
             setup.ports().masterKeys());
     RaftResponderCheck.register(setup.peerIdentity());
@@ -473,7 +473,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
       if (!closing.join(Duration.ofMillis(CLOSE_MILLIS_MAX))) {
         LOG.warn("Raft did not close within {} ms", CLOSE_MILLIS_MAX);
       }
-      book.save();
+      progressStore.save();
       directory.close();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -33,7 +33,7 @@ public final class ClusterStatusService {
 
   /** Requests the status of all members. Blocks until they respond or time out. */
   public static Overview overview(
-      NodeConfig config, @Nullable RaftMember member, String trouble, long nowMillis) {
+      NodeConfig config, @Nullable RaftMember member, String notReadyReason, long nowMillis) {
     if (member == null) {
       return new Overview(
           Optional.empty(),
@@ -43,7 +43,7 @@ public final class ClusterStatusService {
           0,
           -1,
           config.name(),
-          listed(config, trouble, nowMillis),
+          listed(config, notReadyReason, nowMillis),
           Map.of(),
           Optional.empty(),
           -1,
@@ -57,7 +57,8 @@ public final class ClusterStatusService {
       if (member.isRunning()) {
         throw e;
       }
-      return overview(config, null, trouble, nowMillis); // A stopping node has closed its store.
+      return overview(
+          config, null, notReadyReason, nowMillis); // A stopping node has closed its store.
     }
   }
 
@@ -113,7 +114,7 @@ public final class ClusterStatusService {
   /**
    * Returns this node's health, from its Raft member and the reason why it can't issue IDs, if any.
    */
-  public static Health health(@Nullable RaftMember member, String trouble) {
+  public static Health health(@Nullable RaftMember member, String notReadyReason) {
     List<Check> checks = new ArrayList<>();
     boolean raft = member == null || member.isRunning();
     checks.add(
@@ -124,12 +125,13 @@ public final class ClusterStatusService {
           new Check(
               "leader", leader != null, leader == null ? "no leader is known" : leader.value()));
     }
-    checks.add(new Check("issuing", trouble.isEmpty(), trouble));
-    return new Health(raft, raft && trouble.isEmpty(), checks);
+    checks.add(new Check("issuing", notReadyReason.isEmpty(), notReadyReason));
+    return new Health(raft, raft && notReadyReason.isEmpty(), checks);
   }
 
   /** Returns the configured members, for use before Raft has started. */
-  private static List<MemberStatus> listed(NodeConfig config, String trouble, long nowMillis) {
+  private static List<MemberStatus> listed(
+      NodeConfig config, String notReadyReason, long nowMillis) {
     List<MemberStatus> members = new ArrayList<>();
     for (Map.Entry<NodeName, HostPort> peer : config.peers().entrySet()) {
       boolean self = peer.getKey().equals(config.name());
@@ -147,7 +149,7 @@ public final class ClusterStatusService {
               -1,
               self ? Build.current().version() : null,
               false,
-              self ? trouble : "",
+              self ? notReadyReason : "",
               self ? nowMillis : -1,
               null));
     }

@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for trouble in this member's applied state, without a quorum. The scan of the namespaces
+ * Looks for problems in this member's applied state, without a quorum. The scan of the namespaces
  * runs only on demand, and is reused for long enough to take at most 1% of a core. Thread-safe.
  */
 public final class StateSurvey {

@@ -28,7 +28,7 @@ public final class Registration {
   private final ClusterSecret offer;
   private final LevelAnnouncement announcement;
   private final CompletableFuture<IncarnationNumber> registered = new CompletableFuture<>();
-  private volatile String trouble = "not registered yet";
+  private volatile String notReadyReason = "not registered yet";
 
   /**
    * Creates a registration without starting it.
@@ -56,8 +56,8 @@ public final class Registration {
   }
 
   /** Returns why the process is not registered yet. */
-  public String trouble() {
-    return trouble;
+  public String notReadyReason() {
+    return notReadyReason;
   }
 
   private void attempt() {
@@ -68,7 +68,8 @@ public final class Registration {
   }
 
   private void awaitLevel() {
-    trouble = "registration is pending: no majority has confirmed the cluster's feature level";
+    notReadyReason =
+        "registration is pending: no majority has confirmed the cluster's feature level";
     var _ = scheduler.schedule(this::attempt, RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
@@ -89,11 +90,11 @@ public final class Registration {
             IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, _),
             _)) {
       proposer.register(number);
-      trouble = "";
+      notReadyReason = "";
       registered.complete(number);
       return;
     }
-    trouble =
+    notReadyReason =
         switch (proposal) {
           case Proposal.Decided decided -> "registration refused: " + decided.outcome();
           case Proposal.Refused(String detail) -> "registration is pending: " + detail;

@@ -44,7 +44,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
         state.readLocal(view -> StoredNamespaces.require(view, context.tenant(), item.namespace()));
     boolean isSequence = namespace.rule().sequence() != null;
     if (!isSequence || item.date() != null) {
-      requireRegistry("a date, or a namespace that is not a sequence,");
+      requireRegister("a date, or a namespace that is not a sequence,");
     }
     if (isSequence) {
       return ofSequence(namespace, item.date(), item.series());
@@ -90,7 +90,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
   }
 
   /** Refuses a feature while this node is below feature level 6. */
-  void requireRegistry(String feature) {
+  void requireRegister(String feature) {
     if (state.featureLevel() < FeatureLevel.REGISTRY) {
       throw ProblemException.refused(
           Problem.Code.UNKNOWN_FEATURE,

@@ -109,7 +109,7 @@ public final class TransactionService {
 
   private String idOf(RequestContext context, OpenRequest opening) {
     if (opening.items().isEmpty()) {
-      places.requireRegistry("reserving nothing");
+      places.requireRegister("reserving nothing");
       if (!(opening.name() instanceof Name.Given)) {
         // No key from a client has a line break, so this one can't collide with a key for
         // /generate.
@@ -240,7 +240,8 @@ public final class TransactionService {
    * @param attempt the only {@link TransactionStatus#attempt} to void, or {@link
    *     TransactionAttempts#NONE}
    */
-  public TransactionStatus annul(RequestContext context, String id, String reason, long attempt) {
+  public TransactionStatus voidTransaction(
+      RequestContext context, String id, String reason, long attempt) {
     IssueScope scope = ScopeCheck.scopeOf(context.caller());
     Optional<TransactionRecord> known = find(context, id);
     long now = state.replicatedMillis();
@@ -254,7 +255,7 @@ public final class TransactionService {
     }
     IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
     long checked = attempts.check(context, id, attempt);
-    return decided(context, new TransactionCommand.Annul(id, reason, checked, stated));
+    return decided(context, new TransactionCommand.VoidTransaction(id, reason, checked, stated));
   }
 
   /** Cancels a committed transaction, marking its documents as void. */

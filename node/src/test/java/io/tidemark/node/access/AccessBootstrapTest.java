@@ -37,7 +37,7 @@ final class AccessBootstrapTest {
   private final RootKey root = new RootKey(key.id(), key.hash());
 
   /** A founding node's connection to the shared cluster. */
-  private record Founder(FakeLog log, Proposer proposer, AccessBootstrap founding) {}
+  private record Founder(FakeLog log, Proposer proposer, AccessBootstrap bootstrap) {}
 
   private Founder founder(FakeLog log, String name, @Nullable RootKey configured) {
     Proposer proposer =
@@ -73,20 +73,20 @@ final class AccessBootstrapTest {
     Founder first = founder(log, "n1", root);
     Founder second = founder(log.sharing(), "n2", root);
     register(first, "process-1");
-    CompletableFuture<Void> founded = first.founding().start();
+    CompletableFuture<Void> founded = first.bootstrap().start();
     scheduler.passMillis(PASSED_MILLIS);
     assertFalse(founded.isDone());
-    assertFalse(first.founding().isDone());
+    assertFalse(first.bootstrap().isDone());
     assertEquals(List.of(), log.submitted(AccessCommand.BootstrapAccess.class));
 
     register(second, "process-2");
     scheduler.passMillis(PASSED_MILLIS);
     assertTrue(founded.isDone());
-    assertTrue(second.founding().isDone());
+    assertTrue(second.bootstrap().isDone());
     AccessRecord access = state(log).read(AccessRecord::of);
     assertEquals(AccessMode.ENFORCE, access.mode());
     assertEquals(List.of(key.id()), access.roots());
-    second.founding().start().join();
+    second.bootstrap().start().join();
     assertEquals(List.of(), second.log().submitted(AccessCommand.BootstrapAccess.class));
   }
 
@@ -96,7 +96,7 @@ final class AccessBootstrapTest {
     Founder founder = founder(log, "n1", root);
     register(founder, "process-1");
     log.next(Fate.REFUSE, Fate.LOSE_ENTRY, Fate.LOSE_REPLY);
-    CompletableFuture<Void> founded = founder.founding().start();
+    CompletableFuture<Void> founded = founder.bootstrap().start();
     scheduler.passMillis(PASSED_MILLIS);
     assertTrue(founded.isDone());
     AccessRecord access = state(log).read(AccessRecord::of);
@@ -108,8 +108,8 @@ final class AccessBootstrapTest {
   void aNodeWithoutARootKeyDoesNotWait() {
     FakeLog log = new FakeLog(new TestingTicker(), "n1");
     Founder founder = founder(log, "n1", null);
-    assertTrue(founder.founding().isDone());
-    founder.founding().start().join();
+    assertTrue(founder.bootstrap().isDone());
+    founder.bootstrap().start().join();
     assertEquals(List.of(), log.submitted());
   }
 

@@ -71,8 +71,8 @@ final class AccessControlServiceTest {
   @BeforeEach
   void makeRoot() throws IOException {
     StateReader state = stored();
-    QuorumRead quorum = new QuorumRead(node.log, node.sight);
-    Supplier<@Nullable Problem> read = () -> quorum.confirm(node.sight.deadlineNanos());
+    QuorumRead quorum = new QuorumRead(node.log, node.leaderTracker);
+    Supplier<@Nullable Problem> read = () -> quorum.confirm(node.leaderTracker.deadlineNanos());
     authorizer =
         new Authorizer(
             new StoredAccess(state, false),
@@ -87,9 +87,9 @@ final class AccessControlServiceTest {
     service =
         new AccessControlService(
             FakePeers.N1,
-            new ClientCommands(node.proposer, node.sight),
+            new ClientCommands(node.proposer, node.leaderTracker),
             peers,
-            new ClusterState(state, node.log, node.sight),
+            new ClusterState(state, node.log, node.leaderTracker),
             authorizer,
             proof,
             random,
@@ -269,7 +269,7 @@ final class AccessControlServiceTest {
         problemOf(() -> service.rotateKey(there, old.id(), Duration.ZERO)).code());
     TokenService tokens =
         new TokenService(
-            new ClientCommands(node.proposer, node.sight),
+            new ClientCommands(node.proposer, node.leaderTracker),
             access,
             new StoredTokens(stored()),
             authorizer,

@@ -15,7 +15,7 @@ import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -52,7 +52,7 @@ final class NamespaceGuardTest {
   private static final NamespaceName REFUNDS = new NamespaceName("refunds");
   private static final List<NamespaceName> BOTH = List.of(ORDERS, REFUNDS);
   private static final List<String> CHANGES =
-      List.of("reserve", "commit", "annul", "cancel", "register", "retry", "dismiss");
+      List.of("reserve", "commit", "voidTransaction", "cancel", "register", "retry", "dismiss");
   private static final int OPERATIONS = 10;
   private static final long ANY = TransactionAttempts.NONE;
   private static final RequestContext OWNER = RequestContext.ofNode();
@@ -70,7 +70,7 @@ final class NamespaceGuardTest {
           new TestingClock());
   private final List<String> executed = new ArrayList<>();
   private final TestingNode node = new TestingNode();
-  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final TransactionService unguarded =
       new TransactionService(
           commands,
@@ -125,11 +125,11 @@ final class NamespaceGuardTest {
     String undecided = open();
     String voided = open();
     String step = steps.register(OWNER, voided, CALL, ANY).id();
-    unguarded.annul(OWNER, voided, "", ANY);
+    unguarded.voidTransaction(OWNER, voided, "", ANY);
     Map<String, Runnable> operations = new LinkedHashMap<>();
     operations.put("reserve", () -> transactions.reserve(context, opening()));
     operations.put("commit", () -> transactions.commit(context, toCommit, false, ANY));
-    operations.put("annul", () -> transactions.annul(context, toVoid, "", ANY));
+    operations.put("voidTransaction", () -> transactions.voidTransaction(context, toVoid, "", ANY));
     operations.put("cancel", () -> transactions.cancel(context, toCommit, ""));
     operations.put("register", () -> compensations.register(context, undecided, CALL, ANY));
     operations.put("retry", () -> compensations.retry(context, step));
@@ -180,7 +180,8 @@ final class NamespaceGuardTest {
   void eachRoleGetsItsOwnOperations() {
     assertEquals(List.of("get", "getCompensation", "list"), allowed(caller(Role.READER, "*")));
     assertEquals(
-        List.of("reserve", "commit", "annul", "cancel", "register", "get", "getCompensation"),
+        List.of(
+            "reserve", "commit", "voidTransaction", "cancel", "register", "get", "getCompensation"),
         allowed(caller(Role.ISSUER, "*")));
     assertEquals(OPERATIONS, allowed(caller(Role.ADMIN, "*")).size());
   }
@@ -191,7 +192,8 @@ final class NamespaceGuardTest {
     assertEquals(List.of("get", "getCompensation", "list"), allowed(caller(Role.READER, "*")));
     assertEquals(List.of(), executed);
     assertEquals(
-        List.of("reserve", "commit", "annul", "cancel", "register", "get", "getCompensation"),
+        List.of(
+            "reserve", "commit", "voidTransaction", "cancel", "register", "get", "getCompensation"),
         allowed(caller(Role.ISSUER, "parcels")));
   }
 

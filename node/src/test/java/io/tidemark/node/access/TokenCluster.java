@@ -90,7 +90,7 @@ final class TokenCluster {
   }
 
   ClientCommands commands() {
-    return new ClientCommands(node.proposer, node.sight);
+    return new ClientCommands(node.proposer, node.leaderTracker);
   }
 
   ApiKeyText generateKey() {

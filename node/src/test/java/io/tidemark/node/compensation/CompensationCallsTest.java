@@ -59,7 +59,7 @@ final class CompensationCallsTest {
           return node.log.store().read(query);
         }
       };
-  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final CompensationService service = new CompensationService(commands, node.state);
   private final TransactionService transactions =
       new TransactionService(
@@ -139,7 +139,7 @@ final class CompensationCallsTest {
             "",
             Duration.ofMinutes(1),
             compensations));
-    transactions.annul(CONTEXT, id, "no", TransactionAttempts.NONE);
+    transactions.voidTransaction(CONTEXT, id, "no", TransactionAttempts.NONE);
   }
 
   private Page list(@Nullable Phase phase) {

@@ -28,7 +28,7 @@ final class DestinationServiceTest {
   private final TestingNode node = new TestingNode();
   private final DestinationService service =
       new DestinationService(
-          new ClientCommands(node.proposer, node.sight), node.state, new SecureRandom());
+          new ClientCommands(node.proposer, node.leaderTracker), node.state, new SecureRandom());
 
   private static RequestContext by(Principal principal) {
     return new RequestContext(TenantId.DEFAULT, principal.text(), "r-1");

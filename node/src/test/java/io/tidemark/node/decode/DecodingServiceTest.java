@@ -214,7 +214,7 @@ final class DecodingServiceTest {
         });
     DecodingService requested =
         new DecodingService(
-            new ClusterState(lagging, node.log, node.sight), node.context.printing());
+            new ClusterState(lagging, node.log, node.leaderTracker), node.context.printing());
     SequenceRule templated = SequenceRule.DEFAULT.withTemplate("A-{seq:8}", Reset.NONE, "UTC");
     for (TestingNode either : List.of(behind, node)) {
       either.put("orders", SequenceRule.DEFAULT);

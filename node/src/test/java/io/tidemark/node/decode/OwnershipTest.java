@@ -58,12 +58,13 @@ final class OwnershipTest {
   private final TestingNode node = new TestingNode();
   private final IdGenerators generators =
       new IdGenerators(node.context, node::live, TestingClock.START_MILLIS);
-  private final IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
+  private final IssuingService issuing =
+      new IssuingService(node.limits, node.leaderTracker, node.log);
   private final DecodingService decoding = new DecodingService(node.state, node.context.printing());
 
   private final TransactionService transactions =
       new TransactionService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           node.context.shares(),
           node.context.disk(),
@@ -164,7 +165,7 @@ final class OwnershipTest {
   void theUuidOfATransactionHasItsState() {
     String id = open(List.of()).id();
     assertEquals("open", owner(anywhere(id).getFirst()).state());
-    granted(() -> transactions.annul(SHOP, id, "declined", TransactionAttempts.NONE));
+    granted(() -> transactions.voidTransaction(SHOP, id, "declined", TransactionAttempts.NONE));
     assertEquals("voided", owner(anywhere(id).getFirst()).state());
     assertEquals("order-1", owner(anywhere(id).getFirst()).ref());
   }

@@ -68,7 +68,7 @@ class TemplateDecodingTest {
   private final DecodingService service = new DecodingService(node.state, node.context.printing());
   private final NamespaceService namespaces =
       new NamespaceService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           new FakePeers(),
           node.state,
           new ScanThread(),

@@ -20,9 +20,9 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportRow;
-import io.tidemark.core.registry.Position;
-import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.Position;
+import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -73,7 +73,7 @@ final class DocumentServiceTest {
   /** Its clock starts at midnight UTC on 1 January 2026. */
   private final TestingNode node = new TestingNode();
 
-  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final DocumentService service =
       new DocumentService(commands, node.state, node.context.printing());
   private final GapService gaps = new GapService(node.state, node.context.printing());
@@ -108,7 +108,7 @@ final class DocumentServiceTest {
         new ForeignValue(span.label(), span.proposed(), value, new DocumentDetails(series, date));
     ImportRow row =
         new ImportRow(number, 0, year + series + "r" + value, "", ImportRow.State.UNSTATED);
-    apply(new RegistryCommand.Import(NAME, namespace.generation(), List.of(row)));
+    apply(new RegisterCommand.Import(NAME, namespace.generation(), List.of(row)));
   }
 
   private Page page(Filter filter, int limit, Optional<String> token) {
@@ -221,8 +221,8 @@ final class DocumentServiceTest {
                         ImportRow.State.UNSTATED))
             .toList();
     rows.stream()
-        .gather(Gatherers.windowFixed(RegistryCommand.Import.ROWS_MAX))
-        .forEach(batch -> apply(new RegistryCommand.Import(NAME, namespace.generation(), batch)));
+        .gather(Gatherers.windowFixed(RegisterCommand.Import.ROWS_MAX))
+        .forEach(batch -> apply(new RegisterCommand.Import(NAME, namespace.generation(), batch)));
     Document last = granted(() -> service.cancel(CONTEXT, NAME, "r" + rows.size(), ""));
     Filter cancelled = new Filter(null, null, State.CANCELLED, null, null);
     Page first = page(cancelled, 10, Optional.empty());

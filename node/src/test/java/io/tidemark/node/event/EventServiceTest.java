@@ -49,7 +49,7 @@ final class EventServiceTest {
   private final TestingNode node = new TestingNode();
   private final EventService service =
       new EventService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           (event, hash, time) -> event + " " + hash,
           System::nanoTime);
@@ -163,7 +163,7 @@ final class EventServiceTest {
         Problem.Code.PERSON_NOT_FOUND, problemOf(() -> service.erase(CONTEXT, name)).code());
     granted(
         () ->
-            new ClientCommands(node.proposer, node.sight)
+            new ClientCommands(node.proposer, node.leaderTracker)
                 .proposeWithoutRetry(ann, new EventCommand.RecordBackup(), Outcome.class));
     assertEquals(ann.principal(), granted(() -> service.person(name)));
     service.erase(CONTEXT, name);
@@ -173,7 +173,7 @@ final class EventServiceTest {
   @Test
   void backupsTakenTogetherAreRecordedOnce() {
     BackupRecorder recorder =
-        new BackupRecorder(new ClientCommands(node.proposer, node.sight), () -> 0);
+        new BackupRecorder(new ClientCommands(node.proposer, node.leaderTracker), () -> 0);
     int before = all().size();
     granted(
         () -> {

@@ -28,7 +28,7 @@ class StaleDiskCheckTest {
         StaleDiskCheck.refusal(
             new NodeName("n1"),
             new ObservedProgress(4, "process-5", 100),
-            sightings(new ObservedProgress(5, "process-5", 100))));
+            observations(new ObservedProgress(5, "process-5", 100))));
   }
 
   @Test
@@ -43,13 +43,13 @@ class StaleDiskCheckTest {
   }
 
   private static Optional<String> check(ObservedProgress seen) {
-    return StaleDiskCheck.refusal(new NodeName("n1"), OWN, sightings(seen));
+    return StaleDiskCheck.refusal(new NodeName("n1"), OWN, observations(seen));
   }
 
-  private static SortedMap<NodeName, ObservedProgress> sightings(ObservedProgress seen) {
-    TreeMap<NodeName, ObservedProgress> sightings = new TreeMap<>();
-    sightings.put(new NodeName("n2"), ObservedProgress.NOTHING);
-    sightings.put(new NodeName("n3"), seen);
-    return sightings;
+  private static SortedMap<NodeName, ObservedProgress> observations(ObservedProgress seen) {
+    TreeMap<NodeName, ObservedProgress> observations = new TreeMap<>();
+    observations.put(new NodeName("n2"), ObservedProgress.NOTHING);
+    observations.put(new NodeName("n3"), seen);
+    return observations;
   }
 }

@@ -18,7 +18,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
@@ -60,7 +60,7 @@ class ImportServiceTest {
       };
   private final ImportService service =
       new ImportService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           node.context.shares(),
           node.context.disk(),

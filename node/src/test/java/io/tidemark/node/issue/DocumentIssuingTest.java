@@ -59,10 +59,11 @@ final class DocumentIssuingTest {
       LocalDate.ofInstant(Instant.ofEpochMilli(TestingClock.START_MILLIS), ZoneOffset.UTC);
 
   private final TestingNode node = new TestingNode();
-  private final IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
+  private final IssuingService issuing =
+      new IssuingService(node.limits, node.leaderTracker, node.log);
   private final TransactionService transactions =
       new TransactionService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           node.context.shares(),
           node.context.disk(),
@@ -218,7 +219,10 @@ final class DocumentIssuingTest {
     String other = open(new Name.Generated()).id();
     assertEquals(
         TransactionState.VOIDED,
-        get(later(() -> transactions.annul(CONTEXT, other, "declined", TransactionAttempts.NONE)))
+        get(later(
+                () ->
+                    transactions.voidTransaction(
+                        CONTEXT, other, "declined", TransactionAttempts.NONE)))
             .state());
   }
 

@@ -50,7 +50,8 @@ final class IssuingRulesTest {
           node.context,
           key -> node.log.store().read(view -> IssuingRules.find(view, key)).orElse(null),
           TestingClock.START_MILLIS);
-  private final IssuingService service = new IssuingService(node.limits, node.sight, node.log);
+  private final IssuingService service =
+      new IssuingService(node.limits, node.leaderTracker, node.log);
 
   @BeforeEach
   void createTenant() {

@@ -68,7 +68,7 @@ final class IssuingServiceTest {
 
   private final IdGenerators generators =
       new IdGenerators(node.context, applied::get, TestingClock.START_MILLIS);
-  private final IssuingService service = new IssuingService(limits(), node.sight, node.log);
+  private final IssuingService service = new IssuingService(limits(), node.leaderTracker, node.log);
 
   private static NodeLimits limits() {
     NodeLimits defaults = NodeLimits.DEFAULT;
@@ -365,7 +365,7 @@ final class IssuingServiceTest {
     putPrinting("A-{seq}");
     catchUp("orders");
     putPrinting("B-{seq}");
-    IssuingService ahead = new IssuingService(limits(), node.sight, node.log);
+    IssuingService ahead = new IssuingService(limits(), node.leaderTracker, node.log);
     ahead.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     return ahead;
   }

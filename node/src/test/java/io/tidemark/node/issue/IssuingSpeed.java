@@ -45,7 +45,7 @@ final class IssuingSpeed {
             base.incarnation(),
             base.instanceField(),
             base.proposer(),
-            base.sight(),
+            base.leaderTracker(),
             base.faults(),
             base.limits(),
             base.applied(),

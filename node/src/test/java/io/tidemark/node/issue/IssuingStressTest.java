@@ -94,7 +94,7 @@ final class IssuingStressTest {
         }
         Result<List<String>> result = target.tryIssue(count);
         if (result == null) {
-          result = target.issue(count, node.sight.deadlineNanos());
+          result = target.issue(count, node.leaderTracker.deadlineNanos());
         }
         if (result instanceof Result.Success<List<String>>(List<String> ids)) {
           assertEquals(count, ids.size());

@@ -80,7 +80,7 @@ public final class TestingNode {
   public final RecordedFaults faults = new RecordedFaults();
   public final CountedMetrics metrics = new CountedMetrics();
   public final NodeLimits limits = NodeLimits.DEFAULT;
-  public final LeaderTracker sight;
+  public final LeaderTracker leaderTracker;
   public final ClusterState state;
   public final Proposer proposer;
   public final IssuingContext context;
@@ -112,8 +112,8 @@ public final class TestingNode {
     this.log = log;
     this.ticker = ticker;
     this.clock = clock;
-    this.sight = new LeaderTracker(log, limits, ticker);
-    this.state = new ClusterState(log.store()::read, log, sight);
+    this.leaderTracker = new LeaderTracker(log, limits, ticker);
+    this.state = new ClusterState(log.store()::read, log, leaderTracker);
     this.proposer = new Proposer(log, new NodeName(name), clock, limits, faults, 1_000);
     Outcome outcome =
         outcomeOf(
@@ -126,7 +126,7 @@ public final class TestingNode {
     proposer.register(number);
     AppliedState applied = new StoredState(log);
     Confirmation confirmation = new Confirmation(this::readUntil, ticker, limits.holdMillisMax());
-    if (confirmation.await(sight.deadlineNanos()) != null) {
+    if (confirmation.await(leaderTracker.deadlineNanos()) != null) {
       throw new AssertionError("a starting node must reach a majority");
     }
     this.context =
@@ -134,7 +134,7 @@ public final class TestingNode {
             number,
             new InstanceField(new byte[InstanceField.KEY_BYTES]),
             proposer,
-            sight,
+            leaderTracker,
             faults,
             limits,
             applied,
@@ -288,7 +288,7 @@ public final class TestingNode {
 
   /** Issues on a thread of its own. */
   public CompletableFuture<Result<List<String>>> issueLater(IdGenerator generator, int count) {
-    long deadline = sight.deadlineNanos();
+    long deadline = leaderTracker.deadlineNanos();
     return later(() -> generator.issue(count, deadline));
   }
 

@@ -34,7 +34,7 @@ final class LeaseServiceTest {
   private final TestingNode node = new TestingNode();
   private final LeaseService service =
       new LeaseService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           node.context.shares(),
           new VoterClocks(new NodeName("n1"), _ -> Map.of(), node.clock, node.ticker),

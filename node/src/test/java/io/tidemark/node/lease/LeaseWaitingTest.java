@@ -31,8 +31,8 @@ final class LeaseWaitingTest {
   private final TestingNode node = cluster.n1;
   private final LeaseService leases =
       new LeaseService(
-          new ClientCommands(cluster.proposer, node.sight),
-          new ClusterState(cluster, node.log, node.sight),
+          new ClientCommands(cluster.proposer, node.leaderTracker),
+          new ClusterState(cluster, node.log, node.leaderTracker),
           node.context.shares(),
           cluster.clocks,
           cluster.ticker);

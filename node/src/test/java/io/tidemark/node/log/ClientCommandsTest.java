@@ -28,7 +28,7 @@ final class ClientCommandsTest {
   private final ClientCommands commands =
       new ClientCommands(
           node.proposer,
-          node.sight,
+          node.leaderTracker,
           entry -> node.log.store().read(view -> Trial.apply(view, entry)));
 
   private long raise(String namespace, long to) {

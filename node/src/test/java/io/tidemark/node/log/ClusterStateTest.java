@@ -14,7 +14,7 @@ final class ClusterStateTest {
   private final TestingNode node = new TestingNode();
   private final ClusterState state = node.state;
 
-  private void requireRegistry() {
+  private void requireRegister() {
     state.requireFeatureLevel(FeatureLevel.REGISTRY, level -> "at " + level);
   }
 
@@ -24,7 +24,7 @@ final class ClusterStateTest {
     node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
     assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> state.read(View::cluster)).code());
     assertEquals(FeatureLevel.LATEST, state.readLocal(View::cluster).featureLevel());
-    assertDoesNotThrow(this::requireRegistry);
+    assertDoesNotThrow(this::requireRegister);
   }
 
   @Test
@@ -32,7 +32,7 @@ final class ClusterStateTest {
     node.setFeatureLevel(FeatureLevel.ACCESS);
     assertEquals(
         Problem.refused(Problem.Code.UNKNOWN_FEATURE, "at " + FeatureLevel.ACCESS),
-        problemOf(this::requireRegistry));
+        problemOf(this::requireRegister));
 
     ReplicatedLog.ReadPoint reached = node.log.readPoint(1).join();
     node.log.reads(
@@ -40,6 +40,6 @@ final class ClusterStateTest {
           node.setFeatureLevel(FeatureLevel.REGISTRY);
           return reached;
         });
-    assertDoesNotThrow(this::requireRegistry);
+    assertDoesNotThrow(this::requireRegister);
   }
 }

@@ -11,7 +11,7 @@ public final class TestingMarks {
 
   public static MarkService of(TestingNode node, Peers peers) {
     return new MarkService(
-        new ClientCommands(node.proposer, node.sight),
+        new ClientCommands(node.proposer, node.leaderTracker),
         peers,
         node.state,
         node.clock,

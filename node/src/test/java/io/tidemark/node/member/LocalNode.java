@@ -187,7 +187,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   }
 
   @Override
-  public String trouble() {
+  public String notReadyReason() {
     return "";
   }
 

@@ -33,11 +33,11 @@ class MissedChangeMoveTest {
     SortedMap<NodeName, HostPort> moved = peers(8001, 8002, 8003, 8004);
     try (DataDirectory directory = DataDirectory.open(root, N1)) {
       directory.record(Identity.prepared(CLUSTER, N1, peers(8001, 8002, 8003), null).formed());
-      AddressBook book = AddressBook.open(directory.addresses());
-      book.begin(peers(7001, 7002, 7003), moved, 9);
+      AddressBook addressBook = AddressBook.open(directory.addresses());
+      addressBook.begin(peers(7001, 7002, 7003), moved, 9);
       MembershipWatch watch =
           new MembershipWatch(
-              directory, book, fault -> fail(fault.toString()), PeerTransport.plaintext());
+              directory, addressBook, fault -> fail(fault.toString()), PeerTransport.plaintext());
 
       // While this node was down, n3 moved and n4 was added.
       watch.onMembership(state(9, peers(7001, 7002, 7013, 7004)));

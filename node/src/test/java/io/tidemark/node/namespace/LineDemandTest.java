@@ -15,8 +15,8 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportRow;
-import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -83,7 +83,7 @@ final class LineDemandTest {
 
   private void importValues(long first, long last) {
     apply(
-        new RegistryCommand.Import(
+        new RegisterCommand.Import(
             NAME,
             1,
             LongStream.rangeClosed(first, last)
@@ -149,7 +149,7 @@ final class LineDemandTest {
     node.put("invoices", GAPLESS);
     TransactionService transactions =
         new TransactionService(
-            new ClientCommands(node.proposer, node.sight),
+            new ClientCommands(node.proposer, node.leaderTracker),
             node.state,
             node.context.shares(),
             node.context.disk(),

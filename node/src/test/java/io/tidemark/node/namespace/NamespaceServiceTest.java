@@ -88,7 +88,7 @@ final class NamespaceServiceTest {
 
   private NamespaceService service(Proposer proposer) {
     return new NamespaceService(
-        new ClientCommands(proposer, node.sight),
+        new ClientCommands(proposer, node.leaderTracker),
         peers,
         node.state,
         scans,

@@ -20,7 +20,7 @@ final class LimitServiceTest {
 
   private final TestingNode node = new TestingNode();
   private final LimitService service =
-      new LimitService(new ClientCommands(node.proposer, node.sight), node.state);
+      new LimitService(new ClientCommands(node.proposer, node.leaderTracker), node.state);
 
   @Test
   void aChangedLimitIsReadBackAndTheOthersStay() {

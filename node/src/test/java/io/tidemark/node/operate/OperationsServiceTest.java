@@ -40,10 +40,10 @@ final class OperationsServiceTest {
   private final FakePeers peers = new FakePeers();
   private final OperationsService service =
       new OperationsService(
-          new ClientCommands(node.proposer, node.sight),
+          new ClientCommands(node.proposer, node.leaderTracker),
           node.log,
           peers,
-          node.sight,
+          node.leaderTracker,
           node.ticker,
           9_000);
 

@@ -49,7 +49,7 @@ final class RegistrationTest {
     CompletableFuture<IncarnationNumber> registered = registration.start();
     assertEquals(new IncarnationNumber(1), registered.join());
     assertEquals(new IncarnationNumber(1), proposer.incarnation());
-    assertEquals("", registration.trouble());
+    assertEquals("", registration.notReadyReason());
   }
 
   @Test
@@ -58,7 +58,8 @@ final class RegistrationTest {
     CompletableFuture<IncarnationNumber> registered = registration.start();
     assertFalse(registered.isDone());
     assertTrue(
-        registration.trouble().startsWith("registration is pending"), registration.trouble());
+        registration.notReadyReason().startsWith("registration is pending"),
+        registration.notReadyReason());
     scheduler.passMillis(99);
     assertEquals(1, log.submitted().size());
     scheduler.passMillis(301);
@@ -84,7 +85,8 @@ final class RegistrationTest {
     CompletableFuture<IncarnationNumber> registered = refused.start();
     scheduler.passMillis(60_000);
     assertFalse(registered.isDone());
-    assertTrue(refused.trouble().startsWith("registration refused"), refused.trouble());
+    assertTrue(
+        refused.notReadyReason().startsWith("registration refused"), refused.notReadyReason());
     assertTrue(log.submitted().size() <= 13, "attempts: " + log.submitted().size());
   }
 }

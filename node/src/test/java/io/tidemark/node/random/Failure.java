@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A script that broke a promise.
+ * A script that broke a guarantee.
  *
  * @param script ends with the step after which that was noticed
  * @param trace its requests and their results

@@ -79,7 +79,7 @@ final class Ledger {
       // A tenant's default replays its UUIDs even after it got a rule of another kind.
       known = acknowledged(namespace.key(), id).orElse(null);
     }
-    if (known != null && !(fresh ? isForgiven(known, namespace) : isRepeat(known, owner))) {
+    if (known != null && !(fresh ? mayBeReissued(known, namespace) : isRepeat(known, owner))) {
       throw new Violation(
           ONE_OWNER, "%s went to %s, but is %s".formatted(id, owner, describe(known)));
     }
@@ -190,14 +190,14 @@ final class Ledger {
     claims
         .values()
         .removeIf(
-            claim -> claim.namespace().equals(namespace.key()) && isForgiven(claim, namespace));
+            claim -> claim.namespace().equals(namespace.key()) && mayBeReissued(claim, namespace));
   }
 
   private void put(NamespaceRecord namespace, String id, Owner owner, Status status) {
     claims.put(key(namespace, id), new Claim(namespace.key(), namespace.rule(), id, owner, status));
   }
 
-  private static boolean isForgiven(Claim known, NamespaceRecord namespace) {
+  private static boolean mayBeReissued(Claim known, NamespaceRecord namespace) {
     return known.status() == Status.LOST && !known.isOfSameRule(namespace.rule());
   }
 

@@ -2,7 +2,7 @@ package io.tidemark.node.random;
 
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.ImportRow;
+import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.mark.MarkService;

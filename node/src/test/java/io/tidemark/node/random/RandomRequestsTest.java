@@ -32,7 +32,7 @@ final class RandomRequestsTest {
   private final Map<String, AssertionError> failures = new LinkedHashMap<>();
 
   @Test
-  void noSequenceOfRequestsBreaksAPromise() throws IOException {
+  void noSequenceOfRequestsBreaksAGuarantee() throws IOException {
     try (Machine machine = Machine.in(directory)) {
       if (SECONDS != null) {
         runFor(SECONDS, SEED != null ? SEED : System.currentTimeMillis() * 1_000, machine);

@@ -187,10 +187,10 @@ record Reads(Client client) {
     }
   }
 
-  private static void checkDistinct(String promise, Stream<String> texts) {
+  private static void checkDistinct(String guarantee, Stream<String> texts) {
     List<String> all = texts.toList();
     if (new HashSet<>(all).size() < all.size()) {
-      throw new Violation(promise, all.toString());
+      throw new Violation(guarantee, all.toString());
     }
   }
 

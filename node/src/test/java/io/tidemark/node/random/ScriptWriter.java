@@ -52,7 +52,7 @@ final class ScriptWriter {
           TransactionSteps::commit,
           TransactionSteps::commit,
           TransactionSteps::commit,
-          TransactionSteps::annul,
+          TransactionSteps::voidTransaction,
           TransactionSteps::cancel);
 
   private static final List<Function<Dice, Step>> MARKS =
@@ -131,7 +131,7 @@ final class ScriptWriter {
                   this::mixed,
                   this::mixed,
                   this::mixed,
-                  this::promised,
+                  this::reservedCapacity,
                   this::unused,
                   this::unused,
                   this::deleted,
@@ -164,17 +164,17 @@ final class ScriptWriter {
     }
   }
 
-  /** The rule changes while numbers are only promised, and again when they no longer are. */
-  private void promised() {
+  /** The rule changes while only capacity is reserved, and again when it no longer is. */
+  private void reservedCapacity() {
     mostlyNewSequence();
     String id = dice.newTransaction();
-    steps.add(TransactionSteps.promise(dice, id));
+    steps.add(TransactionSteps.reserveCapacity(dice, id));
     steps.add(RuleSteps.changeFormat(dice));
     add(dice.pick(List.of(RULES, MARKS)), dice.below(2));
     steps.add(
         dice.pick(
-            TransactionSteps.annul(dice, id),
-            TransactionSteps.annul(dice, id),
+            TransactionSteps.voidTransaction(dice, id),
+            TransactionSteps.voidTransaction(dice, id),
             TransactionSteps.commit(dice),
             NodeSteps.pass(dice)));
     add(REWRITES, 1);
@@ -235,9 +235,9 @@ final class ScriptWriter {
   private void compensated() {
     String id = dice.newTransaction();
     steps.add(TransactionSteps.putDestination(dice));
-    steps.add(TransactionSteps.promise(dice, id));
+    steps.add(TransactionSteps.reserveCapacity(dice, id));
     steps.add(TransactionSteps.registerCompensation(dice, id));
-    steps.add(dice.percent(70) ? TransactionSteps.annul(dice, id) : NodeSteps.pass(dice));
+    steps.add(dice.percent(70) ? TransactionSteps.voidTransaction(dice, id) : NodeSteps.pass(dice));
     add(COMPENSATIONS, 1 + dice.below(5));
   }
 

@@ -49,8 +49,8 @@ final class TransactionSteps {
     return open(dice, dice.newTransaction(), 35);
   }
 
-  /** Opens a transaction that only has a promise of numbers. */
-  static Step promise(Dice dice, String id) {
+  /** Opens a transaction that only reserves capacity. */
+  static Step reserveCapacity(Dice dice, String id) {
     return open(dice, id, 0);
   }
 
@@ -108,11 +108,11 @@ final class TransactionSteps {
                     .commit(context, id, afterRestore, TransactionAttempts.NONE));
   }
 
-  static Step annul(Dice dice) {
-    return annul(dice, dice.transaction());
+  static Step voidTransaction(Dice dice) {
+    return voidTransaction(dice, dice.transaction());
   }
 
-  static Step annul(Dice dice, String id) {
+  static Step voidTransaction(Dice dice, String id) {
     TenantId tenant = dice.tenant();
     return client ->
         send(
@@ -123,7 +123,7 @@ final class TransactionSteps {
                 client
                     .node()
                     .transactions
-                    .annul(context, id, "declined", TransactionAttempts.NONE));
+                    .voidTransaction(context, id, "declined", TransactionAttempts.NONE));
   }
 
   static Step cancel(Dice dice) {

@@ -2,24 +2,24 @@ package io.tidemark.node.random;
 
 import java.util.Arrays;
 
-/** A broken promise of the product. */
+/** A broken guarantee of the product. */
 final class Violation extends AssertionError {
   private static final long serialVersionUID = 1;
 
-  private final String promise;
+  private final String guarantee;
 
   /**
-   * @param promise the same for all violations of a kind, so that shrinking stays with one fault
+   * @param guarantee the same for all violations of a kind, so that shrinking stays with one fault
    */
-  Violation(String promise, String detail) {
-    super(promise + ": " + detail);
-    this.promise = promise;
+  Violation(String guarantee, String detail) {
+    super(guarantee + ": " + detail);
+    this.guarantee = guarantee;
   }
 
-  /** Returns what identifies a fault: the broken promise, or else where the product threw. */
+  /** Returns what identifies a fault: the broken guarantee, or else where the product threw. */
   static String signature(Throwable thrown) {
     if (thrown instanceof Violation violation) {
-      return violation.promise;
+      return violation.guarantee;
     }
     if (thrown.getCause() != null) {
       return signature(thrown.getCause());

@@ -79,8 +79,9 @@ final class SearchServiceTest {
           return node.log.store().read(query);
         }
       };
-  private final IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
-  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final IssuingService issuing =
+      new IssuingService(node.limits, node.leaderTracker, node.log);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final DocumentService documents =
       new DocumentService(commands, node.state, node.context.printing());
   private final TransactionService transactions =

@@ -66,7 +66,7 @@ final class SearchSpeed {
   @Test
   void measure(@TempDir Path directory) throws IOException {
     TestingNode node = new TestingNode();
-    IssuingService issuing = new IssuingService(node.limits, node.sight, node.log);
+    IssuingService issuing = new IssuingService(node.limits, node.leaderTracker, node.log);
     issuing.open(new IdGenerators(node.context, node::live, TestingClock.START_MILLIS));
     node.put(
         "books",
@@ -90,10 +90,10 @@ final class SearchSpeed {
       StateReader state = store::read;
       SearchService search =
           new SearchService(
-              new ClusterState(state, node.log, node.sight),
+              new ClusterState(state, node.log, node.leaderTracker),
               new ScanThread(),
               new DecodingService(
-                  new ClusterState(state, node.log, node.sight), node.context.printing()),
+                  new ClusterState(state, node.log, node.leaderTracker), node.context.printing()),
               node.context.printing());
       for (String text : List.of("INV-000001", "order-1", "1", "84f9bb11c929014a-1")) {
         report(text, () -> search.find(SHOP, text, Optional.empty()));

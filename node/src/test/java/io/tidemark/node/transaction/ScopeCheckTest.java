@@ -49,7 +49,7 @@ final class ScopeCheckTest {
   private static final Compensation CALL = new Compensation("https://a.example/undo", "");
 
   private final TestingNode node = new TestingNode();
-  private final ClientCommands commands = new ClientCommands(node.proposer, node.sight);
+  private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final CompensationService compensations = new CompensationService(commands, node.state);
   private final TransactionService transactions =
       new TransactionService(
@@ -101,7 +101,7 @@ final class ScopeCheckTest {
         () -> transactions.commit(TICKETS, "a", false, TransactionAttempts.NONE));
     assertRefused(
         Problem.Code.NOT_ALLOWED,
-        () -> transactions.annul(TICKETS, "a", "", TransactionAttempts.NONE));
+        () -> transactions.voidTransaction(TICKETS, "a", "", TransactionAttempts.NONE));
     assertRefused(
         Problem.Code.NOT_ALLOWED,
         () -> compensations.register(TICKETS, "a", CALL, TransactionAttempts.NONE));
@@ -123,7 +123,7 @@ final class ScopeCheckTest {
     assertRefused(
         Problem.Code.TRANSACTION_NOT_FOUND,
         () -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE));
-    granted(() -> transactions.annul(TICKETS, "a", "", TransactionAttempts.NONE));
+    granted(() -> transactions.voidTransaction(TICKETS, "a", "", TransactionAttempts.NONE));
     assertRefused(
         Problem.Code.TRANSACTION_ENDED,
         () -> transactions.commit(TICKETS, "a", false, TransactionAttempts.NONE));
@@ -156,7 +156,7 @@ final class ScopeCheckTest {
     open();
     String id =
         granted(() -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE)).id();
-    granted(() -> transactions.annul(OWNER, "a", "", TransactionAttempts.NONE));
+    granted(() -> transactions.voidTransaction(OWNER, "a", "", TransactionAttempts.NONE));
 
     assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.get(TICKETS, id));
     assertRefused(Problem.Code.NOT_ALLOWED, () -> compensations.retry(TICKETS, id));

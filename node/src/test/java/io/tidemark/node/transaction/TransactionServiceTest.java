@@ -70,8 +70,8 @@ final class TransactionServiceTest {
 
   private TransactionService serviceThatReads(StateReader applied) {
     return new TransactionService(
-        new ClientCommands(node.proposer, node.sight),
-        new ClusterState(applied, node.log, node.sight),
+        new ClientCommands(node.proposer, node.leaderTracker),
+        new ClusterState(applied, node.log, node.leaderTracker),
         node.context.shares(),
         node.context.disk(),
         node.context.printing(),
@@ -126,7 +126,7 @@ final class TransactionServiceTest {
     assertEquals(List.of("2026-0002"), committed("a"));
     assertEquals(
         TransactionState.VOIDED,
-        granted(() -> service.annul(CONTEXT, "b", "", TransactionAttempts.NONE)).state());
+        granted(() -> service.voidTransaction(CONTEXT, "b", "", TransactionAttempts.NONE)).state());
     node.diskFull = null;
     assertEquals(TransactionState.OPEN, reserve("c", false).state());
   }
@@ -195,7 +195,10 @@ final class TransactionServiceTest {
     reserve("b", true);
     committed("b");
     assertFalse(report().complete());
-    granted(() -> service.annul(CONTEXT, "a", "the card was declined", TransactionAttempts.NONE));
+    granted(
+        () ->
+            service.voidTransaction(
+                CONTEXT, "a", "the card was declined", TransactionAttempts.NONE));
     Report report = report();
     assertEquals(Optional.of("2026"), report.period());
     assertEquals(1, report.issued());
@@ -214,7 +217,7 @@ final class TransactionServiceTest {
     committed("a");
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
-        code(() -> service.annul(CONTEXT, "a", "", TransactionAttempts.NONE)));
+        code(() -> service.voidTransaction(CONTEXT, "a", "", TransactionAttempts.NONE)));
     assertEquals(
         TransactionState.CANCELLED,
         granted(() -> service.cancel(CONTEXT, "a", "sent back")).state());
@@ -239,7 +242,8 @@ final class TransactionServiceTest {
                     TransactionAttempts.NONE)));
     assertEquals(
         TransactionState.VOIDED,
-        granted(() -> service.annul(CONTEXT, "never", "", TransactionAttempts.NONE)).state());
+        granted(() -> service.voidTransaction(CONTEXT, "never", "", TransactionAttempts.NONE))
+            .state());
     assertEquals(
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("never"), false))));
@@ -269,23 +273,26 @@ final class TransactionServiceTest {
     assertEquals(
         Problem.Code.TRANSACTION_ENDED, code(() -> service.commit(CONTEXT, "a", false, stale)));
     assertEquals(
-        Problem.Code.TRANSACTION_ENDED, code(() -> service.annul(CONTEXT, "a", "", stale)));
+        Problem.Code.TRANSACTION_ENDED,
+        code(() -> service.voidTransaction(CONTEXT, "a", "", stale)));
     assertEquals(
-        Problem.Code.TRANSACTION_NOT_FOUND, code(() -> service.annul(CONTEXT, "b", "", stale)));
+        Problem.Code.TRANSACTION_NOT_FOUND,
+        code(() -> service.voidTransaction(CONTEXT, "b", "", stale)));
     assertEquals(attempt, granted(() -> service.commit(CONTEXT, "a", false, attempt)).attempt());
-    granted(() -> service.annul(CONTEXT, "b", "", TransactionAttempts.NONE));
+    granted(() -> service.voidTransaction(CONTEXT, "b", "", TransactionAttempts.NONE));
 
     assertEquals(
         level, node.log.submitted(TransactionCommand.Commit.class).getFirst().featureLevel());
     assertEquals(
-        level, node.log.submitted(TransactionCommand.Annul.class).getFirst().featureLevel());
+        level,
+        node.log.submitted(TransactionCommand.VoidTransaction.class).getFirst().featureLevel());
   }
 
   @Test
   void aVoidBeforeTheOpeningBindsOtherCallers() {
     granted(
         () ->
-            service.annul(
+            service.voidTransaction(
                 new RequestContext(TenantId.DEFAULT, "support", "r-2"),
                 "a",
                 "",

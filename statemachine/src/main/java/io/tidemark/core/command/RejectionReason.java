@@ -58,7 +58,7 @@ public enum RejectionReason {
   TRANSACTION_NOT_FOUND,
   /** The transaction has already ended in a different way. */
   TRANSACTION_ENDED,
-  /** Numbers of the namespace are promised to open transactions. */
+  /** Capacity of the namespace is reserved for open transactions. */
   NUMBERS_PROMISED,
   /** The lease has another holder. */
   LEASE_HELD,

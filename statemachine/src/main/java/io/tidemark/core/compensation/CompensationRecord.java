@@ -12,7 +12,8 @@ import java.util.function.BiPredicate;
  *
  * @param transaction the transaction whose step it undoes
  * @param attempts how many calls were started
- * @param forgiven how many of them preceded a manual retry, and so don't count toward the limit
+ * @param attemptsBeforeRetry how many of them preceded a manual retry, and so don't count toward
+ *     the limit
  * @param underway whether a response may still arrive, to the last call or to one of the next step
  * @param dueMillis when the next call may start, in replicated time; 0 unless it is pending
  * @param status the HTTP status of the last response; 0 if there was none
@@ -25,7 +26,7 @@ public record CompensationRecord(
     Compensation call,
     CompensationState state,
     int attempts,
-    int forgiven,
+    int attemptsBeforeRetry,
     boolean underway,
     long dueMillis,
     int status,
@@ -78,7 +79,7 @@ public record CompensationRecord(
 
   /** Returns whether all attempts are used up. */
   boolean hasNoAttemptsLeft() {
-    return attempts - forgiven >= ATTEMPTS_MAX;
+    return attempts - attemptsBeforeRetry >= ATTEMPTS_MAX;
   }
 
   /**
@@ -87,7 +88,7 @@ public record CompensationRecord(
    * derived from the key, so that all replicas agree.
    */
   long pauseMillis(CompensationKey key, long retryAfterMillis, int featureLevel) {
-    int doublings = Math.clamp(attempts - forgiven - 1, 0, 12);
+    int doublings = Math.clamp(attempts - attemptsBeforeRetry - 1, 0, 12);
     long pause =
         Math.min(Math.max(PAUSE_MILLIS_MIN << doublings, retryAfterMillis), PAUSE_MILLIS_MAX);
     long jitter =
@@ -132,7 +133,7 @@ public record CompensationRecord(
   }
 
   /** Returns a pending copy whose failure count is reset. */
-  CompensationRecord forgiven(long millis, long nowMillis, String principal) {
+  CompensationRecord retriedManually(long millis, long nowMillis, String principal) {
     return new CompensationRecord(
         transaction,
         call,
@@ -157,6 +158,16 @@ public record CompensationRecord(
       long now,
       String principal) {
     return new CompensationRecord(
-        transaction, call, as, calls, forgiven, open, due, httpStatus, why, now, principal);
+        transaction,
+        call,
+        as,
+        calls,
+        attemptsBeforeRetry,
+        open,
+        due,
+        httpStatus,
+        why,
+        now,
+        principal);
   }
 }

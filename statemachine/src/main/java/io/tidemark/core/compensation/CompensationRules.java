@@ -202,11 +202,13 @@ public final class CompensationRules {
     long now = transition.recordedMillis(envelope);
     return switch (known.state()) {
       case DONE -> new CompensationOutcome.CompensationStored(key, known, true);
-      case DEAD -> update(transition, key, known, known.forgiven(now, now, envelope.principal()));
+      case DEAD ->
+          update(transition, key, known, known.retriedManually(now, now, envelope.principal()));
       case PENDING ->
           known.underway() || known.dueMillis() <= now
               ? new CompensationOutcome.CompensationStored(key, known, true)
-              : update(transition, key, known, known.forgiven(now, now, envelope.principal()));
+              : update(
+                  transition, key, known, known.retriedManually(now, now, envelope.principal()));
       case WAITING, DISMISSED -> conflict(key, known);
     };
   }

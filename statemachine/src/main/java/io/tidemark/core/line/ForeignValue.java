@@ -60,10 +60,10 @@ public record ForeignValue(
   }
 
   /** Returns whether recording the value would leave too few for the open transactions. */
-  public boolean breaksPromise(View view, NamespaceRecord namespace) {
+  public boolean takesReservedCapacity(View view, NamespaceRecord namespace) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
     return rule.remainingFrom(value + rule.step())
-        < Lines.promised(view, namespace, details.series());
+        < Lines.reservedCapacity(view, namespace, details.series());
   }
 
   /**

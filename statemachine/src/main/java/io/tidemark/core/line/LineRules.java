@@ -30,9 +30,10 @@ public final class LineRules {
     /** For a single request, whose own record stores them. */
     REQUEST,
     /**
-     * For a transaction that they were promised to. This must succeed even if the state is full.
+     * For a transaction that has reserved capacity for them. This must succeed even if the state is
+     * full.
      */
-    PROMISE
+    RESERVED_CAPACITY
   }
 
   private LineRules() {}
@@ -49,10 +50,10 @@ public final class LineRules {
     return refusal == null ? reserve(transition, envelope, command, Purpose.REQUEST) : refusal;
   }
 
-  /** Reserves promised values. The caller has already subtracted them from the promised count. */
-  public static Outcome reservePromised(
+  /** Reserves values that the caller has already subtracted from the reserved capacity. */
+  public static Outcome reserveFromCapacity(
       Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
-    return reserve(transition, envelope, command, Purpose.PROMISE);
+    return reserve(transition, envelope, command, Purpose.RESERVED_CAPACITY);
   }
 
   /** Returns a rejection if the namespace's IDs can't be reproduced for a retry, or null. */
@@ -104,7 +105,7 @@ public final class LineRules {
         purpose == Purpose.HOLDING ? rule.numbering().chronological() : rule.needsDate();
     String series = command.details().series();
     Rejected refusal = inadmissible(transition, namespace, rule, command, needsDate);
-    if (refusal == null && purpose != Purpose.PROMISE) {
+    if (refusal == null && purpose != Purpose.RESERVED_CAPACITY) {
       refusal = Lines.noRoomForSeries(transition, namespace, series);
     }
     if (refusal != null) {
@@ -122,7 +123,7 @@ public final class LineRules {
       return refusal;
     }
     LineRecord line =
-        stored == null && purpose == Purpose.PROMISE
+        stored == null && purpose == Purpose.RESERVED_CAPACITY
             ? fresh(transition, key, namespace, command.period())
             : orFresh(transition, key, stored, namespace, rule, command.period());
     return line == null
@@ -140,12 +141,13 @@ public final class LineRules {
       NamespaceRecord namespace,
       SequenceRule rule) {
     long first = line.highWaterMark();
-    long promised = Lines.promised(transition.view(), namespace, command.details().series());
-    long remaining = Math.max(0, rule.remainingFrom(first) - promised);
+    long reservedCapacity =
+        Lines.reservedCapacity(transition.view(), namespace, command.details().series());
+    long remaining = Math.max(0, rule.remainingFrom(first) - reservedCapacity);
     if (remaining < command.countMin()) {
       return Rejected.of(
           RejectionReason.SEQUENCE_EXHAUSTED,
-          rule.shortage(namespace.name(), remaining, promised, command.countMin()));
+          rule.shortage(namespace.name(), remaining, reservedCapacity, command.countMin()));
     }
     long count = Math.min(remaining, command.countWanted());
     // There can be millions of series, so their lines have no history of ranges.

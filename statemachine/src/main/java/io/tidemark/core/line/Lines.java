@@ -3,7 +3,7 @@ package io.tidemark.core.line;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
@@ -13,7 +13,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the number lines of a namespace, and what is promised on them. */
+/** Finds the number lines of a namespace, and the capacity that is reserved on them. */
 public final class Lines {
 
   private Lines() {}
@@ -65,27 +65,28 @@ public final class Lines {
   }
 
   /** Returns how many values of a series' lines are held back for open transactions. */
-  public static long promised(View view, NamespaceRecord namespace, String series) {
-    long all = PromisedRecord.count(view, namespace.key());
+  public static long reservedCapacity(View view, NamespaceRecord namespace, String series) {
+    long all = ReservedCapacityRecord.count(view, namespace.key());
     if (all == 0 || !areBySeries(namespace)) {
       return all;
     }
-    PromisedRecord own = view.table(SeriesRecord.PROMISED).get(keyOf(namespace, series));
+    ReservedCapacityRecord own =
+        view.table(SeriesRecord.RESERVED_CAPACITY).get(keyOf(namespace, series));
     return own == null ? 0 : own.count();
   }
 
-  /** Adjusts the promised count of a namespace, and of the series if there is one. */
-  public static void promise(
+  /** Adjusts the reserved capacity of a namespace, and of the series if there is one. */
+  public static void adjustReservedCapacity(
       Transition transition,
       NamespaceKey namespace,
       long namespaceNumber,
       String series,
       long added) {
-    PromisedRecord.add(transition, PromisedRecord.TABLE, namespace, added);
+    ReservedCapacityRecord.add(transition, ReservedCapacityRecord.TABLE, namespace, added);
     if (!series.isEmpty()) {
-      PromisedRecord.add(
+      ReservedCapacityRecord.add(
           transition,
-          SeriesRecord.PROMISED,
+          SeriesRecord.RESERVED_CAPACITY,
           SeriesKey.of(namespace.tenant(), namespaceNumber, series),
           added);
     }

@@ -71,7 +71,7 @@ final class PeriodRules {
     }
     long aheadMillisMax =
         rule.mode() == SequenceMode.RANGE ? LineCommand.PERIOD_AHEAD_MILLIS_MAX : 0;
-    return untimely(
+    return outsidePeriod(
         time, label, window, Math.max(aheadMillisMax, late ? rule.numbering().earlyMillis() : 0));
   }
 
@@ -84,7 +84,7 @@ final class PeriodRules {
     Rejected invalid = invalid(rule, label, period);
     return invalid != null || period.endMillis() <= time
         ? invalid
-        : untimely(time, label, period, rule.numbering().earlyMillis());
+        : outsidePeriod(time, label, period, rule.numbering().earlyMillis());
   }
 
   /** Returns a rejection if the rule has no such period, or null. */
@@ -151,7 +151,7 @@ final class PeriodRules {
     return null;
   }
 
-  private static @Nullable Rejected untimely(
+  private static @Nullable Rejected outsidePeriod(
       long time, PeriodLabel label, TimeWindow period, long aheadMillisMax) {
     if (period.endMillis() <= time) {
       return Rejected.of(

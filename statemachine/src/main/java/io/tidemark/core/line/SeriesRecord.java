@@ -1,7 +1,7 @@
 package io.tidemark.core.line;
 
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
@@ -23,8 +23,8 @@ public record SeriesRecord(String name, long number) {
   public static final TableId<SeriesKey, SeriesRecord> TABLE =
       new TableId<>("series", 46, FeatureLevel.REGISTRY, 10_000_000);
 
-  /** The numbers of each series that are promised to open transactions. */
-  public static final TableId<SeriesKey, PromisedRecord> PROMISED =
+  /** The capacity of each series that is reserved for open transactions. */
+  public static final TableId<SeriesKey, ReservedCapacityRecord> RESERVED_CAPACITY =
       new TableId<>("series_promised", 53, FeatureLevel.REGISTRY, 10_000_000);
 
   /**

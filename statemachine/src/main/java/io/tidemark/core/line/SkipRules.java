@@ -110,12 +110,12 @@ public final class SkipRules {
               : "namespace %s is already past that ID and never goes back: its next value is %d, not %d; check the ID, and compare the numbers issued since with your books"
                   .formatted(namespace.name(), from, to));
     }
-    long promised = Lines.promised(transition.view(), namespace, series);
-    if (rule.remainingFrom(to) < promised) {
+    long reservedCapacity = Lines.reservedCapacity(transition.view(), namespace, series);
+    if (rule.remainingFrom(to) < reservedCapacity) {
       return Rejected.of(
           RejectionReason.NUMBERS_PROMISED,
           "a mark at %d would leave %d values, and open transactions need %d; commit or void them first"
-              .formatted(command.to(), rule.remainingFrom(to), promised));
+              .formatted(command.to(), rule.remainingFrom(to), reservedCapacity));
     }
     LineRules.passOver(
         transition,
@@ -155,17 +155,17 @@ public final class SkipRules {
       @Nullable LineRecord stored) {
     // The other causes record what was issued elsewhere, possibly up to the end of a past period.
     boolean isRaise = command.cause() == GapRecord.Cause.RAISED;
-    Rejected untimely =
+    Rejected outsidePeriod =
         !isRaise && namespace.isGapless()
             ? PeriodRules.refusalOfGapless(
                 rule, command.label(), command.period(), transition.replicatedTimeMillis())
             : PeriodRules.refusal(
                 transition, command.label(), namespace, command.period(), true, stored);
-    if (untimely != null) {
+    if (outsidePeriod != null) {
       return new Rejected(
           RejectionReason.RULE_INVALID,
-          untimely.detail(),
-          List.of(new FieldFault("period", untimely.detail())));
+          outsidePeriod.detail(),
+          List.of(new FieldFault("period", outsidePeriod.detail())));
     }
     long toMax = isRaise ? rule.max() : Math.min(rule.max() + rule.step(), SequenceRule.VALUE_MAX);
     return command.to() >= 0 && command.to() <= toMax

@@ -89,9 +89,10 @@ public final class NamespaceRules {
     if (unmet != null) {
       return unmet;
     }
-    long promised = stored == null ? 0 : PromisedRecord.count(transition.view(), stored.key());
+    long reservedCapacity =
+        stored == null ? 0 : ReservedCapacityRecord.count(transition.view(), stored.key());
     List<String> formerTemplates = stored == null ? List.of() : stored.formerTemplates();
-    if (stored != null && (stored.isFrozen() || promised > 0)) {
+    if (stored != null && (stored.isFrozen() || reservedCapacity > 0)) {
       List<String> changed = stored.rule().frozenFieldsChangedBy(command.rule());
       if (changed.equals(List.of("template"))
           && transition.featureLevel() >= FeatureLevel.REGISTRY
@@ -107,11 +108,11 @@ public final class NamespaceRules {
       formerTemplates = List.of(); // They have printed nothing, and the rest may still change.
     }
     if (stored != null
-        && promised > 0
-        && promised > capacity.leftUnder(transition, stored, command.rule())) {
+        && reservedCapacity > 0
+        && reservedCapacity > capacity.leftUnder(transition, stored, command.rule())) {
       String detail =
           "leaves fewer values than the %d that open transactions need; commit or void them first"
-              .formatted(promised);
+              .formatted(reservedCapacity);
       return new Rejected(
           RejectionReason.NUMBERS_PROMISED,
           "max of namespace %s %s".formatted(command.namespace(), detail),
@@ -134,12 +135,12 @@ public final class NamespaceRules {
       return beyond;
     }
     if (stored == null || !stored.isFrozen()) {
-      List<FieldFault> untimely = untimely(command.rule(), transition.replicatedTimeMillis());
-      if (!untimely.isEmpty()) {
+      List<FieldFault> timeFaults = timeFaults(command.rule(), transition.replicatedTimeMillis());
+      if (!timeFaults.isEmpty()) {
         return new Rejected(
             RejectionReason.RULE_INVALID,
             "the rule of %s has no IDs for this time".formatted(command.namespace()),
-            untimely);
+            timeFaults);
       }
     }
     long number = stored == null ? transition.takeNamespaceNumber() : stored.number();
@@ -189,12 +190,12 @@ public final class NamespaceRules {
     if (unmet != null) {
       return unmet;
     }
-    long promised = PromisedRecord.count(transition.view(), live.key());
-    if (promised > 0) {
+    long reservedCapacity = ReservedCapacityRecord.count(transition.view(), live.key());
+    if (reservedCapacity > 0) {
       return Rejected.of(
           RejectionReason.NUMBERS_PROMISED,
           "open transactions need %d numbers of namespace %s; commit or void them first"
-              .formatted(promised, command.namespace()));
+              .formatted(reservedCapacity, command.namespace()));
     }
     NamespaceRecord tombstone =
         record(
@@ -222,7 +223,7 @@ public final class NamespaceRules {
   }
 
   /** Returns the reasons why a new rule can't produce IDs at this time. */
-  private static List<FieldFault> untimely(NamespaceRule rule, long nowMillis) {
+  private static List<FieldFault> timeFaults(NamespaceRule rule, long nowMillis) {
     if (!(rule.form() instanceof Form.LaidOut(SnowflakeRule layout))
         || rule.featureLevel() < NamespaceRule.FORMS_LEVEL // Older versions skip this check.
         || nowMillis == 0) {

@@ -202,7 +202,7 @@ public record SequenceRule(
 
   /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
-    if (!numbering.equals(Numbering.DEFAULT) || templateUses(Template::usesRegistrySyntax)) {
+    if (!numbering.equals(Numbering.DEFAULT) || templateUses(Template::usesRegisterSyntax)) {
       return FeatureLevel.REGISTRY;
     }
     if (mode == SequenceMode.GAPLESS) {
@@ -286,7 +286,7 @@ public record SequenceRule(
   }
 
   /** Explains that too few values are left, and whether the template or {@code max} limits them. */
-  public String shortage(NamespaceName namespace, long left, long promised, long wanted) {
+  public String shortage(NamespaceName namespace, long left, long reservedCapacity, long wanted) {
     Template compiled = compiled();
     boolean byWidth = compiled != null && compiled.valueMax() <= max;
     String limit =
@@ -299,7 +299,9 @@ public record SequenceRule(
             namespace,
             left,
             limit,
-            promised == 0 ? "" : ", and %d more for open transactions".formatted(promised),
+            reservedCapacity == 0
+                ? ""
+                : ", and %d more for open transactions".formatted(reservedCapacity),
             wanted,
             !byWidth
                 ? ""

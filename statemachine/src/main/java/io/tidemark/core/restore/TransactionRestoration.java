@@ -3,7 +3,7 @@ package io.tidemark.core.restore;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.SeriesRecord;
-import io.tidemark.core.namespace.PromisedRecord;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Table;
@@ -19,7 +19,7 @@ import java.util.Map;
 
 /**
  * Restores open transactions. The original cluster may have ended them after the backup, so they
- * wait for a manual decision, and lose their promised capacity. Those whose deadline had passed in
+ * wait for a manual decision, and lose their reserved capacity. Those whose deadline had passed in
  * the backup expire.
  */
 final class TransactionRestoration {
@@ -34,8 +34,8 @@ final class TransactionRestoration {
       some.forEach(open -> restore(tables, open.getKey(), open.getValue()));
       some = open(tables);
     }
-    clear(tables.table(PromisedRecord.TABLE));
-    clear(tables.table(SeriesRecord.PROMISED));
+    clear(tables.table(ReservedCapacityRecord.TABLE));
+    clear(tables.table(SeriesRecord.RESERVED_CAPACITY));
     CompensationRestoration.applyTo(tables);
   }
 

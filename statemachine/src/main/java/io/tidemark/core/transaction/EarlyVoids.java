@@ -45,7 +45,7 @@ final class EarlyVoids {
       Envelope envelope,
       TransactionKey key,
       @Nullable TransactionRecord known,
-      TransactionCommand.Annul command) {
+      TransactionCommand.VoidTransaction command) {
     IssueScope scope = command.scope();
     TransactionRecord voided;
     if (known == null) {

@@ -141,7 +141,7 @@ public sealed interface TransactionCommand extends Command {
   }
 
   /**
-   * Commits a transaction, and assigns the numbers that were only promised so far.
+   * Commits a transaction, and assigns the numbers for which only capacity was reserved.
    *
    * @param places the current period of each of the transaction's items, in order
    */
@@ -179,14 +179,14 @@ public sealed interface TransactionCommand extends Command {
    * @param scope where the caller may issue. It can void only transactions within this scope, and
    *     that includes one that is opened later
    */
-  record Annul(String id, String reason, long attempt, IssueScope scope)
+  record VoidTransaction(String id, String reason, long attempt, IssueScope scope)
       implements TransactionCommand {
 
     /**
      * Applies to the current attempt. If there is none yet, it blocks only the same caller's
      * opening.
      */
-    public Annul(String id, String reason) {
+    public VoidTransaction(String id, String reason) {
       this(id, reason, TransactionAttempts.NONE, IssueScope.UNSTATED);
     }
 

@@ -157,7 +157,7 @@ public final class TransactionEnds {
     transition.delete(TransactionRecord.TABLE, key, known);
   }
 
-  /** Releases promised capacity, and records gaps for the numbers that were already assigned. */
+  /** Releases reserved capacity, and records gaps for the numbers that were already assigned. */
   static void release(
       Transition transition,
       TransactionKey key,
@@ -169,7 +169,7 @@ public final class TransactionEnds {
       if (item.isNumbered()) {
         GapRules.explain(transition, key, item, cause, reason, by);
       } else if (!item.isAssigned() && known.state() == TransactionState.OPEN) {
-        TransactionItems.releasePromise(transition, key, item);
+        TransactionItems.releaseCapacity(transition, key, item);
       }
     }
   }

@@ -13,7 +13,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRules;
 import io.tidemark.core.line.Lines;
-import io.tidemark.core.line.Promises;
+import io.tidemark.core.line.ReservedCapacity;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.Transition;
@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Promises and assigns the IDs of a transaction's items. Used for one command. */
+/** Reserves capacity for a transaction's items, and assigns their IDs. Used for one command. */
 final class TransactionItems {
 
   private final Transition transition;
@@ -59,7 +59,7 @@ final class TransactionItems {
     LineCommand.ReserveRange reservation = reservation(namespace, item, place);
     if (!wanted.early()) {
       items.add(item);
-      return Promises.make(transition, namespace, reservation);
+      return ReservedCapacity.reserve(transition, namespace, reservation);
     }
     Rejected refusal = number(item, LineRules.reserveForOne(transition, envelope, reservation));
     if (refusal == null) {
@@ -81,8 +81,8 @@ final class TransactionItems {
     if (item.early()) {
       return assign(namespace, item, place.ids());
     }
-    // Nothing can run out, but the promise keeps the namespace from being deleted.
-    Lines.promise(transition, namespace.key(), namespace.number(), "", item.count());
+    // Nothing can run out, but reserved capacity keeps the namespace from being deleted.
+    Lines.adjustReservedCapacity(transition, namespace.key(), namespace.number(), "", item.count());
     items.add(item);
     return null;
   }
@@ -95,7 +95,7 @@ final class TransactionItems {
       }
       items.add(item);
     } else {
-      Rejected refusal = keepPromise(known, item, place);
+      Rejected refusal = assignFromCapacity(known, item, place);
       if (refusal != null) {
         return refusal;
       }
@@ -108,14 +108,14 @@ final class TransactionItems {
     return null;
   }
 
-  private @Nullable Rejected keepPromise(
+  private @Nullable Rejected assignFromCapacity(
       TransactionRecord known, TransactionItem item, Place place) {
     NamespaceRecord namespace = NamespaceRules.live(transition, key.tenant(), item.namespace());
     if (namespace == null || namespace.number() != item.namespaceNumber()) {
       return NamespaceRules.notFound(item.namespace());
     }
     if (known.state() == TransactionState.OPEN) {
-      releasePromise(transition, key, item);
+      releaseCapacity(transition, key, item);
     }
     if (namespace.rule().sequence() == null) {
       return assign(namespace, item, place.ids());
@@ -131,7 +131,8 @@ final class TransactionItems {
             : new Place(item.label(), item.period(), item.details(), true, List.of());
     return number(
         item,
-        LineRules.reservePromised(transition, envelope, reservation(namespace, item, effective)));
+        LineRules.reserveFromCapacity(
+            transition, envelope, reservation(namespace, item, effective)));
   }
 
   private @Nullable Rejected number(TransactionItem item, Outcome outcome) {
@@ -164,8 +165,8 @@ final class TransactionItems {
     return numbered;
   }
 
-  static void releasePromise(Transition transition, TransactionKey key, TransactionItem item) {
-    Lines.promise(
+  static void releaseCapacity(Transition transition, TransactionKey key, TransactionItem item) {
+    Lines.adjustReservedCapacity(
         transition,
         new NamespaceKey(key.tenant(), item.namespace()),
         item.namespaceNumber(),

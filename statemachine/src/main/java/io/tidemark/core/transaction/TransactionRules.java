@@ -59,10 +59,10 @@ public final class TransactionRules {
               : reservedBefore(transition, key, known, c);
       case TransactionCommand.Commit c ->
           known == null ? unknown(key) : commit(transition, envelope, key, known, c.places());
-      case TransactionCommand.Annul c ->
+      case TransactionCommand.VoidTransaction c ->
           known == null || !known.wasOpened()
               ? EarlyVoids.decide(transition, envelope, key, known, c)
-              : annul(transition, envelope, key, known, c);
+              : voidTransaction(transition, envelope, key, known, c);
       case TransactionCommand.Cancel ignored ->
           known == null ? unknown(key) : cancel(transition, envelope, key, known, command.reason());
     };
@@ -72,7 +72,7 @@ public final class TransactionRules {
     return switch (command) {
       case TransactionCommand.Reserve _ -> "opening";
       case TransactionCommand.Commit _ -> "committing";
-      case TransactionCommand.Annul _ -> "voiding";
+      case TransactionCommand.VoidTransaction _ -> "voiding";
       case TransactionCommand.Cancel _ -> "cancelling";
     };
   }
@@ -189,12 +189,12 @@ public final class TransactionRules {
     return end(transition, envelope, key, known, TransactionState.COMMITTED, items.list(), "");
   }
 
-  private static Outcome annul(
+  private static Outcome voidTransaction(
       Transition transition,
       Envelope envelope,
       TransactionKey key,
       TransactionRecord known,
-      TransactionCommand.Annul command) {
+      TransactionCommand.VoidTransaction command) {
     String reason = command.reason();
     if (known.state() == TransactionState.VOIDED) {
       return new TransactionOutcome.TransactionStored(known, true);

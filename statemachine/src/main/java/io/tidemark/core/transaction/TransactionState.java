@@ -2,7 +2,7 @@ package io.tidemark.core.transaction;
 
 /** The state of a {@link TransactionRecord transaction}. */
 public enum TransactionState {
-  /** Its numbers are promised, or reserved already. */
+  /** It has reserved capacity, or its numbers already. */
   OPEN,
   /** Its numbers belong to documents. */
   COMMITTED,

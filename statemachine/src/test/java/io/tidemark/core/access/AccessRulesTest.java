@@ -234,8 +234,8 @@ final class AccessRulesTest {
 
   @Test
   void bootstrappingInEnforcedModeHappensOnlyOnce() {
-    AccessCommand founding = new AccessCommand.BootstrapAccess(root, secret("root"));
-    Outcome founded = propose(Principal.ANONYMOUS, TenantId.DEFAULT, founding);
+    AccessCommand bootstrap = new AccessCommand.BootstrapAccess(root, secret("root"));
+    Outcome founded = propose(Principal.ANONYMOUS, TenantId.DEFAULT, bootstrap);
     assertEquals(new AccessOutcome.AccessSet(access()), founded);
     assertEquals(AccessMode.ENFORCE, access().mode());
     assertEquals(List.of(root), access().roots());

@@ -123,8 +123,10 @@ final class CompensationRulesTest {
         .saga();
   }
 
-  private void annul(String id) {
-    n1.granted(TransactionOutcome.TransactionStored.class, new TransactionCommand.Annul(id, "no"));
+  private void voidTransaction(String id) {
+    n1.granted(
+        TransactionOutcome.TransactionStored.class,
+        new TransactionCommand.VoidTransaction(id, "no"));
   }
 
   private CompensationRecord storedAfter(TestProcess node, Command command) {
@@ -160,7 +162,7 @@ final class CompensationRulesTest {
             .replayed(),
         "a retry has the same result");
     assertEquals(List.of(), due());
-    annul("a");
+    voidTransaction("a");
     assertEquals(List.of(2), due());
     assertRejected(RejectionReason.STALE_GENERATION, n1.propose(new BeginCall(saga, 1, 1)));
     assertEquals(RESTOCK, storedAfter(n1, new BeginCall(saga, 2, 1)).call());
@@ -210,7 +212,7 @@ final class CompensationRulesTest {
   @Test
   void aCallWithALostResponseIsRetriedAndALateResponseIsAccepted() {
     String saga = open("a", REFUND, RESTOCK);
-    annul("a");
+    voidTransaction("a");
     storedAfter(n1, new BeginCall(saga, 2, 1));
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     storedAfter(n2, new BeginCall(saga, 2, 2));
@@ -225,7 +227,7 @@ final class CompensationRulesTest {
   @Test
   void aNewLeaderWithAFastClockWaitsForThePreviousLeadersCallToTimeOut() {
     String saga = open("a", REFUND);
-    annul("a");
+    voidTransaction("a");
     storedAfter(n1, new BeginCall(saga, 1, 1));
     assertRejected(RejectionReason.STALE_GENERATION, beginAhead(saga));
     cluster.passMillis(MINUTE - 1);
@@ -255,7 +257,7 @@ final class CompensationRulesTest {
   @Test
   void aStepThatFailsTooOftenBlocksTheOthersUntilAnOperatorDecides() {
     String saga = open("a", REFUND, RESTOCK);
-    annul("a");
+    voidTransaction("a");
     long lastPause = 0;
     for (int attempt = 1; attempt <= CompensationRecord.ATTEMPTS_MAX; attempt++) {
       storedAfter(n1, new BeginCall(saga, 2, attempt));
@@ -287,7 +289,7 @@ final class CompensationRulesTest {
   void aCompensationCannotBeDismissedWhileItsTransactionIsOpen() {
     String saga = open("a", REFUND, RESTOCK);
     assertRejected(RejectionReason.COMPENSATION_CONFLICT, n1.propose(new Dismiss(saga, 1, "")));
-    annul("a");
+    voidTransaction("a");
     storedAfter(n1, new Dismiss(saga, 1, ""));
     storedAfter(n1, new BeginCall(saga, 2, 1));
     storedAfter(n1, new EndCall(saga, 2, 1, 200, ""));
@@ -307,7 +309,7 @@ final class CompensationRulesTest {
   @Test
   void aTemporarilyDeletedDestinationCountsAsAnOrdinaryFailure() {
     String saga = open("a", REFUND);
-    annul("a");
+    voidTransaction("a");
     by(Principal.of(ROOT), new DeleteDestination(SHOP));
     storedAfter(n1, new BeginCall(saga, 1, 1));
     CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 0, "no destination"));
@@ -364,7 +366,7 @@ final class CompensationRulesTest {
   @Tag("slow")
   void aTransactionIsRetainedUntilItsStepsAreCompensated() {
     String saga = open("a", REFUND);
-    annul("a");
+    voidTransaction("a");
     long minutes = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
     for (long minute = 0; minute <= minutes; minute++) {
       cluster.passMillis(MINUTE);
@@ -396,7 +398,7 @@ final class CompensationRulesTest {
     }
     String saga = open("open", REFUND);
     String undone = open("undone", REFUND, RESTOCK);
-    annul("undone");
+    voidTransaction("undone");
     storedAfter(n1, new BeginCall(undone, 2, 1));
     // Its deadline has passed, but no command has expired it yet.
     cluster.corrupt(
@@ -438,7 +440,8 @@ final class CompensationRulesTest {
     storedAfter(after, new Dismiss(undone, 2, "was dismissed after the backup"));
     assertEquals(REFUND, storedAfter(after, new BeginCall(undone, 1, 1)).call());
     after.granted(
-        TransactionOutcome.TransactionStored.class, new TransactionCommand.Annul("open", ""));
+        TransactionOutcome.TransactionStored.class,
+        new TransactionCommand.VoidTransaction("open", ""));
     assertEquals(REFUND, storedAfter(after, new BeginCall(saga, 1, 1)).call());
   }
 
@@ -472,7 +475,7 @@ final class CompensationRulesTest {
   /** Returns the backoff after the first failure of a new compensation. */
   private long firstPause(String id, long retryAfterMillis) {
     String saga = open(id, REFUND);
-    annul(id);
+    voidTransaction(id);
     storedAfter(n1, new BeginCall(saga, 1, 1));
     CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 429, "", retryAfterMillis));
     return failed.dueMillis() - failed.changedMillis();
@@ -499,7 +502,7 @@ final class CompensationRulesTest {
   void atLevelFiveTheBackoffIsUnchangedAndRetryAfterIsRejected() {
     cluster.changeFeatureLevel(FeatureLevel.ACCESS);
     String saga = open("a", REFUND);
-    annul("a");
+    voidTransaction("a");
     storedAfter(n1, new BeginCall(saga, 1, 1));
     assertInstanceOf(Outcome.Rejected.class, n1.propose(new EndCall(saga, 1, 1, 429, "", MINUTE)));
     CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 429, ""));

@@ -24,7 +24,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.registry.Register;
+import io.tidemark.core.register.Register;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyCount;

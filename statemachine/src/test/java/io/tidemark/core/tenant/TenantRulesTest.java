@@ -248,7 +248,7 @@ final class TenantRulesTest {
                         List.of(new Compensation(url, "{}")))))
             .transaction()
             .saga();
-    byRoot(ACME, new TransactionCommand.Annul("a", ""));
+    byRoot(ACME, new TransactionCommand.VoidTransaction("a", ""));
     byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
     AccessCommand deletion = new AccessCommand.DeleteTenant(ACME);
 

@@ -19,9 +19,9 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.transaction.TransactionCommand.Annul;
 import io.tidemark.core.transaction.TransactionCommand.Commit;
 import io.tidemark.core.transaction.TransactionCommand.Place;
+import io.tidemark.core.transaction.TransactionCommand.VoidTransaction;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionOutcome.TransactionStored;
 import io.tidemark.core.value.FeatureLevel;
@@ -59,13 +59,13 @@ final class TransactionAttemptsTest {
   }
 
   private static Command voidIn(String... patterns) {
-    return new Annul("a", "", TransactionAttempts.NONE, scope(patterns));
+    return new VoidTransaction("a", "", TransactionAttempts.NONE, scope(patterns));
   }
 
   private static List<Command> commandsOf(long attempt) {
     return List.of(
         new Commit("a", List.of(PLACE), attempt),
-        new Annul("a", "", attempt, IssueScope.ALL),
+        new VoidTransaction("a", "", attempt, IssueScope.ALL),
         new CompensationCommand.Register("a", new Compensation("https://a.example", ""), attempt));
   }
 
@@ -105,7 +105,8 @@ final class TransactionAttemptsTest {
     long attempt = granted(open("invoices")).attempt();
     cluster.passMillis(TTL);
     assertEquals(
-        TransactionState.VOIDED, granted(new Annul("a", "", attempt, IssueScope.ALL)).state());
+        TransactionState.VOIDED,
+        granted(new VoidTransaction("a", "", attempt, IssueScope.ALL)).state());
   }
 
   @Test

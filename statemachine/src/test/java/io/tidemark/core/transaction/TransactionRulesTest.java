@@ -107,7 +107,8 @@ final class TransactionRulesTest {
         storedAfter(n2, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false))));
     assertEquals(Map.of(), gaps());
     assertRejected(
-        RejectionReason.TRANSACTION_ENDED, n1.propose(new TransactionCommand.Annul("a", "")));
+        RejectionReason.TRANSACTION_ENDED,
+        n1.propose(new TransactionCommand.VoidTransaction("a", "")));
     assertRejected(
         RejectionReason.KEY_REUSED, n1.propose(reserve("a", wanted(invoices, 2, false))));
   }
@@ -117,7 +118,7 @@ final class TransactionRulesTest {
     storedAfter(n1, reserve("a", wanted(invoices, 2, true)));
     storedAfter(n1, reserve("b", wanted(invoices, 1, true)));
     assertEquals(Map.of(1L, GapRecord.Cause.OPEN, 3L, GapRecord.Cause.OPEN), gaps());
-    storedAfter(n1, new TransactionCommand.Annul("a", "typed twice"));
+    storedAfter(n1, new TransactionCommand.VoidTransaction("a", "typed twice"));
     storedAfter(n1, commit("b", 1));
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
     storedAfter(n1, new TransactionCommand.Cancel("b", "sent back"));
@@ -171,7 +172,7 @@ final class TransactionRulesTest {
     expire("a");
     assertEquals(
         TransactionState.VOIDED,
-        storedAfter(n1, new TransactionCommand.Annul("a", "late")).state());
+        storedAfter(n1, new TransactionCommand.VoidTransaction("a", "late")).state());
     assertEquals(
         TransactionState.VOIDED, storedAfter(n2, reserve("a", wanted(invoices, 1, true))).state());
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
@@ -211,7 +212,8 @@ final class TransactionRulesTest {
 
   @Test
   void aTransactionVoidedBeforeItWasOpenedCannotBeOpened() {
-    TransactionRecord barred = storedAfter(n1, new TransactionCommand.Annul("late", "timed out"));
+    TransactionRecord barred =
+        storedAfter(n1, new TransactionCommand.VoidTransaction("late", "timed out"));
     assertEquals(List.of(), barred.items());
     assertRejected(
         RejectionReason.TRANSACTION_ENDED, n2.propose(reserve("late", wanted(invoices, 1, true))));
@@ -220,7 +222,7 @@ final class TransactionRulesTest {
 
   @Test
   void voidingAnUnopenedTransactionDoesNotBlockOtherCallers() {
-    storedAfter(n1, new TransactionCommand.Annul("a", "not mine"));
+    storedAfter(n1, new TransactionCommand.VoidTransaction("a", "not mine"));
     Envelope byAnother =
         new Envelope(
             n1.node(),
@@ -278,7 +280,7 @@ final class TransactionRulesTest {
               .orElse("");
       assertEquals(value <= 3 ? "a" : "", found);
     }
-    storedAfter(n1, new TransactionCommand.Annul("a", ""));
+    storedAfter(n1, new TransactionCommand.VoidTransaction("a", ""));
     long days = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
     for (long minute = 0; minute <= days; minute++) {
       cluster.passMillis(MINUTE);
@@ -323,7 +325,7 @@ final class TransactionRulesTest {
             .state());
     assertEquals(
         new IdRange(104, 105, 1), storedAfter(after, commit("late", 1)).items().getFirst().range());
-    storedAfter(after, new TransactionCommand.Annul("early", "printed by nobody"));
+    storedAfter(after, new TransactionCommand.VoidTransaction("early", "printed by nobody"));
     assertTrue(gaps().containsValue(GapRecord.Cause.VOIDED));
   }
 

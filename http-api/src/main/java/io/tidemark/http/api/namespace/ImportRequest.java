@@ -1,8 +1,8 @@
 package io.tidemark.http.api.namespace;
 
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.tidemark.core.registry.ImportRow.State;
-import io.tidemark.core.registry.RegistryCommand;
+import io.tidemark.core.register.ImportRow.State;
+import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.service.Idempotency;
@@ -22,7 +22,7 @@ public record ImportRequest(
     @Size(min = 1, max = ImportRequest.ROWS_MAX) List<ImportRow> documents,
     @Nullable Boolean dryRun) {
 
-  public static final int ROWS_MAX = RegistryCommand.Import.ROWS_MAX;
+  public static final int ROWS_MAX = RegisterCommand.Import.ROWS_MAX;
 
   /**
    * A document to import.

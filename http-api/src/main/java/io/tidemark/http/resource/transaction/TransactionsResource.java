@@ -187,7 +187,8 @@ final class TransactionsResource {
     String reason = Objects.requireNonNullElse(body.reason(), "");
     return respond(
         HttpStatus.OK,
-        transactions().annul(exchange.context(), validId(id), reason, body.attemptNumber()));
+        transactions()
+            .voidTransaction(exchange.context(), validId(id), reason, body.attemptNumber()));
   }
 
   /** Cancel the document of a committed transaction. */

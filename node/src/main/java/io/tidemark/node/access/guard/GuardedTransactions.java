@@ -44,9 +44,10 @@ public final class GuardedTransactions {
     return transactions.commit(context, id, afterRestore, attempt);
   }
 
-  public TransactionStatus annul(RequestContext context, String id, String reason, long attempt) {
+  public TransactionStatus voidTransaction(
+      RequestContext context, String id, String reason, long attempt) {
     guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
-    return transactions.annul(context, id, reason, attempt);
+    return transactions.voidTransaction(context, id, reason, attempt);
   }
 
   public TransactionStatus cancel(RequestContext context, String id, String reason) {

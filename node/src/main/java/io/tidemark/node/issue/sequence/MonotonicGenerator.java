@@ -236,7 +236,7 @@ public final class MonotonicGenerator implements IdGenerator {
       requests.assign(group, span, reserved.range());
       return new ReservationResult.Held();
     }
-    if (ReservationResult.isUntimely(proposal, context.periodClock())
+    if (ReservationResult.isOutsidePeriod(proposal, context.periodClock())
         && !present().label().equals(span.label())) {
       requests.putBack(group);
       return new ReservationResult

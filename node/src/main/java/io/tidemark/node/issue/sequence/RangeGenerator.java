@@ -266,7 +266,8 @@ public final class RangeGenerator implements IdGenerator {
       return new ReservationResult
           .Held(); // Waiting requests check the current line themselves; it may be another.
     }
-    if (ReservationResult.isUntimely(proposal, context.periodClock()) && lines.current() != line) {
+    if (ReservationResult.isOutsidePeriod(proposal, context.periodClock())
+        && lines.current() != line) {
       return new ReservationResult
           .Held(); // The period ended in flight; retry on the next period's line.
     }

@@ -32,7 +32,7 @@ public record IssuingContext(
     IncarnationNumber incarnation,
     InstanceField instanceField,
     Proposer proposer,
-    LeaderTracker sight,
+    LeaderTracker leaderTracker,
     FaultHandler faults,
     NodeLimits limits,
     AppliedState applied,

@@ -243,7 +243,7 @@ public final class Replenishment {
       if (refusal != null && cached) {
         return refusal;
       }
-      if (context.sight().isLost()) {
+      if (context.leaderTracker().isLost()) {
         return Problem.unavailable(
             Problem.Code.NO_QUORUM,
             "this node has used up what it held, and sees no leader to reserve more; it needs a"

@@ -49,7 +49,7 @@ public sealed interface ReservationResult {
    * Returns whether a reservation was rejected because its period is not open. If so, passes the
    * replicated time of the rejection to the clock.
    */
-  static boolean isUntimely(Proposal proposal, PeriodClock clock) {
+  static boolean isOutsidePeriod(Proposal proposal, PeriodClock clock) {
     if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, long replicatedMillis)
         && rejected.reason() == RejectionReason.CLOCK_OUT_OF_BOUNDS) {
       clock.observe(replicatedMillis);

@@ -20,12 +20,12 @@ public final class AddressCheck {
   private static final Logger LOG = LoggerFactory.getLogger(AddressCheck.class);
 
   private final NodeConfig config;
-  private final AddressBook book;
+  private final AddressBook addressBook;
   private final ExchangeClient client;
 
-  public AddressCheck(NodeConfig config, AddressBook book, ExchangeClient client) {
+  public AddressCheck(NodeConfig config, AddressBook addressBook, ExchangeClient client) {
     this.config = config;
-    this.book = book;
+    this.addressBook = addressBook;
     this.client = client;
   }
 
@@ -66,7 +66,7 @@ public final class AddressCheck {
 
   /** After another member's move, either the settings or the directory can be out of date. */
   private boolean hasMoved(Identity identity, NodeName name, HostPort given, HostPort recorded) {
-    if (book.wasAt(name.value(), given.toString())) {
+    if (addressBook.wasAt(name.value(), given.toString())) {
       LOG.warn(
           "node {} has moved from {} to {}; update the setting 'peers'", name, given, recorded);
       return true;

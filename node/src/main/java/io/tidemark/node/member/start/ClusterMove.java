@@ -40,19 +40,19 @@ public final class ClusterMove {
 
   private final NodeConfig config;
   private final DataDirectory directory;
-  private final AddressBook book;
+  private final AddressBook addressBook;
   private final ExchangeClient client;
   private final StartProgress progress;
 
   public ClusterMove(
       NodeConfig config,
       DataDirectory directory,
-      AddressBook book,
+      AddressBook addressBook,
       ExchangeClient client,
       StartProgress progress) {
     this.config = config;
     this.directory = directory;
-    this.book = book;
+    this.addressBook = addressBook;
     this.client = client;
     this.progress = progress;
   }
@@ -83,7 +83,7 @@ public final class ClusterMove {
       exchange.proposeMove();
       SortedSet<NodeName> missing = missing(config.peers(), agreeing);
       if (missing.isEmpty()) {
-        book.begin(identity.peers(), config.peers(), latest);
+        addressBook.begin(identity.peers(), config.peers(), latest);
         updateIdentity();
         exchange.endMove();
         return;
@@ -99,12 +99,12 @@ public final class ClusterMove {
     directory.update(
         known ->
             known.withMembers(
-                book.current(known.peers()), known.listeners(), known.membersIndex()));
+                addressBook.current(known.peers()), known.listeners(), known.membersIndex()));
   }
 
   /** Step 3; returns at once if no move is waiting for it. */
   public void awaitConfirmation() throws IOException, InterruptedException {
-    AddressBook.Pending move = book.pending();
+    AddressBook.Pending move = addressBook.pending();
     if (move == null || move.confirmed()) {
       return;
     }
@@ -116,7 +116,7 @@ public final class ClusterMove {
       // A later configuration proves that Raft has run since, which needed everyone's commitment.
       if (missing.isEmpty()
           || committed.values().stream().anyMatch(of -> of.membersIndex() > move.membersIndex())) {
-        book.confirm(move);
+        addressBook.confirm(move);
         return;
       }
       pause(

@@ -44,8 +44,8 @@ public final class PeerProgressStore {
    * @throws IOException if it is damaged
    */
   public static PeerProgressStore open(Path path) throws IOException {
-    PeerProgressStore book = new PeerProgressStore(new DurableFile(path));
-    String text = book.file.read().orElse("{}");
+    PeerProgressStore store = new PeerProgressStore(new DurableFile(path));
+    String text = store.file.read().orElse("{}");
     try {
       JsonNode content = JSON.readTree(text);
       boolean versioned = content.path("version").isInt();
@@ -56,11 +56,11 @@ public final class PeerProgressStore {
       }
       // The unversioned format contains only the map.
       JSON.convertValue(versioned ? content.path("seen") : content, SEEN)
-          .forEach((name, progress) -> book.seen.put(new NodeName(name), progress));
+          .forEach((name, progress) -> store.seen.put(new NodeName(name), progress));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       throw new IOException("%s can't be parsed".formatted(path), e);
     }
-    return book;
+    return store;
   }
 
   /** Returns the observed progress of a node. */

@@ -49,7 +49,7 @@ public final class SecondClusterGuard {
   private final ForeignCalls calls;
   private final LongSupplier nanoTicker;
   private long listeningSinceNanos;
-  private boolean founding;
+  private boolean formingCluster;
   private boolean halted;
   private BooleanSupplier restored = () -> false;
 
@@ -102,7 +102,7 @@ public final class SecondClusterGuard {
     Identity identity = directory.identity().orElseThrow();
     listeningSinceNanos = nanoTicker.getAsLong();
     restored = beganWithRestore;
-    founding =
+    formingCluster =
         identity.phase() == Identity.Phase.FORMED
             && identity.incarnation() == 0
             && !restored.getAsBoolean();
@@ -110,7 +110,7 @@ public final class SecondClusterGuard {
 
   /** Returns once this node may register. Only a founder that has never registered waits. */
   public void listenBeforeServing() throws StartRefusedException, InterruptedException {
-    if (founding) {
+    if (formingCluster) {
       listen(FORMED_MILLIS);
       Optional<MemberCall> call = evidence();
       if (call.isPresent()) {
@@ -144,10 +144,10 @@ public final class SecondClusterGuard {
         || !identity.peers().keySet().equals(config.peers().keySet())) {
       return Optional.empty();
     }
-    if (founding && identity.incarnation() == 0) {
+    if (formingCluster && identity.incarnation() == 0) {
       return calls.any(own);
     }
-    return founding && listenedMillis() < YOUNG_MILLIS
+    return formingCluster && listenedMillis() < YOUNG_MILLIS
         ? calls.asMember(own)
         : calls.asMemberOfWorkingCluster(own);
   }

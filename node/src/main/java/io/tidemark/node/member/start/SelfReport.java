@@ -11,7 +11,7 @@ public interface SelfReport {
   String version();
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
-  String trouble();
+  String notReadyReason();
 
   /** Returns the node's wall clock as Unix time. */
   long clockMillis();

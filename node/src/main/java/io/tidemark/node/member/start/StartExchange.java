@@ -45,10 +45,10 @@ public final class StartExchange implements PeerExchange {
   private volatile Probe.Skips skips = Probe.Skips.NONE;
   private volatile boolean probedBySelf;
   private volatile Move move = Move.NONE;
-  private volatile @Nullable RootKey founding;
+  private volatile @Nullable RootKey initialRootKey;
   private volatile Probe.Phase whileEmpty = Probe.Phase.STARTING;
 
-  private record Opened(DataDirectory directory, PeerProgressStore book) {}
+  private record Opened(DataDirectory directory, PeerProgressStore progressStore) {}
 
   public StartExchange(NodeConfig config, SelfReport self, MasterKeys masterKeys) {
     this.config = config;
@@ -59,14 +59,14 @@ public final class StartExchange implements PeerExchange {
   /**
    * Starts responding from the directory. Until then, probes only report that the node is starting.
    */
-  public void open(DataDirectory directory, PeerProgressStore book) {
-    opened = new Opened(directory, book);
+  public void open(DataDirectory directory, PeerProgressStore progressStore) {
+    opened = new Opened(directory, progressStore);
   }
 
   /** Offers this node, while it is empty, as a founder of a cluster with the given root key. */
   synchronized void offerToFound(@Nullable RootKey rootKey) {
     wanted = null;
-    founding = rootKey;
+    initialRootKey = rootKey;
     whileEmpty = Probe.Phase.EMPTY;
   }
 
@@ -123,7 +123,8 @@ public final class StartExchange implements PeerExchange {
           identity.membersIndex());
     }
     return CompletableFuture.completedFuture(
-        recorded(identity, now.book().of(new NodeName(request.node())), skips, masterKeys));
+        recorded(
+            identity, now.progressStore().of(new NodeName(request.node())), skips, masterKeys));
   }
 
   /** Builds a probe response from the node's configuration rather than its identity file. */
@@ -144,7 +145,7 @@ public final class StartExchange implements PeerExchange {
             membersIndex,
             Probe.ObservedProgress.NOTHING,
             skips,
-            text(founding),
+            text(initialRootKey),
             MasterKeyCheck.ids(masterKeys)));
   }
 
@@ -195,7 +196,7 @@ public final class StartExchange implements PeerExchange {
             -1,
             -1,
             self.version(),
-            self.trouble(),
+            self.notReadyReason(),
             self.clockMillis(),
             self.vitals()));
   }

@@ -16,8 +16,8 @@ public record TransportReport(SelfReport node, PeerTransport transport) implemen
   }
 
   @Override
-  public String trouble() {
-    return node.trouble();
+  public String notReadyReason() {
+    return node.notReadyReason();
   }
 
   @Override

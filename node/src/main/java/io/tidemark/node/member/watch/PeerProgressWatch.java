@@ -22,7 +22,7 @@ public final class PeerProgressWatch {
 
   private final StateReader state;
   private final Supplier<SortedMap<NodeName, Long>> heldIndexes;
-  private final PeerProgressStore book;
+  private final PeerProgressStore progressStore;
 
   /** Reads this node's applied state. */
   @FunctionalInterface
@@ -31,15 +31,17 @@ public final class PeerProgressWatch {
   }
 
   public PeerProgressWatch(
-      StateReader state, Supplier<SortedMap<NodeName, Long>> heldIndexes, PeerProgressStore book) {
+      StateReader state,
+      Supplier<SortedMap<NodeName, Long>> heldIndexes,
+      PeerProgressStore progressStore) {
     this.state = state;
     this.heldIndexes = heldIndexes;
-    this.book = book;
+    this.progressStore = progressStore;
   }
 
   /** Records the current progress. If the file can't be written, the next poll retries. */
   public void poll() {
-    state.read(PeerProgressWatch::incarnations).forEach(book::record);
+    state.read(PeerProgressWatch::incarnations).forEach(progressStore::record);
     Membership members = state.read(view -> view.cluster().members());
     heldIndexes
         .get()
@@ -49,11 +51,11 @@ public final class PeerProgressWatch {
               // joining nodes whose
               // addition may be aborted.
               if (held > 0 && members.contains(node)) {
-                book.record(node, new ObservedProgress(0, "", held));
+                progressStore.record(node, new ObservedProgress(0, "", held));
               }
             });
     try {
-      book.save();
+      progressStore.save();
     } catch (IOException e) {
       LOG.warn("the observed progress of other nodes could not be saved", e);
     }

@@ -1,4 +1,0 @@
-package io.tidemark.tools.saga;
-
-/** The body of a request that has no fields: an empty JSON object. */
-record NoFields() {}

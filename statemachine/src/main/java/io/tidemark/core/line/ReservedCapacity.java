@@ -1,0 +1,123 @@
+package io.tidemark.core.line;
+
+import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.period.Reset;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back capacity for open transactions, so that a commit never finds its sequence exhausted.
+ */
+public final class ReservedCapacity {
+
+  private ReservedCapacity() {}
+
+  /**
+   * Reserves capacity for the values that a command will take later. Returns a rejection, or null.
+   */
+  public static @Nullable Rejected reserve(
+      Transition transition, NamespaceRecord namespace, LineCommand.ReserveRange later) {
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule == null) {
+      return LineRules.wrongKind(namespace);
+    }
+    String series = later.details().series();
+    Rejected refusal = LineRules.unprintable(transition, namespace.tenant(), namespace.name());
+    if (refusal == null) {
+      refusal = LineRules.inadmissible(transition, namespace, rule, later, rule.needsDate());
+    }
+    if (refusal == null) {
+      refusal = Lines.noRoomForSeries(transition, namespace, series);
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    LineKey key = Lines.key(transition.view(), namespace, series, later.label());
+    LineRecord line = key == null ? null : LineRules.stored(transition, key, namespace);
+    if (later.late()) {
+      refusal =
+          PeriodRules.refusal(transition, later.label(), namespace, later.period(), true, line);
+    }
+    if (refusal == null) {
+      refusal = DetailRules.outOfOrder(namespace, rule, line, later.details());
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    long mark =
+        line == null
+            ? Lines.firstValue(transition.view(), namespace, later.label(), later.period())
+            : line.highWaterMark();
+    // The commit may fall in a later period, from which nodes may already be reserving.
+    if (key != null && !later.label().equals(PeriodLabel.NONE)) {
+      mark = Math.max(mark, highestMark(transition.view(), key, _ -> true));
+    }
+    long left =
+        rule.bounded().remainingFrom(mark)
+            - Lines.reservedCapacity(transition.view(), namespace, series);
+    if (left < later.countMin()) {
+      return Rejected.of(
+          RejectionReason.SEQUENCE_EXHAUSTED,
+          "namespace %s has %d values left that no open transaction waits for, %d were asked for"
+              .formatted(namespace.name(), Math.max(0, left), later.countMin()));
+    }
+    Lines.adjustReservedCapacity(
+        transition, namespace.key(), namespace.number(), series, later.countMin());
+    return null;
+  }
+
+  /** Returns how many values the fullest open line would have left under a new rule. */
+  public static long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next) {
+    SequenceRule rule = next.sequence();
+    if (rule == null) {
+      return Long.MAX_VALUE; // Other kinds have no capacity to hold back.
+    }
+    SequenceRule bounded = rule.bounded();
+    if (rule.hasSeriesLines()) {
+      // There may be millions of lines, so any reduction waits until no transaction is open.
+      return bounded.max() >= stored.sequenceAt(stored.templateVersion()).bounded().max()
+          ? Long.MAX_VALUE
+          : 0;
+    }
+    LineKey first = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
+    if (rule.reset() == Reset.NONE) {
+      LineRecord line = LineRules.stored(transition, first, stored);
+      return bounded.remainingFrom(
+          line == null
+              ? Lines.firstValue(transition.view(), stored, PeriodLabel.NONE, TimeWindow.EMPTY)
+              : line.highWaterMark());
+    }
+    long highest =
+        highestMark(
+            transition.view(),
+            first,
+            line -> line.period().endMillis() > transition.replicatedTimeMillis());
+    return bounded.remainingFrom(Math.max(rule.start(), highest));
+  }
+
+  /** Returns the highest mark among the selected lines of this period and later ones, or 0. */
+  private static long highestMark(View view, LineKey from, Predicate<LineRecord> selected) {
+    long[] highest = new long[1];
+    view.table(LineRecord.TABLE)
+        .scanGroup(
+            from,
+            key ->
+                key.tenant().equals(from.tenant())
+                    && key.namespaceNumber() == from.namespaceNumber(),
+            (_, line) -> {
+              if (selected.test(line)) {
+                highest[0] = Math.max(highest[0], line.highWaterMark());
+              }
+              return true;
+            });
+    return highest[0];
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * The register of documents: reading it, importing into it, resuming a held namespace, and
- * retention.
- */
-@NullMarked
-package io.tidemark.core.registry;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,185 @@
+package io.tidemark.encoding;
+
+import static io.tidemark.encoding.Codec.NUMBER;
+import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.inline;
+import static io.tidemark.encoding.Codec.versioned;
+import static io.tidemark.encoding.ValueEncoding.DETAILS;
+import static io.tidemark.encoding.ValueEncoding.HASH;
+import static io.tidemark.encoding.ValueEncoding.LABEL;
+import static io.tidemark.encoding.ValueEncoding.NAME;
+import static io.tidemark.encoding.ValueEncoding.NO_FIELDS;
+import static io.tidemark.encoding.ValueEncoding.PATTERN;
+import static io.tidemark.encoding.ValueEncoding.WINDOW;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.DocumentIndex;
+import io.tidemark.core.document.DocumentLink;
+import io.tidemark.core.document.IdKey;
+import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.line.SeriesKey;
+import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.RestoreHistory.Bound;
+import io.tidemark.core.namespace.RestoreHistory.Restore;
+import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.namespace.UnusedSequences;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.Position;
+import io.tidemark.core.register.RegisterCommand.Import;
+import io.tidemark.core.register.RegisterCommand.Resume;
+import io.tidemark.core.register.RegisterOutcome.Imported;
+import io.tidemark.core.register.RegisterOutcome.Resumed;
+import io.tidemark.core.register.RetentionSweep;
+import io.tidemark.core.register.SweepKey;
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.NamespaceKey;
+
+/** Encodes the commands, outcomes and tables of series, imports, holds and retention. */
+final class RegisterEncoding {
+
+  private static final Codec<ForeignValue> FOREIGN =
+      array(
+          f ->
+              new ForeignValue(
+                  f.field(LABEL, ForeignValue::label),
+                  f.field(WINDOW, ForeignValue::period),
+                  f.number(ForeignValue::value),
+                  f.withPrevious(DETAILS, ForeignValue::details, DocumentDetails.NONE)));
+
+  private static final Codec<ImportRow> ROW =
+      array(
+          f ->
+              new ImportRow(
+                  f.field(FOREIGN, ImportRow::number),
+                  f.number(ImportRow::epoch),
+                  f.text(ImportRow::ref),
+                  f.text(ImportRow::transaction),
+                  f.field(EnumEncoding.IMPORT_STATE, ImportRow::state)));
+
+  private static final Codec<NamespacePattern> NAMESPACES =
+      array(
+          f ->
+              new NamespacePattern(
+                  f.field(PATTERN, NamespacePattern::tenant),
+                  f.field(PATTERN, NamespacePattern::name)));
+
+  private static final Codec<Bound> BOUND =
+      array(f -> new Bound(f.field(NAMESPACES, Bound::pattern), f.number(Bound::values)));
+
+  private static final Codec<Restore> RESTORE =
+      array(
+          f ->
+              new Restore(
+                  f.number(Restore::epoch),
+                  f.number(Restore::values),
+                  f.number(Restore::floorMillis),
+                  f.number(Restore::nextNamespaceNumber),
+                  f.number(Restore::earlyMillisMax),
+                  f.list(BOUND, Restore::bounds),
+                  f.list(NAMESPACES, Restore::holds)));
+
+  private static final Codec<EpochFloor> FLOOR =
+      inline(
+          f ->
+              new EpochFloor(
+                  f.number(EpochFloor::values),
+                  f.number(EpochFloor::timeMillis),
+                  f.flag(EpochFloor::exact)));
+
+  private static final Codec<DocumentLink> LINK =
+      versioned(
+          f ->
+              new DocumentLink(
+                  f.field(NAME, DocumentLink::namespace),
+                  f.nullable(HASH, DocumentLink::ref),
+                  f.text(DocumentLink::transaction),
+                  f.integer(DocumentLink::item)));
+
+  private static final Codec<Long> ONE_NUMBER = versioned(f -> f.number(Long::longValue));
+
+  static final TableEncoding<SeriesKey, SeriesRecord> SERIES =
+      new TableEncoding<>(
+          SeriesRecord.TABLE,
+          RowKeys.SERIES,
+          versioned(
+              f -> new SeriesRecord(f.text(SeriesRecord::name), f.number(SeriesRecord::number))));
+
+  static final TableEncoding<SeriesKey, ReservedCapacityRecord> SERIES_RESERVED_CAPACITY =
+      new TableEncoding<>(
+          SeriesRecord.RESERVED_CAPACITY,
+          RowKeys.SERIES,
+          TransactionEncoding.RESERVED_CAPACITY_RECORD);
+
+  static final TableEncoding<OneRow, RestoreHistory> RESTORES =
+      new TableEncoding<>(
+          RestoreHistory.TABLE,
+          RowKeys.ONE_ROW,
+          versioned(
+              f ->
+                  new RestoreHistory(
+                      f.field(FLOOR, RestoreHistory::base),
+                      f.list(RESTORE, RestoreHistory::restores))));
+
+  static final TableEncoding<NamespaceKey, ResumeRecord> RESUMES =
+      new TableEncoding<>(
+          ResumeRecord.TABLE,
+          RowKeys.NAMESPACE,
+          versioned(f -> new ResumeRecord(f.list(NUMBER, ResumeRecord::epochs))));
+
+  static final TableEncoding<NamespaceKey, Long> UNUSED =
+      new TableEncoding<>(UnusedSequences.TABLE, RowKeys.NAMESPACE, ONE_NUMBER);
+
+  static final TableEncoding<RangeKey, DocumentLink> IN_ORDER =
+      new TableEncoding<>(DocumentIndex.IN_ORDER, RowKeys.RANGE, LINK);
+
+  static final TableEncoding<IdKey, DocumentLink> BY_ID =
+      new TableEncoding<>(DocumentIndex.BY_ID, RowKeys.ID, LINK);
+
+  static final TableEncoding<NamespaceKey, Long> SERIALS =
+      new TableEncoding<>(DocumentIndex.SERIALS, RowKeys.NAMESPACE, ONE_NUMBER);
+
+  static final TableEncoding<SweepKey, Position> SWEEPS =
+      new TableEncoding<>(
+          RetentionSweep.QUEUE,
+          RowKeys.SWEEP,
+          versioned(f -> new Position(f.field(LABEL, Position::label), f.number(Position::value))));
+
+  static final TableEncoding<NamespaceKey, OneRow> SWEPT =
+      new TableEncoding<>(RetentionSweep.QUEUED, RowKeys.NAMESPACE, NO_FIELDS);
+
+  private RegisterEncoding() {}
+
+  static void addCommands(Union<Command> union) {
+    union.add(
+        "import",
+        Import.class,
+        f ->
+            new Import(
+                f.field(NAME, Import::namespace),
+                f.number(Import::generation),
+                f.list(ROW, Import::rows)));
+    union.add(
+        "resume",
+        Resume.class,
+        f ->
+            new Resume(
+                f.field(NAME, Resume::namespace),
+                f.number(Resume::generation),
+                f.list(FOREIGN, Resume::marks)));
+  }
+
+  static void addOutcomes(Union<Outcome> union) {
+    union.add(
+        "imported",
+        Imported.class,
+        f -> new Imported(f.integer(Imported::imported), f.integer(Imported::unchanged)));
+    union.add("resumed", Resumed.class, f -> new Resumed(f.flag(Resumed::wasHeld)));
+  }
+}

@@ -1,0 +1,243 @@
+package io.tidemark.encoding;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.document.DocumentLink;
+import io.tidemark.core.document.IdKey;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.document.RegisterEntry;
+import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.line.ReservedRecord;
+import io.tidemark.core.line.SeriesKey;
+import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.ReservedCapacityRecord;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.namespace.SequenceMode;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.register.Position;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.register.SweepKey;
+import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.RequestHash;
+import io.tidemark.core.value.TimeWindow;
+import io.tidemark.period.Reset;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** One sample of each type and field that concerns the register of documents. */
+final class RegisterSamples {
+
+  private static final PeriodLabel LABEL = new PeriodLabel("2027");
+  private static final TimeWindow PERIOD = new TimeWindow(1_798_761_600_000L, 1_830_297_600_000L);
+  private static final DocumentDetails DETAILS =
+      new DocumentDetails("cus_aB3x", "2027-01-15T08", 2);
+  private static final RequestHash HASH =
+      new RequestHash("0123456789abcdef0123456789abcdef01234567");
+  private static final String ID = "01a3185c-5000-7000-8000-000000000001";
+  private static final IdRange RANGE = new IdRange(347, 350, 1);
+  private static final ForeignValue VALUE = new ForeignValue(LABEL, PERIOD, 347, DETAILS);
+  private static final NamespaceKey NAMESPACE = new NamespaceKey(Samples.TENANT, Samples.ORDERS);
+  private static final SeriesKey SERIES = new SeriesKey(Samples.TENANT, 11, HASH);
+  private static final TransactionCommand.Place PLACE =
+      new TransactionCommand.Place(LABEL, PERIOD, DETAILS, true, List.of(ID));
+
+  private static final NamespaceRule RULE =
+      NamespaceRule.of(
+              SequenceRule.DEFAULT
+                  .withMode(SequenceMode.GAPLESS)
+                  .withTemplate("{series}/{date:yyyy}/{seq:4+}", Reset.YEARLY, "UTC")
+                  .withNumbering(new Numbering(864_000_000, true, false)))
+          .withRetention(315_360_000_000L);
+
+  /** A key and its record. */
+  record Row<K extends Comparable<? super K>, V>(TableEncoding<K, V> table, K key, V value) {}
+
+  /** A record of an older table, with fields or names that were added to it. */
+  record Extended<V>(String name, TableEncoding<?, V> table, V value) {}
+
+  private RegisterSamples() {}
+
+  static Map<String, Command> commands() {
+    List<ImportRow> rows =
+        Stream.of(ImportRow.State.values())
+            .map(state -> new ImportRow(VALUE, 5, "order-17", "t-1", state))
+            .toList();
+    return Map.of(
+        "import", new RegisterCommand.Import(Samples.ORDERS, 4, rows),
+        "resume", new RegisterCommand.Resume(Samples.ORDERS, 4, List.of(VALUE)),
+        "skip",
+            new LineCommand.SkipValues(
+                Samples.ORDERS,
+                4,
+                "cus_aB3x",
+                LABEL,
+                PERIOD,
+                348,
+                GapRecord.Cause.EXTERNAL,
+                "moved in"),
+        "bind-id", new IdempotentCommand.BindId("order-17", Samples.ORDERS, ID),
+        "cancel-ref", new IdempotentCommand.CancelRef(Samples.ORDERS, HASH, "wrong customer"),
+        "reserve",
+            new LineCommand.ReserveRange(Samples.ORDERS, 4, LABEL, 1, 3, PERIOD, false, DETAILS),
+        "put", new NamespaceCommand.PutNamespace(Samples.ORDERS, RULE, Precondition.none()),
+        "transaction-reserve",
+            new TransactionCommand.Reserve(
+                "t-1",
+                List.of(new TransactionCommand.Wanted(Samples.ORDERS, 3, false, PLACE)),
+                "note",
+                60_000),
+        "transaction-commit", new TransactionCommand.Commit("t-1", List.of(PLACE)));
+  }
+
+  static List<Outcome> outcomes() {
+    return List.of(
+        new RegisterOutcome.Imported(497, 3),
+        new RegisterOutcome.Resumed(true),
+        new LineOutcome.RangeReserved(11, LABEL, RANGE, 4, PERIOD, DETAILS));
+  }
+
+  static List<Outcome> rejections() {
+    return Stream.of(
+            RejectionReason.NAMESPACE_HELD,
+            RejectionReason.SERIES_INVALID,
+            RejectionReason.DATE_OUT_OF_ORDER,
+            RejectionReason.REF_NOT_FOUND,
+            RejectionReason.REF_CONFLICT,
+            RejectionReason.IMPORT_CONFLICT)
+        .<Outcome>map(reason -> Outcome.Rejected.of(reason, "no"))
+        .toList();
+  }
+
+  static List<Row<?, ?>> rows() {
+    NamespacePattern invoices = NamespacePattern.parse("acme/inv*").orElseThrow();
+    RestoreHistory.Restore restore =
+        new RestoreHistory.Restore(
+            3,
+            1_000_000,
+            1_800_000_060_000L,
+            12,
+            864_000_000,
+            List.of(new RestoreHistory.Bound(invoices, 500)),
+            List.of(NamespacePattern.parse("credits").orElseThrow()));
+    return List.of(
+        new Row<>(RegisterEncoding.SERIES, SERIES, new SeriesRecord("cus_aB3x", 12)),
+        new Row<>(RegisterEncoding.SERIES_RESERVED_CAPACITY, SERIES, new ReservedCapacityRecord(7)),
+        new Row<>(
+            RegisterEncoding.RESTORES,
+            OneRow.KEY,
+            new RestoreHistory(new EpochFloor(900, 1_700_000_000_000L, true), List.of(restore))),
+        new Row<>(RegisterEncoding.RESUMES, NAMESPACE, new ResumeRecord(List.of(3L, 5L))),
+        new Row<>(
+            RegisterEncoding.IN_ORDER,
+            new RangeKey(Samples.LINE, 41),
+            new DocumentLink(Samples.ORDERS, HASH, "", 0)),
+        new Row<>(
+            RegisterEncoding.BY_ID,
+            new IdKey(Samples.TENANT, HASH, 11),
+            DocumentLink.toTransaction(Samples.ORDERS, "t-1", 2)),
+        new Row<>(RegisterEncoding.UNUSED, NAMESPACE, 3L),
+        new Row<>(RegisterEncoding.SERIALS, NAMESPACE, 41L),
+        new Row<>(
+            RegisterEncoding.SWEEPS,
+            new SweepKey(1_800_003_600_000L, NAMESPACE),
+            new Position(LABEL, 347)),
+        new Row<>(RegisterEncoding.SWEPT, NAMESPACE, OneRow.KEY));
+  }
+
+  static List<Extended<?>> extendedRecords() {
+    TransactionItem item =
+        new TransactionItem(
+            Samples.ORDERS, 12, 3, true, LABEL, PERIOD, RANGE, 5, DETAILS, List.of(ID), 41);
+    return List.of(
+        new Extended<>(
+            "with-former-templates",
+            TableEncoding.NAMESPACES,
+            new NamespaceRecord(
+                Samples.TENANT,
+                Samples.ORDERS,
+                11,
+                4,
+                RULE,
+                true,
+                false,
+                8,
+                Samples.INCARNATION,
+                9,
+                0,
+                false,
+                List.of("{series}/{date:yyyy}/{seq:4}"))),
+        new Extended<>(
+            "with-last-day",
+            TableEncoding.LINES,
+            new LineRecord(350, 3, 1, 8, Samples.INCARNATION, PERIOD, "2027-01-15")),
+        new Extended<>(
+            "cancelled",
+            IdempotencyEncoding.REFS,
+            new RefRecord(
+                "order-17",
+                LABEL,
+                PERIOD,
+                347,
+                9,
+                5,
+                DETAILS,
+                new RegisterEntry(3, ID, "t-1", "key:k1", 41, "wrong customer"))),
+        new Extended<>(
+            "with-details",
+            TransactionEncoding.GAPS,
+            new GapRecord(
+                350, GapRecord.Cause.CANCELLED, "wrong customer", 9, "key:k1", "t-1", DETAILS)),
+        new Extended<>(
+            "with-series",
+            EventEncoding.RESERVED,
+            new ReservedRecord(Samples.ORDERS, 347, 350, 3, "cus_aB3x")),
+        new Extended<>(
+            "imported",
+            TransactionEncoding.TRANSACTIONS,
+            new TransactionRecord(
+                "t-1",
+                TransactionState.CANCELLED,
+                List.of(item),
+                "note",
+                6,
+                7,
+                9,
+                "returned",
+                "key:k1",
+                "",
+                List.of(),
+                TransactionRecord.Origin.IMPORTED,
+                new TransactionRecord.Commit(8, "key:k2"))),
+        new Extended<>(
+            "without-items",
+            TransactionEncoding.TRANSACTIONS,
+            new TransactionRecord(ID, TransactionState.OPEN, List.of(), "", 6, 7, 0, "", "key:k1")
+                .withOrigin(TransactionRecord.Origin.OPENED)));
+  }
+}
