@@ -128,10 +128,7 @@ final class UpgradeIT {
         !n1.get("/v1/namespaces/default/gaps").code().equals("path_not_found"),
         "the previous release has no documents");
     // The release of level 5 doesn't report its level.
-    level =
-        n1.get(UPGRADE).ok()
-            ? ok(n1.get(UPGRADE)).path("target_level").asInt()
-            : FeatureLevel.ACCESS;
+    level = n1.get(UPGRADE).ok() ? ok(n1.get(UPGRADE)).path("target_level").asInt() : 5;
     Awaitility.await("feature level " + level)
         .atMost(RealCluster.PATIENCE)
         .until(
@@ -172,14 +169,14 @@ final class UpgradeIT {
     cluster.nodes().forEach(this::takeSnapshot);
     ok(n1.call("POST", "/v1/cluster/transfer-leader", Map.of(), "{\"to\":\"n1\"}"));
     CompletableFuture<Void> killed =
-        level < FeatureLevel.REGISTRY
+        level < 6
             ? CompletableFuture.runAsync(() -> killInSnapshot(n3), Thread.ofPlatform()::start)
             : CompletableFuture.completedFuture(null);
     String finished = cluster.run("upgrade", "finish", "--yes");
     assertTrue(
         finished.contains("rose from %d to %d".formatted(level, FeatureLevel.LATEST)), finished);
     killed.join();
-    if (level >= FeatureLevel.REGISTRY) {
+    if (level >= 6) {
       stop(n3); // It has nothing to migrate.
     }
 

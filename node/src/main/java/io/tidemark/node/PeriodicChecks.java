@@ -86,7 +86,8 @@ final class PeriodicChecks {
   }
 
   private void checkMigration(RaftMember member) {
-    if (!migrated && member.read(view -> view.cluster().featureLevel()) >= FeatureLevel.REGISTRY) {
+    if (!migrated
+        && member.read(view -> view.cluster().featureLevel()) >= FeatureLevel.CHECKPOINTS) {
       migrated = !member.files().hasLogicalSnapshot();
     }
   }

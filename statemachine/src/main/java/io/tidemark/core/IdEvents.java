@@ -61,7 +61,7 @@ final class IdEvents {
   }
 
   private static boolean hasManySummaries(Transition transition) {
-    return transition.featureLevel() >= FeatureLevel.REGISTRY
+    return transition.featureLevel() >= FeatureLevel.BATCHED_SUMMARIES
         && transition.view().table(ReservedRecord.TABLE).rows() >= MANY_SUMMARIES;
   }
 

@@ -377,7 +377,7 @@ final class Replica {
    */
   long snapshot() {
     faults.requireHealthy();
-    if (!migrationChecked && live.read(View::cluster).featureLevel() >= FeatureLevel.REGISTRY) {
+    if (!migrationChecked && live.read(View::cluster).featureLevel() >= FeatureLevel.CHECKPOINTS) {
       migrationChecked = true;
       if (loader.needsMigration()) {
         LOG.info("migrating to snapshots with checkpoints; the next snapshot completes that");

@@ -182,7 +182,7 @@ final class SnapshotWriter {
   static SnapshotSummary write(
       Store store, @Nullable DataKey key, Path file, CheckpointStorage checkpoints) {
     if (!(store instanceof HybridStore hybrid)
-        || (key == null && store.read(View::cluster).featureLevel() < FeatureLevel.REGISTRY)) {
+        || (key == null && store.read(View::cluster).featureLevel() < FeatureLevel.CHECKPOINTS)) {
       return store.read(view -> write(view, file));
     }
     Path checkpoint = file.resolveSibling("checkpoint");

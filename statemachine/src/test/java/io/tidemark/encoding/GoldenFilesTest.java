@@ -33,7 +33,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.TransactionCommand;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
@@ -320,8 +319,8 @@ final class GoldenFilesTest {
     for (Command command : AccessSamples.commands()) {
       goldens.add(entry("entry-access-" + nameOf(command), command));
     }
-    goldens.add(accessEnumNames("entry-access-words", FeatureLevel.ACCESS));
-    goldens.add(accessEnumNames("entry-access-words-level6", FeatureLevel.REGISTRY));
+    goldens.add(accessEnumNames("entry-access-words", 5));
+    goldens.add(accessEnumNames("entry-access-words-level6", 6));
     for (Outcome outcome : AccessSamples.outcomes()) {
       goldens.add(replies("reply-access-" + nameOf(outcome), List.of(outcome)));
     }

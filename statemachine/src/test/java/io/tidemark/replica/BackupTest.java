@@ -151,20 +151,20 @@ class BackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
+  @ValueSource(ints = {FeatureLevel.CHECKPOINTS - 1, FeatureLevel.CHECKPOINTS})
   void aBackupEqualsTheLogicalSnapshotOfTheSameState(int level) throws IOException {
     fill(level);
 
     assertArrayEquals(Files.readAllBytes(logicalSnapshot()), backup());
     assertEquals(
-        level == FeatureLevel.REGISTRY, SnapshotFile.claimedManifest(snapshot()).isPresent());
+        level == FeatureLevel.CHECKPOINTS, SnapshotFile.claimedManifest(snapshot()).isPresent());
     assertEquals(List.of(), DurableFiles.list(work));
   }
 
   @Test
   void anEncryptedSnapshotExportsTheSameBytesAsAClearStore() throws IOException {
     entryKey = DataKey.generate(MASTER).wrapped();
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     byte[] exported = backup();
 
     assertEquals(Optional.of(entryKey), SnapshotFile.claimedKey(snapshot()));
@@ -183,7 +183,7 @@ class BackupTest {
   @Test
   void anEncryptedBackupFlushesWhileItSortsAndEndsIfThatFails() throws IOException {
     entryKey = DataKey.generate(MASTER).wrapped();
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     List<Integer> flushedAt = new ArrayList<>();
     OutputStream client =
         new ByteArrayOutputStream() {
@@ -208,7 +208,7 @@ class BackupTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
+  @ValueSource(ints = {FeatureLevel.CHECKPOINTS - 1, FeatureLevel.CHECKPOINTS})
   void anEncryptedRestoreHasTheSameRowsAsAClearOne(int level) throws IOException {
     fill(level);
     Path backup = Files.write(home.resolve("backup"), backup());
@@ -229,7 +229,7 @@ class BackupTest {
 
   @Test
   void aBackupNamesTheCurrentMasterKeyAsSoonAsItChanges() throws IOException {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     assertNull(masterKeyOfBackup());
 
     DataKey key = DataKey.generate(MASTER);
@@ -248,7 +248,7 @@ class BackupTest {
 
   @Test
   void anOpenBackupSurvivesLaterSnapshotsAndAnInstallation() throws Exception {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     byte[] expected = Files.readAllBytes(logicalSnapshot());
     Path manifest;
     try (LogicalBackup backup = PinnedBackup.open(replica, work, latch)) {
@@ -267,7 +267,7 @@ class BackupTest {
 
   @Test
   void aSurvivingSnapshotRestoresToTheSameStateAsItsBackup() throws IOException {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     Path backup = Files.write(home.resolve("backup"), backup());
     List<Long> before = replica.read(BackupTest::historyRows);
 
@@ -283,7 +283,7 @@ class BackupTest {
 
   @Test
   void aCopiedSnapshotIsRefusedUntilItsCheckpointIsBesideIt() throws IOException {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     backup();
     Path copy = Files.copy(snapshot(), Files.createDirectory(work.resolve("a")).resolve("copy"));
 
@@ -303,7 +303,7 @@ class BackupTest {
   @CsvSource({".sst, flip", ".sst, truncate", ".sst, delete", "MANIFEST, flip", ".manifest, flip"})
   void aDamagedCheckpointIsNotRestoredAndHaltsABackup(String kind, String damage)
       throws IOException {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     backup();
     Path file = storedFile(kind);
     damage(file, damage);
@@ -329,7 +329,7 @@ class BackupTest {
 
   @Test
   void aFailingDestinationDoesNotHaltTheNode() throws IOException {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     OutputStream closed = OutputStream.nullOutputStream();
     closed.close();
 
@@ -342,7 +342,7 @@ class BackupTest {
 
   @Test
   void everyMeasuredStepOfARestoreReachesItsTotal() throws IOException {
-    fill(FeatureLevel.REGISTRY);
+    fill(FeatureLevel.CHECKPOINTS);
     backup();
     List<String> steps = new ArrayList<>();
     Progress progress =

@@ -114,7 +114,7 @@ class CheckpointTest {
     DurabilityMarkerFile.open(directory.durabilityMarker())
         .begin(DurabilityMarker.empty(CLUSTER).withSnapshot(first));
     open();
-    register(FeatureLevel.ACCESS);
+    register(FeatureLevel.CHECKPOINTS - 1);
     apply(
         new NamespaceCommand.PutNamespace(
             INVOICES,
@@ -135,7 +135,7 @@ class CheckpointTest {
     assertEquals(Optional.empty(), SnapshotFile.claimedManifest(replica.snapshots().latestFile()));
     assertFalse(Files.exists(directory.checkpoints()));
 
-    register(FeatureLevel.REGISTRY);
+    register(FeatureLevel.CHECKPOINTS);
     await()
         .atMost(TestCluster.PATIENCE)
         .pollInSameThread()
@@ -151,7 +151,7 @@ class CheckpointTest {
 
   @Test
   void documentsKeepTheirNumbersOverSnapshotsAndRestarts() throws Exception {
-    register(FeatureLevel.REGISTRY);
+    register(FeatureLevel.CHECKPOINTS);
     for (int round = 0; round < 3; round++) {
       bind(round * 100, 100);
       replica.takeSnapshotNow().get();
@@ -271,7 +271,7 @@ class CheckpointTest {
   @Test
   void theGoldenSnapshotIsReadWhole() throws Exception {
     if (Boolean.getBoolean("golden.write") && !Files.exists(GOLDEN)) {
-      register(FeatureLevel.REGISTRY);
+      register(FeatureLevel.CHECKPOINTS);
       bind(0, 3);
       replica.takeSnapshotNow().get();
       Path checkpoints = Files.createDirectories(GOLDEN.resolve(Manifest.DIRECTORY));
@@ -309,7 +309,7 @@ class CheckpointTest {
   }
 
   private void checkpoint() throws Exception {
-    register(FeatureLevel.REGISTRY);
+    register(FeatureLevel.CHECKPOINTS);
     bind(0, 1_000);
     replica.takeSnapshotNow().get();
   }

@@ -219,7 +219,7 @@ final class StoresAgreeTest {
                       TenantId.DEFAULT,
                       "",
                       "",
-                      FeatureLevel.REGISTRY,
+                      6,
                       new IssuerCommand.Register("process", "", "", ""))));
       store
           .write(tables -> ReplicatedState.apply(tables, traffic.nextPosition(), registration))

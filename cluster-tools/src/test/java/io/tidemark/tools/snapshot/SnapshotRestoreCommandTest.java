@@ -351,7 +351,7 @@ final class SnapshotRestoreCommandTest {
   @Test
   void aBackupFromBeforeEarlyHasTheSameDefaultBecauseItsClusterMayHaveBeenUpgraded()
       throws Exception {
-    Path backup = backup(false, FeatureLevel.ACCESS);
+    Path backup = backup(false, 5);
     assertEquals(Duration.ofDays(400), assumedEarly(json(restore(backup))));
   }
 

@@ -59,7 +59,7 @@ public final class TokenIssuerService {
       RequestContext context, TokenIssuerName name, TokenIssuer trusted, String given) {
     int level = tokens.featureLevel();
     GrantCheck.requireAllowed(context.tenant(), trusted.grants(), level);
-    if (level < FeatureLevel.REGISTRY) {
+    if (level < FeatureLevel.TOKEN_ISSUER_OVERLAP_CHECK) {
       requireNoOverlap(name, trusted);
     }
     String from = trusted.keysFrom();

@@ -248,7 +248,7 @@ public final class CompensationCalls {
     try {
       HttpPost.Response response = send(key, known);
       status = response.status();
-      if (state.read(view -> view.cluster().featureLevel()) >= FeatureLevel.REGISTRY) {
+      if (state.read(view -> view.cluster().featureLevel()) >= FeatureLevel.COMPENSATION_BACKOFF) {
         retryAfterMillis =
             RetryAfter.millis(response.retryAfter(), response.date(), wall.instant());
       }

@@ -155,11 +155,11 @@ public final class DocumentService {
   }
 
   private static void requireRegister(View view, String action) {
-    if (view.cluster().featureLevel() < FeatureLevel.REGISTRY) {
+    if (view.cluster().featureLevel() < FeatureLevel.REGISTER) {
       throw ProblemException.refused(
           Problem.Code.UNKNOWN_FEATURE,
           "%s documents needs feature level %d; upgrade every member and finish the upgrade first"
-              .formatted(action, FeatureLevel.REGISTRY));
+              .formatted(action, FeatureLevel.REGISTER));
     }
   }
 

@@ -71,10 +71,10 @@ public final class EncryptionService {
   /** Encrypts the cluster under this node's primary master key, unless it is encrypted already. */
   public Status enable(RequestContext context) {
     state.requireFeatureLevel(
-        FeatureLevel.REGISTRY,
+        FeatureLevel.ENCRYPTION,
         level ->
             "encryption needs feature level %d, but the cluster is at %d; see: tidemark upgrade status"
-                .formatted(FeatureLevel.REGISTRY, level));
+                .formatted(FeatureLevel.ENCRYPTION, level));
     if (state.read(view -> EncryptionRecord.of(view) != null)) {
       return survey(false);
     }

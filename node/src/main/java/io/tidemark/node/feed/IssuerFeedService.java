@@ -120,9 +120,9 @@ public final class IssuerFeedService implements IssuerExchange {
 
   private static String refusal(View view, List<Envelope> envelopes, String processNonce) {
     int level = view.cluster().featureLevel();
-    if (level < FeatureLevel.REGISTRY) {
+    if (level < FeatureLevel.ISSUERS) {
       return "issuers need feature level %d, the cluster is at %d; start or upgrade every member and finish the upgrade first"
-          .formatted(FeatureLevel.REGISTRY, level);
+          .formatted(FeatureLevel.ISSUERS, level);
     }
     for (Envelope envelope : envelopes) {
       if (!IssuerRules.isAllowed(envelope)) {

@@ -64,10 +64,10 @@ public final class ImportService {
   public Imported importDocuments(
       RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun) {
     state.requireFeatureLevel(
-        FeatureLevel.REGISTRY,
+        FeatureLevel.REGISTER,
         _ ->
             "importing needs feature level %d; upgrade every member and finish the upgrade first"
-                .formatted(FeatureLevel.REGISTRY));
+                .formatted(FeatureLevel.REGISTER));
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
     Outcome.Rejected refusal = ImportCheck.refusal(namespace);

@@ -182,7 +182,7 @@ final class IdempotentCommands {
 
   private boolean hasRegister() {
     if (!registerEnabled) {
-      registerEnabled = context.applied().featureLevel() >= FeatureLevel.REGISTRY;
+      registerEnabled = context.applied().featureLevel() >= FeatureLevel.REGISTER;
     }
     return registerEnabled;
   }

@@ -171,7 +171,7 @@ public final class LeaseService {
   private boolean isOverdue(View view, NamespaceKey key) {
     LeaseRecord lease = held(view, key);
     return lease != null
-        && view.cluster().featureLevel() >= FeatureLevel.REGISTRY
+        && view.cluster().featureLevel() >= FeatureLevel.ENTRY_CLOCKS
         && remainingMillis(view, lease) <= 0;
   }
 
@@ -192,7 +192,7 @@ public final class LeaseService {
     if (remaining <= 0) {
       // It expires with the next entry or, below level 6, with the next clock reports of a
       // majority.
-      boolean current = view.cluster().featureLevel() >= FeatureLevel.REGISTRY;
+      boolean current = view.cluster().featureLevel() >= FeatureLevel.ENTRY_CLOCKS;
       remaining = current ? 1 : OVERDUE_MILLIS;
     }
     return Optional.of(new Held(lease.holder(), lease.token(), Duration.ofMillis(remaining), true));
@@ -212,11 +212,11 @@ public final class LeaseService {
       int bits,
       Duration life,
       @Nullable WorkerRange workers) {
-    if (workers != null && state.featureLevel() < FeatureLevel.REGISTRY) {
+    if (workers != null && state.featureLevel() < FeatureLevel.WORKER_RANGES) {
       throw ProblemException.refused(
           Problem.Code.UNKNOWN_FEATURE,
           "workers needs feature level %d; upgrade every member and finish the upgrade first"
-              .formatted(FeatureLevel.REGISTRY));
+              .formatted(FeatureLevel.WORKER_RANGES));
     }
     WorkerRange range = WorkerRange.orAll(workers, bits);
     NamespaceKey key = new NamespaceKey(context.tenant(), pool);

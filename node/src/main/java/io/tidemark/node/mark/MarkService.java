@@ -292,10 +292,10 @@ public final class MarkService {
 
   private void requireRegister(String feature) {
     state.requireFeatureLevel(
-        FeatureLevel.REGISTRY,
+        FeatureLevel.REGISTER,
         level ->
             "%s needs feature level %d, the cluster is at %d; upgrade every member and finish the upgrade first"
-                .formatted(feature, FeatureLevel.REGISTRY, level));
+                .formatted(feature, FeatureLevel.REGISTER, level));
   }
 
   /**

@@ -158,7 +158,7 @@ final class ChangePlan {
     }
     if (known != null && !known.equals(address.toString())) {
       // An older version would go on counting the votes of whatever runs at the former address.
-      if (featureLevel.getAsInt() < FeatureLevel.REGISTRY) {
+      if (featureLevel.getAsInt() < FeatureLevel.ADDRESS_CHANGES) {
         return new Refused(
             Verdict.UNFIT,
             "node %s is, or was, at %s, and a name keeps its address until all voters are upgraded; finish the upgrade, start it there, or give the node at %s another name"

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 /** Collects the members' versions, and raises the feature level once all of them can follow. */
 public final class UpgradeService {
 
+  /** The highest feature level of a release that reports no upgrade state. */
+  private static final int UNREPORTED_LEVEL_MAX = 5;
+
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeService.class);
 
   private static final long STATUS_MILLIS_MAX = 2_000;
@@ -98,8 +101,8 @@ public final class UpgradeService {
     IncarnationNumber current =
         view.cluster().current().getOrDefault(status.name(), IncarnationNumber.NONE);
     IncarnationRecord process = view.table(IncarnationRecord.TABLE).get(current);
-    int announced = process == null ? FeatureLevel.ACCESS : process.knownLevel();
-    return new UpgradeState(Math.min(announced, FeatureLevel.ACCESS), false, false);
+    int announced = process == null ? UNREPORTED_LEVEL_MAX : process.knownLevel();
+    return new UpgradeState(Math.min(announced, UNREPORTED_LEVEL_MAX), false, false);
   }
 
   /** Listeners count too, because they would halt. */

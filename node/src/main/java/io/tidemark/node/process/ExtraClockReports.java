@@ -108,7 +108,7 @@ public final class ExtraClockReports {
 
   /** Returns the earliest deadline of an open transaction, if it has passed. */
   private static long overdue(View view, long majorityMillis) {
-    if (view.cluster().featureLevel() < FeatureLevel.REGISTRY) {
+    if (view.cluster().featureLevel() < FeatureLevel.ENTRY_CLOCKS) {
       return NOTHING_DUE; // One node's report can't advance replicated time.
     }
     long ahead = Math.max(0, majorityMillis - view.cluster().replicatedTimeMillis());

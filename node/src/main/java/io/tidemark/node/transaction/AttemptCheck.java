@@ -49,7 +49,7 @@ final class AttemptCheck {
 
   /** Returns whether all members understand commands that carry an attempt or a scope. */
   boolean isReplicated() {
-    return state.featureLevel() >= FeatureLevel.REGISTRY;
+    return state.featureLevel() >= FeatureLevel.TRANSACTION_ATTEMPTS;
   }
 
   private Optional<TransactionRecord> stored(TransactionKey key) {

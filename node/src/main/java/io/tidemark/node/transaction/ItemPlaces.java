@@ -44,7 +44,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
         state.readLocal(view -> StoredNamespaces.require(view, context.tenant(), item.namespace()));
     boolean isSequence = namespace.rule().sequence() != null;
     if (!isSequence || item.date() != null) {
-      requireRegister("a date, or a namespace that is not a sequence,");
+      requireExtendedItems("a date, or a namespace that is not a sequence,");
     }
     if (isSequence) {
       return ofSequence(namespace, item.date(), item.series());
@@ -90,8 +90,8 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
   }
 
   /** Refuses a feature while this node is below feature level 6. */
-  void requireRegister(String feature) {
-    if (state.featureLevel() < FeatureLevel.REGISTRY) {
+  void requireExtendedItems(String feature) {
+    if (state.featureLevel() < FeatureLevel.EXTENDED_ITEMS) {
       throw ProblemException.refused(
           Problem.Code.UNKNOWN_FEATURE,
           "%s in a transaction needs feature level 6; upgrade every member and finish the upgrade first"

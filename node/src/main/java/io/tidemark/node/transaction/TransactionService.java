@@ -109,7 +109,7 @@ public final class TransactionService {
 
   private String idOf(RequestContext context, OpenRequest opening) {
     if (opening.items().isEmpty()) {
-      places.requireRegister("reserving nothing");
+      places.requireExtendedItems("reserving nothing");
       if (!(opening.name() instanceof Name.Given)) {
         // No key from a client has a line break, so this one can't collide with a key for
         // /generate.

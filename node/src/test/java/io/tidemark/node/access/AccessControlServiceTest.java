@@ -239,7 +239,7 @@ final class AccessControlServiceTest {
 
   @Test
   void rolesThatOlderMembersCannotDecodeNeverReachTheLog() {
-    node.setFeatureLevel(FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
     var applied = stored().read(view -> view.cluster().applied());
     for (Role role : List.of(Role.CLUSTER_AUDITOR, Role.BACKUP)) {
       Problem refused = problemOf(() -> create(root, new Grants(List.of(new Grant(role)))));
@@ -250,7 +250,7 @@ final class AccessControlServiceTest {
 
   @Test
   void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
-    node.setFeatureLevel(FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
     service.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));

@@ -18,7 +18,6 @@ import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Changed;
 import io.tidemark.node.access.AccessControlService.Propagation;
@@ -80,7 +79,7 @@ final class TrustedTokenIssuersTest {
 
   /** Stores an entry as an earlier version did, without validation. */
   private void putAtLevel5(String name, TenantId tenant, TokenIssuer trusted) {
-    cluster.node.setFeatureLevel(FeatureLevel.ACCESS);
+    cluster.node.setFeatureLevel(5);
     cluster
         .node
         .proposer
@@ -89,7 +88,7 @@ final class TrustedTokenIssuersTest {
                 new TokenIssuerName(name), trusted, PublishedKeys.in(jwks(1))),
             new RequestContext(cluster.rootContext().caller().in(tenant), "r"))
         .join();
-    cluster.node.setFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.node.setFeatureLevel(6);
   }
 
   private Caller caller(String subject, int keyNumber) throws JOSEException {
@@ -124,7 +123,7 @@ final class TrustedTokenIssuersTest {
   @Test
   void anOverlapIsRefusedBeforeAndAfterTheUpgrade() {
     put("a", Role.ADMIN, "ops/*", jwks(1));
-    for (int level : List.of(FeatureLevel.ACCESS, FeatureLevel.REGISTRY)) {
+    for (int level : List.of(5, 6)) {
       cluster.node.setFeatureLevel(level);
       Problem refused = problemOf(() -> put("b", Role.READER, "ops/ann", jwks(1)));
       assertEquals(Problem.Code.RULE_INVALID, refused.code());
@@ -193,13 +192,13 @@ final class TrustedTokenIssuersTest {
             cluster.node.proposer,
             cluster.node.ticker);
     refresh.poll();
-    cluster.node.setFeatureLevel(FeatureLevel.ACCESS);
+    cluster.node.setFeatureLevel(5);
     cluster.passMillis(600_000);
     refresh.poll();
     await().until(() -> stored.tokenIssuers().getFirst().keys().size() == 16);
     assertContains("upgrade every member", warningsOfFirst());
 
-    cluster.node.setFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.node.setFeatureLevel(6);
     cluster.passMillis(600_000);
     refresh.poll();
     await().until(() -> stored.tokenIssuers().getFirst().keys().size() == 26);

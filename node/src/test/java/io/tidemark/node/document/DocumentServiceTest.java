@@ -79,7 +79,7 @@ final class DocumentServiceTest {
   private final GapService gaps = new GapService(node.state, node.context.printing());
 
   DocumentServiceTest() {
-    node.setFeatureLevel(FeatureLevel.REGISTRY);
+    node.setFeatureLevel(FeatureLevel.REGISTER);
   }
 
   private static <T> T granted(Supplier<T> call) {
@@ -331,7 +331,7 @@ final class DocumentServiceTest {
     assertEquals(
         Code.PAGE_TOKEN_INVALID,
         refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, Optional.of("x"))));
-    node.setFeatureLevel(FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.REGISTER - 1);
     assertEquals(Code.UNKNOWN_FEATURE, refused(() -> service.cancel(CONTEXT, NAME, "r1", "")));
     assertEquals(
         Code.UNKNOWN_FEATURE, refused(() -> service.list(CONTEXT, NAME, Filter.ALL, 1, none)));

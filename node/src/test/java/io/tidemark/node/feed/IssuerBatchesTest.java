@@ -113,7 +113,7 @@ final class IssuerBatchesTest {
                         TenantId.DEFAULT,
                         "",
                         "",
-                        FeatureLevel.REGISTRY,
+                        FeatureLevel.ISSUERS,
                         new IssuerCommand.Leave()))
             .toList(),
         100,

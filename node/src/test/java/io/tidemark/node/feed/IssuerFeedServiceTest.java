@@ -121,7 +121,7 @@ final class IssuerFeedServiceTest {
 
   @Test
   void nothingIsAcceptedBeforeTheUpgradeIsFinished() {
-    FakeVoter old = new FakeVoter(FeatureLevel.REGISTRY - 1);
+    FakeVoter old = new FakeVoter(FeatureLevel.ISSUERS - 1);
     Command register = new IssuerCommand.Register(NONCE, "h:1", "", "1");
 
     Submission submission = old.propose(NONCE, old.envelope(ISSUER, 0, "", register));

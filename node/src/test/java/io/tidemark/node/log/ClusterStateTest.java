@@ -15,7 +15,7 @@ final class ClusterStateTest {
   private final ClusterState state = node.state;
 
   private void requireRegister() {
-    state.requireFeatureLevel(FeatureLevel.REGISTRY, level -> "at " + level);
+    state.requireFeatureLevel(FeatureLevel.REGISTER, level -> "at " + level);
   }
 
   @Test
@@ -29,15 +29,15 @@ final class ClusterStateTest {
 
   @Test
   void aFeatureIsRefusedOnlyAfterCatchingUp() {
-    node.setFeatureLevel(FeatureLevel.ACCESS);
+    node.setFeatureLevel(FeatureLevel.REGISTER - 1);
     assertEquals(
-        Problem.refused(Problem.Code.UNKNOWN_FEATURE, "at " + FeatureLevel.ACCESS),
+        Problem.refused(Problem.Code.UNKNOWN_FEATURE, "at " + (FeatureLevel.REGISTER - 1)),
         problemOf(this::requireRegister));
 
     ReplicatedLog.ReadPoint reached = node.log.readPoint(1).join();
     node.log.reads(
         () -> {
-          node.setFeatureLevel(FeatureLevel.REGISTRY);
+          node.setFeatureLevel(FeatureLevel.REGISTER);
           return reached;
         });
     assertDoesNotThrow(this::requireRegister);

@@ -17,7 +17,6 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -100,7 +99,7 @@ final class MarkServiceTest {
 
   @Test
   void level6RefusesAnIdThatItWouldForget() {
-    TestingNode older = TestingNode.atLevel(FeatureLevel.REGISTRY);
+    TestingNode older = TestingNode.atLevel(6);
     older.put("invoices", new SequenceRule(SequenceMode.GAPLESS, 348, 1, 9_999, 100, 100));
     MarkService service = TestingMarks.of(older, new FakePeers());
     String detail = problemOf(() -> service.continueAfter(CONTEXT, NAME, "347", "")).detail();

@@ -54,7 +54,7 @@ final class LineDemandTest {
   private int refs;
 
   LineDemandTest() {
-    node.setFeatureLevel(FeatureLevel.REGISTRY);
+    node.setFeatureLevel(FeatureLevel.REGISTER);
   }
 
   private void apply(Command command) {

@@ -92,7 +92,7 @@ final class ScopeCheckTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY, FeatureLevel.SCOPED_COMMANDS})
+  @ValueSource(ints = {5, 6, FeatureLevel.SCOPED_COMMANDS})
   void onlyACallerOfItsNamespacesChangesATransaction(int level) {
     node.setFeatureLevel(level);
     open();
@@ -119,7 +119,7 @@ final class ScopeCheckTest {
 
   @Test
   void withoutAScopeACommandIsProposedOnlyForTheAttemptThatWasChecked() {
-    node.setFeatureLevel(FeatureLevel.REGISTRY);
+    node.setFeatureLevel(6);
     assertRefused(
         Problem.Code.TRANSACTION_NOT_FOUND,
         () -> compensations.register(INVOICES, "a", CALL, TransactionAttempts.NONE));

@@ -265,7 +265,7 @@ final class TransactionServiceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.ACCESS, FeatureLevel.REGISTRY})
+  @ValueSource(ints = {FeatureLevel.TRANSACTION_ATTEMPTS - 1, FeatureLevel.TRANSACTION_ATTEMPTS})
   void anAttemptIsCheckedAtEveryLevelButLoggedOnlyWhenAllMembersUnderstandIt(int level) {
     node.setFeatureLevel(level);
     long attempt = reserve("a", true).attempt();

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Roles that reach the whole cluster belong to the default tenant: in any other, they would show
  * one tenant the data of the rest.
  *
- * <p>The log enforces this from {@link FeatureLevel#REGISTRY} on, and nodes check it before they
- * propose, at every level. Credentials that were created earlier keep working.
+ * <p>The log enforces this from {@link FeatureLevel#CLUSTER_ROLES} on, and nodes check it before
+ * they propose, at every level. Credentials that were created earlier keep working.
  */
 public final class ClusterRoles {
 
@@ -59,7 +59,7 @@ public final class ClusterRoles {
 
   /** Applies the same check in the log, if the cluster's feature level enables it. */
   static @Nullable Rejected refusal(Transition transition, TenantId tenant, Grants grants) {
-    return transition.featureLevel() < FeatureLevel.REGISTRY ? null : refusal(tenant, grants);
+    return transition.featureLevel() < FeatureLevel.CLUSTER_ROLES ? null : refusal(tenant, grants);
   }
 
   /** Returns the lowest feature level that supports all of these roles. */
@@ -67,7 +67,7 @@ public final class ClusterRoles {
     return grants.list().stream()
             .map(Grant::role)
             .anyMatch(role -> role == Role.CLUSTER_AUDITOR || role == Role.BACKUP)
-        ? FeatureLevel.REGISTRY
+        ? FeatureLevel.CLUSTER_ROLES
         : FeatureLevel.ACCESS;
   }
 }

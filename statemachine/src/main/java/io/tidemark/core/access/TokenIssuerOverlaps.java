@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds token issuers that would accept the same tokens. The log refuses new overlaps from {@link
- * FeatureLevel#REGISTRY} on; those that were stored earlier stay.
+ * FeatureLevel#TOKEN_ISSUER_OVERLAP_CHECK} on; those that were stored earlier stay.
  */
 public final class TokenIssuerOverlaps {
 

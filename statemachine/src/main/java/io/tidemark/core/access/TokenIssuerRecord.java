@@ -28,7 +28,7 @@ public record TokenIssuerRecord(
   /** The maximum number of keys of a token issuer. */
   public static final int KEYS_MAX = 100;
 
-  /** The maximum number of keys below {@link FeatureLevel#REGISTRY}. */
+  /** The maximum number of keys below {@link FeatureLevel#MORE_TOKEN_ISSUER_KEYS}. */
   private static final int LEVEL_5_KEYS_MAX = 16;
 
   /** The maximum length of a key. */
@@ -43,12 +43,14 @@ public record TokenIssuerRecord(
 
   /** Returns the maximum number of keys of a token issuer at this feature level. */
   public static int keysMax(int featureLevel) {
-    return featureLevel < FeatureLevel.REGISTRY ? LEVEL_5_KEYS_MAX : KEYS_MAX;
+    return featureLevel < FeatureLevel.MORE_TOKEN_ISSUER_KEYS ? LEVEL_5_KEYS_MAX : KEYS_MAX;
   }
 
   /** Returns the lowest feature level that can store this many keys. */
   static int featureLevel(List<String> keys) {
-    return keys.size() > LEVEL_5_KEYS_MAX ? FeatureLevel.REGISTRY : FeatureLevel.ACCESS;
+    return keys.size() > LEVEL_5_KEYS_MAX
+        ? FeatureLevel.MORE_TOKEN_ISSUER_KEYS
+        : FeatureLevel.ACCESS;
   }
 
   static boolean areValid(List<String> keys) {

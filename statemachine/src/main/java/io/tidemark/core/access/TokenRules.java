@@ -71,7 +71,7 @@ public final class TokenRules {
     if (misplaced != null) {
       return misplaced;
     }
-    if (transition.featureLevel() >= FeatureLevel.REGISTRY) {
+    if (transition.featureLevel() >= FeatureLevel.TOKEN_ISSUER_OVERLAP_CHECK) {
       List<TokenIssuerRecord> all = new ArrayList<>();
       transition.view().table(TokenIssuerRecord.TABLE).scanAll((name, issuer) -> all.add(issuer));
       Rejected overlap = TokenIssuerOverlaps.refusal(command.name(), command.trusted(), all);

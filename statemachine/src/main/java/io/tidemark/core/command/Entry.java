@@ -9,8 +9,8 @@ import java.util.Map;
  * One entry of the replicated log: a batch of commands, applied in order.
  *
  * @param clockMillis the wall clocks of other voters, as they reported them to the proposer within
- *     the last second. They advance replicated time from {@link FeatureLevel#REGISTRY} on, and are
- *     ignored below it
+ *     the last second. They advance replicated time from {@link FeatureLevel#ENTRY_CLOCKS} on, and
+ *     are ignored below it
  */
 public record Entry(List<Envelope> envelopes, Map<NodeName, Long> clockMillis) {
 

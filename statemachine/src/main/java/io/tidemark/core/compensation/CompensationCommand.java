@@ -14,7 +14,7 @@ public sealed interface CompensationCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return FeatureLevel.ACCESS;
+    return FeatureLevel.COMPENSATIONS;
   }
 
   /**
@@ -45,7 +45,7 @@ public sealed interface CompensationCommand extends Command {
       if (!scope.isEmpty()) {
         return FeatureLevel.SCOPED_COMMANDS;
       }
-      return attempt == 0 ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
+      return attempt == 0 ? FeatureLevel.COMPENSATIONS : FeatureLevel.TRANSACTION_ATTEMPTS;
     }
   }
 
@@ -75,7 +75,7 @@ public sealed interface CompensationCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return retryAfterMillis == 0 ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
+      return retryAfterMillis == 0 ? FeatureLevel.COMPENSATIONS : FeatureLevel.COMPENSATION_BACKOFF;
     }
   }
 

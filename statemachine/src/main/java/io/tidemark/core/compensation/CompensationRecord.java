@@ -38,11 +38,11 @@ public record CompensationRecord(
 
   /** Where these records are stored. */
   public static final TableId<CompensationKey, CompensationRecord> TABLE =
-      new TableId<>("compensations", 34, FeatureLevel.ACCESS, ROWS_MAX);
+      new TableId<>("compensations", 34, FeatureLevel.COMPENSATIONS, ROWS_MAX);
 
   /** The index of {@linkplain CompensationState#DEAD dead} compensations. */
   public static final TableId<CompensationKey, OneRow> DEAD =
-      new TableId<>("compensations_dead", 36, FeatureLevel.ACCESS, ROWS_MAX);
+      new TableId<>("compensations_dead", 36, FeatureLevel.COMPENSATIONS, ROWS_MAX);
 
   /** How many calls may fail before an operator must intervene. They take about a day. */
   public static final int ATTEMPTS_MAX = 30;
@@ -92,7 +92,9 @@ public record CompensationRecord(
     long pause =
         Math.min(Math.max(PAUSE_MILLIS_MIN << doublings, retryAfterMillis), PAUSE_MILLIS_MAX);
     long jitter =
-        featureLevel < FeatureLevel.REGISTRY ? pause / 4 : Math.max(pause / 4, JITTER_MILLIS_MIN);
+        featureLevel < FeatureLevel.COMPENSATION_BACKOFF
+            ? pause / 4
+            : Math.max(pause / 4, JITTER_MILLIS_MIN);
     return pause + Math.floorMod((key.id() + attempts).hashCode(), jitter);
   }
 

@@ -11,7 +11,8 @@ public record CompensationTurn(long dueMillis, CompensationKey compensation)
 
   /** Where the index is stored. */
   public static final TableId<CompensationTurn, OneRow> TABLE =
-      new TableId<>("compensation_turns", 35, FeatureLevel.ACCESS, CompensationRecord.ROWS_MAX);
+      new TableId<>(
+          "compensation_turns", 35, FeatureLevel.COMPENSATIONS, CompensationRecord.ROWS_MAX);
 
   private static final Comparator<CompensationTurn> ORDER =
       Comparator.comparingLong(CompensationTurn::dueMillis)

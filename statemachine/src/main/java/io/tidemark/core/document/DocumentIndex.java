@@ -26,15 +26,15 @@ public final class DocumentIndex {
    * number.
    */
   public static final TableId<RangeKey, DocumentLink> IN_ORDER =
-      new TableId<>("documents_in_order", 49, FeatureLevel.REGISTRY, 1_000_000);
+      new TableId<>("documents_in_order", 49, FeatureLevel.REGISTER, 1_000_000);
 
   /** The documents of other kinds than sequences, by their ID. */
   public static final TableId<IdKey, DocumentLink> BY_ID =
-      new TableId<>("documents_by_id", 50, FeatureLevel.REGISTRY, 1_000_000);
+      new TableId<>("documents_by_id", 50, FeatureLevel.REGISTER, 1_000_000);
 
   /** The last serial number of each such namespace. */
   public static final TableId<NamespaceKey, Long> SERIALS =
-      new TableId<>("document_serials", 51, FeatureLevel.REGISTRY, TableId.SHARED);
+      new TableId<>("document_serials", 51, FeatureLevel.REGISTER, TableId.SHARED);
 
   /** The serial number of a document that its line orders. */
   public static final long NO_SERIAL = 0;

@@ -13,7 +13,7 @@ public sealed interface IdempotentCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return FeatureLevel.ACCESS;
+    return FeatureLevel.IDEMPOTENCY;
   }
 
   /**
@@ -30,7 +30,7 @@ public sealed interface IdempotentCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return Math.max(FeatureLevel.ACCESS, command.featureLevel());
+      return Math.max(FeatureLevel.IDEMPOTENCY, command.featureLevel());
     }
   }
 
@@ -65,7 +65,7 @@ public sealed interface IdempotentCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return Math.max(FeatureLevel.ACCESS, reservation.featureLevel());
+      return Math.max(FeatureLevel.IDEMPOTENCY, reservation.featureLevel());
     }
   }
 
@@ -77,7 +77,7 @@ public sealed interface IdempotentCommand extends Command {
   record BindId(String ref, NamespaceName namespace, String id) implements IdempotentCommand {
     @Override
     public int featureLevel() {
-      return FeatureLevel.REGISTRY;
+      return FeatureLevel.REGISTER;
     }
   }
 
@@ -94,7 +94,7 @@ public sealed interface IdempotentCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return FeatureLevel.REGISTRY;
+      return FeatureLevel.REGISTER;
     }
   }
 

@@ -14,5 +14,5 @@ public record RefOfValue(RequestHash document) {
 
   /** Where these records are stored. */
   public static final TableId<RangeKey, RefOfValue> TABLE =
-      new TableId<>("refs_by_value", 23, FeatureLevel.ACCESS, 20_000_000);
+      new TableId<>("refs_by_value", 23, FeatureLevel.IDEMPOTENCY, 20_000_000);
 }

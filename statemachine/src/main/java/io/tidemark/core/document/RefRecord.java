@@ -30,7 +30,7 @@ public record RefRecord(
 
   /** Where these records are stored. */
   public static final TableId<RefKey, RefRecord> TABLE =
-      new TableId<>("refs", 22, FeatureLevel.ACCESS, 20_000_000);
+      new TableId<>("refs", 22, FeatureLevel.IDEMPOTENCY, 20_000_000);
 
   public boolean isCancelled() {
     return entry.cancelReason() != null;

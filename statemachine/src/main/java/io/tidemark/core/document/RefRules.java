@@ -120,7 +120,7 @@ final class RefRules {
     if (!(outcome instanceof LineOutcome.RangeReserved reserved)
         || namespace == null
         || !namespace.isGapless()
-        || transition.featureLevel() < FeatureLevel.REGISTRY) {
+        || transition.featureLevel() < FeatureLevel.REGISTER) {
       return outcome;
     }
     Rejected full = RefRecords.noRoom(transition);
@@ -194,7 +194,7 @@ final class RefRules {
   private static RefRecord recordOf(
       Transition transition, Envelope envelope, String ref, LineOutcome.RangeReserved reserved) {
     RegisterEntry entry =
-        transition.featureLevel() < FeatureLevel.REGISTRY
+        transition.featureLevel() < FeatureLevel.REGISTER
             ? RegisterEntry.NONE
             : RegisterEntry.of((int) reserved.range().count(), "", "", envelope.principal());
     return new RefRecord(

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public record EncryptionRecord(long generation, WrappedKey key) {
   /** Where the record is stored. */
   public static final TableId<OneRow, EncryptionRecord> TABLE =
-      new TableId<>("encryption", 55, FeatureLevel.REGISTRY, 1);
+      new TableId<>("encryption", 55, FeatureLevel.ENCRYPTION, 1);
 
   /** Returns the record, or null if the cluster is not encrypted. */
   public static @Nullable EncryptionRecord of(View view) {

@@ -20,7 +20,7 @@ public sealed interface EventCommand extends Command {
   record RecordPlaintextBackup() implements EventCommand {
     @Override
     public int featureLevel() {
-      return FeatureLevel.REGISTRY;
+      return FeatureLevel.ENCRYPTION;
     }
   }
 

@@ -15,5 +15,5 @@ public record EventRecord(TenantId tenant, long timeMillis, String line) {
 
   /** Where these records are stored, keyed by event number. */
   public static final TableId<Long, EventRecord> TABLE =
-      new TableId<>("events", 40, FeatureLevel.ACCESS, 1_000_000);
+      new TableId<>("events", 40, FeatureLevel.EVENTS, 1_000_000);
 }

@@ -18,7 +18,7 @@ public record PersonRecord(String principal) {
 
   /** Where these records are stored, keyed by pseudonym. */
   public static final TableId<String, PersonRecord> TABLE =
-      new TableId<>("persons", 43, FeatureLevel.ACCESS, 1_000_000);
+      new TableId<>("persons", 43, FeatureLevel.EVENTS, 1_000_000);
 
   private static final String OUTSIDER = "token:";
   private static final String NAME = "person:";

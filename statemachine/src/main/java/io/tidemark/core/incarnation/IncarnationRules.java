@@ -62,7 +62,8 @@ public final class IncarnationRules {
     transition.makeCurrent(node, number);
     int levelBefore = transition.featureLevel();
     raiseFeatureLevel(transition);
-    if (levelBefore < FeatureLevel.REGISTRY && transition.featureLevel() >= FeatureLevel.REGISTRY) {
+    if (levelBefore < FeatureLevel.ENTRY_CLOCKS
+        && transition.featureLevel() >= FeatureLevel.ENTRY_CLOCKS) {
       transition.reportClock(node, envelope.clockMillis()); // The entry's clocks apply now.
       if (levelBefore < EventRecord.TABLE.featureLevel()) {
         recordEarlierStarts(transition, node);

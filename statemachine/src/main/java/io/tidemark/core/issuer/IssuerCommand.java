@@ -7,7 +7,7 @@ import io.tidemark.core.value.FeatureLevel;
 public sealed interface IssuerCommand extends Command {
   @Override
   default int featureLevel() {
-    return FeatureLevel.REGISTRY;
+    return FeatureLevel.ISSUERS;
   }
 
   /**

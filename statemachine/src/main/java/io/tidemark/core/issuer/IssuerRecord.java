@@ -28,7 +28,7 @@ public record IssuerRecord(
     long leaseEndMillis) {
   /** Where these records are stored. */
   public static final TableId<IncarnationNumber, IssuerRecord> TABLE =
-      new TableId<>("issuers", 56, FeatureLevel.REGISTRY, 2_500);
+      new TableId<>("issuers", 56, FeatureLevel.ISSUERS, 2_500);
 
   /** How long a lease lasts after its registration or renewal. */
   public static final long LEASE_MILLIS = 300_000;

@@ -16,7 +16,7 @@ import io.tidemark.core.value.FeatureLevel;
 public record RegistrationPace(long dueMillis) {
   /** Where this record is stored. */
   public static final TableId<OneRow, RegistrationPace> TABLE =
-      new TableId<>("issuer_pace", 57, FeatureLevel.REGISTRY, 1);
+      new TableId<>("issuer_pace", 57, FeatureLevel.ISSUERS, 1);
 
   /** The steady rate is one registration in this time: half of what a restore assumes. */
   static final long INTERVAL_MILLIS = 200;

@@ -20,7 +20,7 @@ public sealed interface LeaseCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return FeatureLevel.ACCESS;
+    return FeatureLevel.LEASES;
   }
 
   /**
@@ -51,7 +51,7 @@ public sealed interface LeaseCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return WorkerRange.featureLevel(workers, FeatureLevel.ACCESS);
+      return WorkerRange.featureLevel(workers, FeatureLevel.LEASES);
     }
   }
 }

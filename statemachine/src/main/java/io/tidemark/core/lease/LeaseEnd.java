@@ -11,7 +11,7 @@ public record LeaseEnd(long endMillis, NamespaceKey lease) implements Comparable
 
   /** Where the index is stored. */
   public static final TableId<LeaseEnd, OneRow> TABLE =
-      new TableId<>("lease_ends", 31, FeatureLevel.ACCESS, 1_000_000);
+      new TableId<>("lease_ends", 31, FeatureLevel.LEASES, 1_000_000);
 
   private static final Comparator<LeaseEnd> ORDER =
       Comparator.comparingLong(LeaseEnd::endMillis).thenComparing(LeaseEnd::lease);

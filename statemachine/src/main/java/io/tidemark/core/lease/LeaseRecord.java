@@ -15,7 +15,7 @@ public record LeaseRecord(String holder, long token, long endMillis) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, LeaseRecord> TABLE =
-      new TableId<>("leases", 30, FeatureLevel.ACCESS, 1_000_000);
+      new TableId<>("leases", 30, FeatureLevel.LEASES, 1_000_000);
 
   /** Returns whether the lease is held at a served time. */
   public boolean isHeld(long nowMillis) {

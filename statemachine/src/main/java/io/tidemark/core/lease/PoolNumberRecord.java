@@ -14,5 +14,5 @@ public record PoolNumberRecord(String holder, TimeWindow window, long token) {
 
   /** Where these records are stored. */
   public static final TableId<PoolNumberKey, PoolNumberRecord> TABLE =
-      new TableId<>("pool_numbers", 33, FeatureLevel.ACCESS, 1_000_000);
+      new TableId<>("pool_numbers", 33, FeatureLevel.LEASES, 1_000_000);
 }

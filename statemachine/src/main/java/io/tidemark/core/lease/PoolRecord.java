@@ -14,7 +14,7 @@ public record PoolRecord(int bits, int used) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, PoolRecord> TABLE =
-      new TableId<>("pools", 32, FeatureLevel.ACCESS, 10_000);
+      new TableId<>("pools", 32, FeatureLevel.LEASES, 10_000);
 
   /** The maximum width of a number. It is small because a claim scans the whole pool. */
   public static final int BITS_MAX = 12;

@@ -9,7 +9,7 @@ public sealed interface LimitCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return FeatureLevel.REGISTRY;
+    return FeatureLevel.HISTORY_LIMITS;
   }
 
   /** Changes the {@link HistoryLimits}. A limit given as {@link #UNCHANGED} keeps its value. */

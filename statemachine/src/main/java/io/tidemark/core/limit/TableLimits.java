@@ -31,7 +31,7 @@ public final class TableLimits {
   /** Returns the size at which users can no longer add rows. */
   public static long limit(View view, TableId<?, ?> table) {
     int level = view.cluster().featureLevel();
-    if (level < FeatureLevel.REGISTRY) {
+    if (level < FeatureLevel.HISTORY_LIMITS) {
       return table.userRowsMax();
     }
     HistoryLimits limits = HistoryLimits.of(view);

@@ -36,7 +36,7 @@ public record GapRecord(
 
   /** Where these records are stored. */
   public static final TableId<RangeKey, GapRecord> TABLE =
-      new TableId<>("gaps", 27, FeatureLevel.ACCESS, 20_000_000);
+      new TableId<>("gaps", 27, FeatureLevel.GAPLESS, 20_000_000);
 
   /** Why no document has the values. */
   public enum Cause {

@@ -78,7 +78,7 @@ public sealed interface LineCommand extends Command {
     @Override
     public int featureLevel() {
       if (!details.equals(DocumentDetails.NONE)) {
-        return FeatureLevel.REGISTRY;
+        return FeatureLevel.REGISTER;
       }
       return late ? NamespaceRule.STATUTORY_LEVEL : period.equals(TimeWindow.EMPTY) ? 1 : 2;
     }
@@ -139,7 +139,7 @@ public sealed interface LineCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return FeatureLevel.REGISTRY;
+      return FeatureLevel.REGISTER;
     }
   }
 }

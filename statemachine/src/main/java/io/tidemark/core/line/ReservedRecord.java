@@ -25,5 +25,5 @@ public record ReservedRecord(
 
   /** Where these records are stored. */
   public static final TableId<ReservedKey, ReservedRecord> TABLE =
-      new TableId<>("reserved", 42, FeatureLevel.ACCESS, 10_000_000);
+      new TableId<>("reserved", 42, FeatureLevel.EVENTS, 10_000_000);
 }

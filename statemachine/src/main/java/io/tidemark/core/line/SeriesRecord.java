@@ -21,11 +21,11 @@ public record SeriesRecord(String name, long number) {
    * Where these records are stored. Each series has a line, so the limit of rows bounds them too.
    */
   public static final TableId<SeriesKey, SeriesRecord> TABLE =
-      new TableId<>("series", 46, FeatureLevel.REGISTRY, 10_000_000);
+      new TableId<>("series", 46, FeatureLevel.REGISTER, 10_000_000);
 
   /** The capacity of each series that is reserved for open transactions. */
   public static final TableId<SeriesKey, ReservedCapacityRecord> RESERVED_CAPACITY =
-      new TableId<>("series_promised", 53, FeatureLevel.REGISTRY, 10_000_000);
+      new TableId<>("series_promised", 53, FeatureLevel.REGISTER, 10_000_000);
 
   /**
    * Visits the series of a namespace in the store's own order, until the visitor returns false.

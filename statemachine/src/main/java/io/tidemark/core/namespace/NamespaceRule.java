@@ -184,7 +184,7 @@ public record NamespaceRule(
    */
   public int featureLevel() {
     if (retentionMillis != 0) {
-      return FeatureLevel.REGISTRY;
+      return FeatureLevel.RETENTION;
     }
     return switch (kind) {
       case UUID7, UUID4, ULID, SNOWFLAKE -> form.equals(Form.standardOf(kind)) ? 1 : levelOfForm();

@@ -95,7 +95,7 @@ public final class NamespaceRules {
     if (stored != null && (stored.isFrozen() || reservedCapacity > 0)) {
       List<String> changed = stored.rule().frozenFieldsChangedBy(command.rule());
       if (changed.equals(List.of("template"))
-          && transition.featureLevel() >= FeatureLevel.REGISTRY
+          && transition.featureLevel() >= FeatureLevel.TEMPLATE_CHANGES
           && TemplateChanges.isSafe(stored, command.rule())) {
         formerTemplates = TemplateChanges.withCurrent(stored);
       } else if (!changed.isEmpty()) {
@@ -170,7 +170,7 @@ public final class NamespaceRules {
     // A tenant can only be deleted once it has no namespaces, so its own default must be deletable.
     boolean ofTenant =
         !envelope.tenant().equals(TenantId.DEFAULT)
-            && transition.featureLevel() >= FeatureLevel.REGISTRY;
+            && transition.featureLevel() >= FeatureLevel.DELETABLE_DEFAULT_NAMESPACE;
     if (command.namespace().equals(NamespaceName.DEFAULT) && !ofTenant) {
       return Rejected.of(RejectionReason.DEFAULT_NAMESPACE, "namespace default can't be deleted");
     }

@@ -15,7 +15,7 @@ public record ReservedCapacityRecord(long count) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, ReservedCapacityRecord> TABLE =
-      new TableId<>("promised", 28, FeatureLevel.ACCESS, 10_000_000);
+      new TableId<>("promised", 28, FeatureLevel.TRANSACTIONS, 10_000_000);
 
   public static long count(View view, NamespaceKey namespace) {
     ReservedCapacityRecord stored = view.table(TABLE).get(namespace);

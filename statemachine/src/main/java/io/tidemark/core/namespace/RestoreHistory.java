@@ -33,7 +33,7 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
 
   /** Where the history is stored, once there is one. */
   public static final TableId<OneRow, RestoreHistory> TABLE =
-      new TableId<>("restores", 47, FeatureLevel.REGISTRY, 1);
+      new TableId<>("restores", 47, FeatureLevel.RESTORE_BY_NAMESPACE, 1);
 
   /** How many values any line of the matching namespaces may have advanced after the backup. */
   public record Bound(NamespacePattern pattern, long values) {}

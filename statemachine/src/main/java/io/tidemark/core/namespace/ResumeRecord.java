@@ -17,7 +17,7 @@ public record ResumeRecord(List<Long> epochs) {
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, ResumeRecord> TABLE =
-      new TableId<>("resumes", 48, FeatureLevel.REGISTRY, TableId.SHARED);
+      new TableId<>("resumes", 48, FeatureLevel.RESTORE_BY_NAMESPACE, TableId.SHARED);
 
   private static final ResumeRecord NEVER = new ResumeRecord(List.of());
 

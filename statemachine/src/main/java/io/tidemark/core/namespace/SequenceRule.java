@@ -203,10 +203,10 @@ public record SequenceRule(
   /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
     if (!numbering.equals(Numbering.DEFAULT) || templateUses(Template::usesRegisterSyntax)) {
-      return FeatureLevel.REGISTRY;
+      return FeatureLevel.REGISTER;
     }
     if (mode == SequenceMode.GAPLESS) {
-      return FeatureLevel.ACCESS;
+      return FeatureLevel.GAPLESS;
     }
     if (reset == Reset.QUARTERLY
         || !yearStart.isJanuary1()

@@ -11,7 +11,7 @@ public sealed interface RegisterCommand extends Command {
 
   @Override
   default int featureLevel() {
-    return FeatureLevel.REGISTRY;
+    return FeatureLevel.REGISTER;
   }
 
   /**

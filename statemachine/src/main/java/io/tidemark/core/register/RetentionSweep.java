@@ -26,11 +26,11 @@ public final class RetentionSweep {
 
   /** Where each sweep continues. A namespace has one row while it has a retention. */
   public static final TableId<SweepKey, Position> QUEUE =
-      new TableId<>("retention_sweeps", 52, FeatureLevel.REGISTRY, TableId.SHARED);
+      new TableId<>("retention_sweeps", 52, FeatureLevel.RETENTION, TableId.SHARED);
 
   /** The namespaces that are in the queue. */
   public static final TableId<NamespaceKey, OneRow> QUEUED =
-      new TableId<>("retention_queued", 54, FeatureLevel.REGISTRY, TableId.SHARED);
+      new TableId<>("retention_queued", 54, FeatureLevel.RETENTION, TableId.SHARED);
 
   private static final int ROWS_MAX = 500;
   private static final int NAMESPACES_MAX = 20;
@@ -71,7 +71,7 @@ public final class RetentionSweep {
 
   /** Sweeps the namespaces that are due. */
   public static void run(Transition transition) {
-    if (transition.featureLevel() < FeatureLevel.REGISTRY) {
+    if (transition.featureLevel() < FeatureLevel.RETENTION) {
       return;
     }
     long now = transition.replicatedTimeMillis();

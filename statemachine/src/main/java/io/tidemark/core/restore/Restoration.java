@@ -247,7 +247,9 @@ public record Restoration(
     }
     long begun = new LineRestoration(tables, history, recordedMillis(tables)).apply();
     int level =
-        Math.max(backup.featureLevel(), byNamespace ? FeatureLevel.REGISTRY : FeatureLevel.FLOOR);
+        Math.max(
+            backup.featureLevel(),
+            byNamespace ? FeatureLevel.RESTORE_BY_NAMESPACE : FeatureLevel.FLOOR);
     if (!unused.isEmpty()) {
       level = Math.max(level, FeatureLevel.UNUSED_SEQUENCES);
     }
@@ -294,7 +296,7 @@ public record Restoration(
    */
   private long recordedMillis(Tables tables) {
     ClusterRecord backup = tables.cluster();
-    return backup.featureLevel() >= FeatureLevel.REGISTRY
+    return backup.featureLevel() >= FeatureLevel.ENTRY_CLOCKS
         ? Math.max(restoredMillis, EventHead.of(tables).timeMillis())
         : backup.replicatedTimeMillis();
   }

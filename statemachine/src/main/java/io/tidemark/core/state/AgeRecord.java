@@ -11,7 +11,7 @@ public record AgeRecord(long lostMillis) {
 
   /** Where this record is stored. */
   public static final TableId<OneRow, AgeRecord> TABLE =
-      new TableId<>("age", 24, FeatureLevel.ACCESS, 1);
+      new TableId<>("age", 24, FeatureLevel.IDEMPOTENCY, 1);
 
   /**
    * Returns served time, the clock for expiry. Within an entry, use {@link

@@ -17,7 +17,7 @@ public record EventHead(
 
   /** Where this record is stored. */
   public static final TableId<OneRow, EventHead> TABLE =
-      new TableId<>("event_head", 41, FeatureLevel.ACCESS, 1);
+      new TableId<>("event_head", 41, FeatureLevel.EVENTS, 1);
 
   /** The head of an empty chain. */
   public static final EventHead NOTHING = new EventHead(1, "0".repeat(64), 1, 0, 0, 0);

@@ -15,18 +15,20 @@ public record HistoryLimits(long documents, long transactions, long idempotencyR
 
   /** Where the limits are stored once they have been changed. */
   public static final TableId<OneRow, HistoryLimits> TABLE =
-      new TableId<>("limits", 44, FeatureLevel.REGISTRY, 1);
+      new TableId<>("limits", 44, FeatureLevel.HISTORY_LIMITS, 1);
 
   /** The highest value of a limit. */
   public static final long MAX = 1_000_000_000_000L;
 
-  /** The fixed limits below {@link FeatureLevel#REGISTRY}: 80 % of {@link TableId#rowsMax}. */
+  /**
+   * The fixed limits below {@link FeatureLevel#HISTORY_LIMITS}: 80 % of {@link TableId#rowsMax}.
+   */
   public static final HistoryLimits FIXED = new HistoryLimits(16_000_000, 8_000_000, 12_000_000);
 
   /**
-   * The initial limits from {@link FeatureLevel#REGISTRY} on. A tenant's share, which is half, fits
-   * a billion documents, a week of transactions at 3,000 a second, and a day of idempotency keys at
-   * 5,000 a second. Replicas decide by them, so they must never change.
+   * The initial limits from {@link FeatureLevel#HISTORY_LIMITS} on. A tenant's share, which is
+   * half, fits a billion documents, a week of transactions at 3,000 a second, and a day of
+   * idempotency keys at 5,000 a second. Replicas decide by them, so they must never change.
    */
   public static final HistoryLimits DEFAULT =
       new HistoryLimits(2_000_000_000L, 4_000_000_000L, 1_000_000_000L);
@@ -37,14 +39,14 @@ public record HistoryLimits(long documents, long transactions, long idempotencyR
   }
 
   static HistoryLimits of(View view, int featureLevel) {
-    return featureLevel < FeatureLevel.REGISTRY
+    return featureLevel < FeatureLevel.HISTORY_LIMITS
         ? FIXED
         : Objects.requireNonNullElse(view.table(TABLE).get(OneRow.KEY), DEFAULT);
   }
 
   /** Tells a rejected caller how a limit can be raised. */
   public static String advice(View view) {
-    return view.cluster().featureLevel() < FeatureLevel.REGISTRY
+    return view.cluster().featureLevel() < FeatureLevel.HISTORY_LIMITS
         ? "the limit rises once the upgrade of all members is finished"
         : "an operator can raise the limit with PATCH /v1/cluster/limits";
   }

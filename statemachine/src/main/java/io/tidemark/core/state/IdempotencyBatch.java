@@ -19,7 +19,7 @@ public record IdempotencyBatch(long epoch, List<Item> items) {
 
   /** Where these records are stored. */
   public static final TableId<Long, IdempotencyBatch> TABLE =
-      new TableId<>("answers", 20, FeatureLevel.ACCESS, 15_000_000);
+      new TableId<>("answers", 20, FeatureLevel.IDEMPOTENCY, 15_000_000);
 
   /**
    * The result of one request.

@@ -7,7 +7,7 @@ public record IdempotencyCount(long requests) {
 
   /** Where this record is stored. */
   public static final TableId<OneRow, IdempotencyCount> TABLE =
-      new TableId<>("answer_count", 21, FeatureLevel.ACCESS, 1);
+      new TableId<>("answer_count", 21, FeatureLevel.IDEMPOTENCY, 1);
 
   /** Returns the stored count. */
   public static long of(View view) {

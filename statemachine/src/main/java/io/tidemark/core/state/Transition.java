@@ -153,10 +153,10 @@ public final class Transition {
 
   /**
    * Returns the timestamp for a command's events and compensations. From {@link
-   * FeatureLevel#REGISTRY} on it is replicated time, as in all other records.
+   * FeatureLevel#ENTRY_CLOCKS} on it is replicated time, as in all other records.
    */
   public long recordedMillis(Envelope envelope) {
-    return featureLevel >= FeatureLevel.REGISTRY
+    return featureLevel >= FeatureLevel.ENTRY_CLOCKS
         ? replicatedTimeMillis
         : lifetimeStartMillis(envelope);
   }
@@ -256,7 +256,7 @@ public final class Transition {
         reached = majorityTimeMillis(voters(), clockMillis.values());
       }
     }
-    if (!carriedClocks.isEmpty() && featureLevel >= FeatureLevel.REGISTRY) {
+    if (!carriedClocks.isEmpty() && featureLevel >= FeatureLevel.ENTRY_CLOCKS) {
       ClockReadings readings = new ClockReadings(voters(), node, millis, carriedClocks);
       carriedClocks = Map.of();
       reached = Math.max(reached, readings.majorityMillis());

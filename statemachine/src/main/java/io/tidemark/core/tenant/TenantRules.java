@@ -163,7 +163,7 @@ public final class TenantRules {
 
   /** Committed transactions are kept for ever, and those without items belong to no namespace. */
   private static boolean mayHaveCommitted(Transition transition, TenantId tenant) {
-    if (transition.featureLevel() < FeatureLevel.REGISTRY) {
+    if (transition.featureLevel() < FeatureLevel.TRANSACTION_ARCHIVE) {
       return false;
     }
     int[] rows = new int[1];

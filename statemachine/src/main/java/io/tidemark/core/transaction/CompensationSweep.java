@@ -22,7 +22,7 @@ public final class CompensationSweep {
 
   /** Where the next sweep starts; absent for the start of the table. */
   public static final TableId<OneRow, CompensationKey> CURSOR =
-      new TableId<>("compensation_sweep", 45, FeatureLevel.REGISTRY, 1);
+      new TableId<>("compensation_sweep", 45, FeatureLevel.COMPENSATION_SWEEP, 1);
 
   /** How many sagas a command that adds compensations visits, so that deletion outpaces growth. */
   static final int SAGAS_MAX = 8;
@@ -31,7 +31,7 @@ public final class CompensationSweep {
 
   /** Visits the next sagas if room is needed, and deletes those that may be deleted. */
   public static void run(Transition transition, int sagasMax) {
-    if (transition.featureLevel() >= FeatureLevel.REGISTRY
+    if (transition.featureLevel() >= FeatureLevel.COMPENSATION_SWEEP
         && transition.view().table(CompensationRecord.TABLE).rows()
             > CompensationRecord.TABLE.userRowsMax() / 2) {
       sweep(transition, sagasMax);

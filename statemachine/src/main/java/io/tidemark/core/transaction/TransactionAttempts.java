@@ -39,13 +39,13 @@ public final class TransactionAttempts {
   static long openedMillis(Transition transition, @Nullable TransactionRecord former) {
     long now = transition.replicatedTimeMillis();
     // Below level 6 that follows from replicated time: the previous attempt had to expire first.
-    return former == null || transition.featureLevel() < FeatureLevel.REGISTRY
+    return former == null || transition.featureLevel() < FeatureLevel.TRANSACTION_ATTEMPTS
         ? now
         : Math.max(now, former.attempt() + 1);
   }
 
   /** Returns the feature level of a command that names this attempt. */
   static int featureLevel(long attempt) {
-    return attempt == NONE ? FeatureLevel.ACCESS : FeatureLevel.REGISTRY;
+    return attempt == NONE ? FeatureLevel.TRANSACTIONS : FeatureLevel.TRANSACTION_ATTEMPTS;
   }
 }

@@ -106,8 +106,8 @@ public sealed interface TransactionCommand extends Command {
     @Override
     public int featureLevel() {
       return wanted.isEmpty() || wanted.stream().anyMatch(item -> item.place().isExtended())
-          ? FeatureLevel.REGISTRY
-          : FeatureLevel.ACCESS;
+          ? FeatureLevel.EXTENDED_ITEMS
+          : FeatureLevel.TRANSACTIONS;
     }
 
     boolean isWithinBounds() {
@@ -168,7 +168,7 @@ public sealed interface TransactionCommand extends Command {
         return FeatureLevel.SCOPED_COMMANDS;
       }
       return places.stream().anyMatch(Place::isExtended)
-          ? FeatureLevel.REGISTRY
+          ? FeatureLevel.EXTENDED_ITEMS
           : TransactionAttempts.featureLevel(attempt);
     }
   }
@@ -192,7 +192,9 @@ public sealed interface TransactionCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return scope.isStated() ? FeatureLevel.REGISTRY : TransactionAttempts.featureLevel(attempt);
+      return scope.isStated()
+          ? FeatureLevel.SCOPED_VOIDS
+          : TransactionAttempts.featureLevel(attempt);
     }
   }
 
@@ -206,7 +208,7 @@ public sealed interface TransactionCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return scope.isStated() ? FeatureLevel.SCOPED_COMMANDS : FeatureLevel.ACCESS;
+      return scope.isStated() ? FeatureLevel.SCOPED_COMMANDS : FeatureLevel.TRANSACTIONS;
     }
   }
 }

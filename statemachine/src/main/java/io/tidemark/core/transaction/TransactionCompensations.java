@@ -92,7 +92,7 @@ public final class TransactionCompensations {
       Transition transition, TenantId tenant, TransactionRecord transaction) {
     ClusterRecord cluster = transition.cluster();
     ClusterSecret secret =
-        transition.featureLevel() < FeatureLevel.REGISTRY ? null : cluster.secret();
+        transition.featureLevel() < FeatureLevel.SECRET_SAGA_IDS ? null : cluster.secret();
     return RequestHash.of(
             List.of(
                 cluster.clusterId() + (secret == null ? "" : secret.hex()),

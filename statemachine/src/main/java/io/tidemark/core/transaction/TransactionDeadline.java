@@ -16,7 +16,7 @@ public record TransactionDeadline(boolean over, long endMillis, TransactionKey t
 
   /** Where the index is stored. */
   public static final TableId<TransactionDeadline, OneRow> TABLE =
-      new TableId<>("transaction_ends", 26, FeatureLevel.ACCESS, TransactionRecord.ROWS_MAX);
+      new TableId<>("transaction_ends", 26, FeatureLevel.TRANSACTIONS, TransactionRecord.ROWS_MAX);
 
   private static final Comparator<TransactionDeadline> ORDER =
       Comparator.comparing(TransactionDeadline::over)

@@ -101,7 +101,7 @@ public final class TransactionEnds {
           transition,
           key,
           known.keptUntil(transition.servedMillis() + TransactionRecord.KEPT_MILLIS));
-    } else if (transition.featureLevel() >= FeatureLevel.REGISTRY
+    } else if (transition.featureLevel() >= FeatureLevel.TRANSACTION_ARCHIVE
         && known.hasDocuments()
         && !hasOnlyExpiredDocuments(transition, key, known)) {
       deleteDeadline(transition, key, known);
@@ -197,7 +197,8 @@ public final class TransactionEnds {
             as == TransactionState.COMMITTED ? "" : known.saga(),
             List.of(),
             known.origin(),
-            as == TransactionState.CANCELLED && transition.featureLevel() >= FeatureLevel.REGISTRY
+            as == TransactionState.CANCELLED
+                    && transition.featureLevel() >= FeatureLevel.TRANSACTION_ARCHIVE
                 ? known.committed()
                 : null);
     deleteDeadline(transition, key, known);

@@ -53,7 +53,8 @@ final class TransactionItems {
     }
     TransactionItem item = TransactionItem.of(namespace, wanted);
     Place place = wanted.place();
-    if (namespace.rule().sequence() == null && transition.featureLevel() >= FeatureLevel.REGISTRY) {
+    if (namespace.rule().sequence() == null
+        && transition.featureLevel() >= FeatureLevel.EXTENDED_ITEMS) {
       return openGenerated(namespace, item, place);
     }
     LineCommand.ReserveRange reservation = reservation(namespace, item, place);

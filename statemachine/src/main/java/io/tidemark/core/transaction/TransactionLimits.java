@@ -18,7 +18,7 @@ public final class TransactionLimits {
    * limit grows with that of documents too.
    */
   public static long gapsMax(HistoryLimits limits, int featureLevel) {
-    return featureLevel < FeatureLevel.REGISTRY
+    return featureLevel < FeatureLevel.HISTORY_LIMITS
         ? GapRecord.TABLE.userRowsMax()
         : limits.documents() + limits.transactions();
   }
@@ -35,7 +35,7 @@ public final class TransactionLimits {
   /** Returns whether ended transactions may be kept beyond their minimum retention. */
   static boolean hasSpareRoom(Transition transition) {
     long rowsMax =
-        transition.featureLevel() < FeatureLevel.REGISTRY
+        transition.featureLevel() < FeatureLevel.HISTORY_LIMITS
             ? TransactionRecord.ROWS_MAX / 2
             : Math.min(transition.limits().transactions() / 2, OPTIONAL_ROWS_MAX);
     return rows(transition) <= rowsMax;

@@ -18,7 +18,7 @@ public record TransactionOfValues(long first, String transaction) {
 
   /** Where these records are stored. */
   public static final TableId<RangeKey, TransactionOfValues> TABLE =
-      new TableId<>("transactions_by_value", 29, FeatureLevel.ACCESS, 20_000_000);
+      new TableId<>("transactions_by_value", 29, FeatureLevel.TRANSACTIONS, 20_000_000);
 
   /** Returns the transaction that has this number, or null if none is stored. */
   public static @Nullable TransactionRecord of(View view, LineKey line, long value) {

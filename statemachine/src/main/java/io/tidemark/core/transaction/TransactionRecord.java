@@ -59,7 +59,7 @@ public record TransactionRecord(
 
   /** Where these records are stored. */
   public static final TableId<TransactionKey, TransactionRecord> TABLE =
-      new TableId<>("transactions", 25, FeatureLevel.ACCESS, ROWS_MAX);
+      new TableId<>("transactions", 25, FeatureLevel.TRANSACTIONS, ROWS_MAX);
 
   /** The longest that a transaction can stay open. */
   public static final long OPEN_MILLIS_MAX = 30 * 86_400_000L;

@@ -2,7 +2,9 @@ package io.tidemark.core.value;
 
 /**
  * The feature levels of a cluster. A level enables commands, tables and rules once every voter runs
- * a version that supports it.
+ * a version that supports it. Entries logged below it replay as they were decided.
+ *
+ * <p>Each feature has its own constant. Features that were released together share a level.
  */
 public final class FeatureLevel {
 
@@ -18,11 +20,102 @@ public final class FeatureLevel {
    */
   public static final int FLOOR = 3;
 
-  /** Enables keys, tenants, idempotent requests, transactions, leases and events. */
+  /** Enables API keys, tokens and tenants. */
   public static final int ACCESS = 5;
 
-  /** Enables the rules of the registry. Entries logged below it replay as they were decided. */
-  public static final int REGISTRY = 6;
+  /** Enables idempotency keys and refs. */
+  public static final int IDEMPOTENCY = 5;
+
+  /** Enables gapless sequences and the record of their gaps. */
+  public static final int GAPLESS = 5;
+
+  /** Enables transactions. */
+  public static final int TRANSACTIONS = 5;
+
+  /** Enables compensations and their destinations. */
+  public static final int COMPENSATIONS = 5;
+
+  /** Enables leases and worker pools. */
+  public static final int LEASES = 5;
+
+  /** Enables events. */
+  public static final int EVENTS = 5;
+
+  /**
+   * Enables the register of documents: refs of every kind, dates, series, skips and cancellations.
+   */
+  public static final int REGISTER = 6;
+
+  /** Enables a namespace's retention of documents. */
+  public static final int RETENTION = 6;
+
+  /** Enables replacing a template that has been used. */
+  public static final int TEMPLATE_CHANGES = 6;
+
+  /** Enables a restore's bounds and holds for single namespaces. */
+  public static final int RESTORE_BY_NAMESPACE = 6;
+
+  /** Enables transactions without items, and items of any kind or with a date or a series. */
+  public static final int EXTENDED_ITEMS = 6;
+
+  /** Enables the numbers that distinguish attempts with the same transaction ID. */
+  public static final int TRANSACTION_ATTEMPTS = 6;
+
+  /** Enables keeping committed transactions. */
+  public static final int TRANSACTION_ARCHIVE = 6;
+
+  /** Enables the caller's scope in the command that voids a transaction. */
+  public static final int SCOPED_VOIDS = 6;
+
+  /** Enables saga IDs that depend on the cluster secret. */
+  public static final int SECRET_SAGA_IDS = 6;
+
+  /** Enables {@code Retry-After} and a minimum jitter between a compensation's calls. */
+  public static final int COMPENSATION_BACKOFF = 6;
+
+  /** Enables the sweep that deletes finished compensations. */
+  public static final int COMPENSATION_SWEEP = 6;
+
+  /**
+   * Enables advancing replicated time by the clocks in every entry, and using it in all records.
+   */
+  public static final int ENTRY_CLOCKS = 6;
+
+  /** Enables ranges of worker numbers. */
+  public static final int WORKER_RANGES = 6;
+
+  /**
+   * Enables the roles {@code cluster-auditor} and {@code backup}, and the check that only the
+   * default tenant has cluster-wide roles.
+   */
+  public static final int CLUSTER_ROLES = 6;
+
+  /** Enables rejecting a token issuer whose subjects overlap with another's. */
+  public static final int TOKEN_ISSUER_OVERLAP_CHECK = 6;
+
+  /** Enables more than 16 keys for a token issuer. */
+  public static final int MORE_TOKEN_ISSUER_KEYS = 6;
+
+  /** Enables deleting the namespace {@code default} outside the default tenant. */
+  public static final int DELETABLE_DEFAULT_NAMESPACE = 6;
+
+  /** Enables adjustable limits of the history. */
+  public static final int HISTORY_LIMITS = 6;
+
+  /** Enables emitting reservation summaries in batches when there are many. */
+  public static final int BATCHED_SUMMARIES = 6;
+
+  /** Enables snapshots with a checkpoint of the history. */
+  public static final int CHECKPOINTS = 6;
+
+  /** Enables encryption at rest. */
+  public static final int ENCRYPTION = 6;
+
+  /** Enables issuers, the nodes without a vote. */
+  public static final int ISSUERS = 6;
+
+  /** Enables adding a known member at another address. */
+  public static final int ADDRESS_CHANGES = 6;
 
   /**
    * Enables the checks that keep a rule consistent with what its namespace has stored: former

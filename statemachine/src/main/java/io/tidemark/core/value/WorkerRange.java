@@ -43,7 +43,7 @@ public record WorkerRange(int first, int last) {
 
   /** Returns the feature level that a command or rule needs for an optional range. */
   public static int featureLevel(@Nullable WorkerRange range, int levelWithout) {
-    return range == null ? levelWithout : FeatureLevel.REGISTRY;
+    return range == null ? levelWithout : FeatureLevel.WORKER_RANGES;
   }
 
   public boolean contains(int number) {

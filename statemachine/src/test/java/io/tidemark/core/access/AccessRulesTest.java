@@ -289,13 +289,13 @@ final class AccessRulesTest {
             new TokenIssuerName("ci"),
             new TokenIssuer("i", "a", List.of("ES256"), List.of(), "", operator),
             List.of("k"));
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
     propose(Principal.of(root), ACME, create("old", operator));
     assertInstanceOf(AccessOutcome.ApiKeyStored.class, propose(old, ACME, rotation));
     assertInstanceOf(
         TokenOutcome.TokenIssuerStored.class, propose(Principal.of(root), ACME, trust));
 
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.changeFeatureLevel(FeatureLevel.CLUSTER_ROLES);
     assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, create("copy", operator)));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(old, ACME, rotation));
     assertRejected(RejectionReason.NOT_ALLOWED, propose(Principal.of(root), ACME, trust));

@@ -16,7 +16,6 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -161,7 +160,7 @@ final class TokenRulesTest {
     Command put = put("ES256", READER, Collections.nCopies(TokenIssuerRecord.KEYS_MAX, "k"));
     Command renew = new TokenCommand.RenewTokenIssuerKeys(CORP, 1, Collections.nCopies(17, "k"));
     assertStored(by(Principal.of(ROOT), put));
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(5);
     assertRejected(RejectionReason.UNKNOWN_FEATURE, by(Principal.of(ROOT), put));
     assertRejected(RejectionReason.UNKNOWN_FEATURE, n1.propose(renew));
     assertStored(by(Principal.of(ROOT), put("ES256", READER, Collections.nCopies(16, "k"))));

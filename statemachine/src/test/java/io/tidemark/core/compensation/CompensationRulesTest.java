@@ -500,7 +500,7 @@ final class CompensationRulesTest {
 
   @Test
   void atLevelFiveTheBackoffIsUnchangedAndRetryAfterIsRejected() {
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(FeatureLevel.COMPENSATION_BACKOFF - 1);
     String saga = open("a", REFUND);
     voidTransaction("a");
     storedAfter(n1, new BeginCall(saga, 1, 1));

@@ -178,7 +178,7 @@ class IssuerRulesTest {
   void issuersNeedTheirFeatureLevelAndAnIncarnationNumber() {
     cluster.changeNextIncarnation(IncarnationNumber.MAX + 1);
     assertRefused(RejectionReason.INCARNATIONS_EXHAUSTED, unregistered("i"), registration("p"));
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY - 1);
+    cluster.changeFeatureLevel(FeatureLevel.ISSUERS - 1);
     assertRefused(RejectionReason.UNKNOWN_FEATURE, unregistered("i"), registration("p"));
   }
 

@@ -46,7 +46,7 @@ final class LimitRulesTest {
   private final NamespaceRecord invoices = n1.put("invoices", SequenceRule.DEFAULT);
 
   LimitRulesTest() {
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.changeFeatureLevel(FeatureLevel.HISTORY_LIMITS);
   }
 
   private HistoryLimits limits() {
@@ -99,7 +99,7 @@ final class LimitRulesTest {
 
   @Test
   void levelFiveKeepsTheReleasedLimits() {
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(FeatureLevel.HISTORY_LIMITS - 1);
     assertEquals(
         new HistoryLimits(
             RefRecord.TABLE.userRowsMax(),

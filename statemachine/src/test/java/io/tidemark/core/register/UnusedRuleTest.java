@@ -63,9 +63,9 @@ final class UnusedRuleTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {FeatureLevel.REGISTRY, FeatureLevel.LATEST})
+  @ValueSource(ints = {6, FeatureLevel.LATEST})
   void anInvalidFormerTemplateFromLevel6DoesNoHarm(int laterLevel) {
-    RegisterCluster cluster = withChangedPeriods(FeatureLevel.REGISTRY);
+    RegisterCluster cluster = withChangedPeriods(6);
     assertEquals(List.of("INV-{seq:4}"), cluster.namespace("inv").formerTemplates());
     cluster.propose(new IncarnationCommand.FinishUpgrade(laterLevel));
 
@@ -105,7 +105,7 @@ final class UnusedRuleTest {
 
   @Test
   void aBackupWithASeriesOfAnotherKindFromLevel6Restores() {
-    RegisterCluster cluster = new RegisterCluster(directory, FeatureLevel.REGISTRY);
+    RegisterCluster cluster = new RegisterCluster(directory, 6);
     cluster.create("inv", startingAt(1001, "{series}/{seq:4}"));
     cluster.granted(LineOutcome.HighWaterMarkRaised.class, cluster.continuing(BERLIN, 1001));
     assertFalse(cluster.namespace("inv").isFrozen());

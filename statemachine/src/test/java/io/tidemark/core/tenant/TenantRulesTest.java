@@ -36,7 +36,6 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -287,9 +286,9 @@ final class TenantRulesTest {
     put(ACME, "default");
     Command deletion =
         new NamespaceCommand.DeleteNamespace(NamespaceName.DEFAULT, Precondition.none());
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(5);
     assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(ACME, deletion));
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.changeFeatureLevel(6);
     assertRejected(RejectionReason.DEFAULT_NAMESPACE, byRoot(TenantId.DEFAULT, deletion));
     assertInstanceOf(NamespaceOutcome.NamespaceDeleted.class, byRoot(ACME, deletion));
     assertEquals(

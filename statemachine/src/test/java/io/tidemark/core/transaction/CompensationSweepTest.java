@@ -78,7 +78,7 @@ final class CompensationSweepTest {
 
   @Test
   void onlyFinishedSagasPastTheirRetentionAreDeletedAndTheCursorWrapsAround() {
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.changeFeatureLevel(FeatureLevel.COMPENSATION_SWEEP);
     voided("a", 1_000, CompensationState.DONE);
     voided("b", 0, CompensationState.DISMISSED, CompensationState.DEAD);
     voided("c", 0, CompensationState.DONE, CompensationState.DISMISSED);
@@ -92,10 +92,10 @@ final class CompensationSweepTest {
 
   @Test
   void nothingIsDeletedWhileThereIsRoomOrAtLevelFive() {
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.changeFeatureLevel(FeatureLevel.COMPENSATION_SWEEP);
     voided("a", 0, CompensationState.DONE);
     assertEquals(List.of("a"), afterSweep(HALF - 1, 10));
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(FeatureLevel.COMPENSATION_SWEEP - 1);
     assertEquals(List.of("a"), afterSweep(HALF, 10));
   }
 

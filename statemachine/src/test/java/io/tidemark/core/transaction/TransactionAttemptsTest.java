@@ -129,14 +129,14 @@ final class TransactionAttemptsTest {
 
   @Test
   void anAttemptOpenedAtLevel5IsCheckedAfterTheUpgrade() {
-    cluster.changeFeatureLevel(FeatureLevel.ACCESS);
+    cluster.changeFeatureLevel(FeatureLevel.TRANSACTION_ATTEMPTS - 1);
     long attempt = granted(open("invoices")).attempt();
     for (Command command : commandsOf(attempt)) {
       assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(command));
     }
     assertRejected(RejectionReason.UNKNOWN_FEATURE, node.propose(voidIn("*")));
 
-    cluster.changeFeatureLevel(FeatureLevel.REGISTRY);
+    cluster.changeFeatureLevel(FeatureLevel.TRANSACTION_ATTEMPTS);
     assertStale(attempt - 1);
     assertEquals(
         TransactionState.COMMITTED, granted(new Commit("a", List.of(PLACE), attempt)).state());

@@ -232,7 +232,7 @@ final class TransactionRulesTest {
             TenantId.DEFAULT,
             "key:other",
             "r-1",
-            FeatureLevel.ACCESS,
+            FeatureLevel.TRANSACTIONS,
             reserve("a", wanted(invoices, 1, false)));
     TransactionOutcome.TransactionStored storedAfter =
         assertInstanceOf(

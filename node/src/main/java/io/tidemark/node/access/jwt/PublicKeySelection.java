@@ -46,7 +46,7 @@ public record PublicKeySelection(List<String> keys, List<String> warnings) {
 
   /** Returns advice for a token issuer that publishes more keys than can be stored. */
   public static String advice(int featureLevel) {
-    return featureLevel < FeatureLevel.REGISTRY
+    return featureLevel < FeatureLevel.MORE_TOKEN_ISSUER_KEYS
         ? "upgrade every member to raise the limit to " + TokenIssuerRecord.KEYS_MAX
         : "use a JWKS with only the keys that you need";
   }
