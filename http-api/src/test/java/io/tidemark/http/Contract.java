@@ -58,7 +58,7 @@ final class Contract {
     String type = reply.header("Content-Type").replaceAll(";.*", "");
     Optional<Operation> operation = operation(method, target);
     if (type.equals(PROBLEM)) {
-      assertEquals(List.of(), errors("#/components/schemas/Problem", reply.body()));
+      checkSchema("Problem", reply.body());
     } else if (operation.isPresent() && !reply.body().isEmpty()) {
       JsonNode content =
           operation.get().json().at("/responses/%d/content".formatted(reply.status()));
@@ -86,6 +86,11 @@ final class Contract {
               .toList(),
           body);
     }
+  }
+
+  /** Checks a body against the schema with this name. */
+  static void checkSchema(String name, String body) {
+    assertEquals(List.of(), errors("#/components/schemas/" + name, body), body);
   }
 
   private static List<Error> errors(String schema, String body) {

@@ -97,6 +97,9 @@ final class DocumentsTest extends SharedServer {
 
   @Test
   void invalidQueriesAreRefused() throws Exception {
+    // A query that reached the service would get a 503.
+    ok(server.get(LIST));
+    server.node.real().loseQuorum();
     for (String query :
         List.of("state=open", "from=1.1.2026", "from=2026-02-01&to=2026-01-01", "excel=true")) {
       assertEquals(422, server.get(LIST + "?" + query).status(), query);
@@ -159,6 +162,16 @@ final class DocumentsTest extends SharedServer {
         server.node.member().log.submitted(IdempotentCommand.CancelRef.class).stream()
             .map(IdempotentCommand.CancelRef::reason)
             .toList());
+  }
+
+  @Test
+  void aCancellationNeedsNoReason() throws Exception {
+    issue("ref=a");
+    ok(server.post("/v1/namespaces/invoices/refs/a/cancel", ""));
+    assertEquals(List.of("a"), refs("state=cancelled"));
+    assertEquals(
+        "",
+        server.node.member().log.submitted(IdempotentCommand.CancelRef.class).getLast().reason());
   }
 
   @Test

@@ -46,6 +46,21 @@ final class ErrorsTest extends SharedServer {
         List.of(400, 401, 403, 404, 409, 410, 412, 422, 429, 503, 507).contains(reply.status()));
   }
 
+  @Test
+  void retryAfterIsTheWaitThatTheNodeAsksFor() throws Exception {
+    server.node.problem =
+        new Problem(
+            Problem.Code.NO_QUORUM, "no leader", Problem.Effect.REFUSED, true, 3, List.of());
+    for (Reply reply :
+        List.of(
+            server.get("/v1/namespaces"),
+            server.put("/v1/namespaces/a", "{}"),
+            server.post("/generate", ""))) {
+      assertProblem(reply, 503, "no_quorum");
+      assertEquals("3", reply.header("Retry-After"));
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

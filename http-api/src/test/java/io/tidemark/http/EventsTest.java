@@ -14,6 +14,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,10 +52,23 @@ final class EventsTest extends SharedServer {
     assertEquals(lines(first), server.get("/v1/events?limit=1&after=" + start).body());
     assertEquals(lines(second), server.get("/v1/events?wait=30s&after=" + id(first)).body());
     assertEquals("", server.get("/v1/events?after=" + id(second)).body());
+    assertEquals("", server.get("/v1/events?wait=1s&after=" + id(second)).body());
     String foreign = "0" + id(first).substring(1);
     String forked = server.get("/v1/events?after=" + foreign).body();
     assertTrue(forked.startsWith("{\"forked\":{\"after\":\"%s\"}}".formatted(foreign)), forked);
     assertTrue(forked.endsWith(lines(second)), forked);
+  }
+
+  @Test
+  void aForkNamesTheLastEventThatBothClustersShare() throws Exception {
+    server.node.restore(0);
+    String afterBackup = id(second) + "0";
+    assertEquals(
+        lines(
+                "{\"forked\":{\"after\":\"%s\",\"common\":\"%s\"}}"
+                    .formatted(afterBackup, id(second)))
+            + server.get("/v1/events?after=" + id(second)).body(),
+        server.get("/v1/events?after=" + afterBackup).body());
   }
 
   @Test
@@ -100,6 +114,22 @@ final class EventsTest extends SharedServer {
         assertFalse(server.get(path + filter).body().contains(first), filter);
       }
       assertEquals(server.get(path).body(), server.get(path + "action=&from=&before=").body());
+    }
+  }
+
+  @Test
+  void aPrincipalIsFoundUntilTheLastMillisecondOfTheGivenDay() throws Exception {
+    server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
+    String[] root = {"X-API-Key", "root"};
+    server.node.real().advance(Duration.ofHours(12).minusMillis(1));
+    ok(server.put("/v1/namespaces/today", "{}", root));
+    server.node.real().advance(Duration.ofMillis(1));
+    ok(server.put("/v1/namespaces/tomorrow", "{}", root));
+    String path = "/v1/events?to=2026-12-18&principal=key:" + NamedKeys.key("root").id();
+    for (String order : List.of("oldest", "newest")) {
+      String events = server.get(path + "&order=" + order, root).body();
+      assertEquals(1, events.lines().count(), events);
+      assertTrue(events.contains("today"), events);
     }
   }
 

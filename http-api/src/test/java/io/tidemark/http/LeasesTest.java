@@ -48,7 +48,12 @@ final class LeasesTest extends SharedServer {
   @Test
   void aGeneratorGetsAWorkerNumberAndATimestampRange() throws Exception {
     Reply claimed = server.put("/v1/worker-pools/orders/leases/pod-7", "{\"bits\":10}");
-    assertEquals(0, claimed.json().path("worker").asInt());
+    assertEquals(0, claimed.json().required("worker").asInt());
+    assertEquals(
+        1,
+        ok(server.put("/v1/worker-pools/orders/leases/pod-8", "{\"bits\":10}"))
+            .path("worker")
+            .asInt());
     assertEquals("2026-12-18T12:00:00Z", claimed.json().path("not_before").asText());
     assertEquals("2026-12-18T12:01:00Z", claimed.json().path("not_after").asText());
     assertProblem(

@@ -458,6 +458,15 @@ final class NamespacesTest extends SharedServer {
   }
 
   @Test
+  void aPreviewSpellsOutItsWarnings() throws Exception {
+    String rule = "{\"kind\":\"sequence\",\"template\":\"{seq:15}{check:luhn}\"}";
+    assertEquals(
+        "digits with a Luhn check look like card numbers, and tools that scan for those mask"
+            + " or block them; put a letter in front, or use {check:damm} or {check:verhoeff}",
+        ok(server.post(ORDERS + "/preview", rule)).at("/warnings/0").asText());
+  }
+
+  @Test
   void aTemplatedRuleIsStoredAsGiven() throws Exception {
     Reply created =
         server.put(

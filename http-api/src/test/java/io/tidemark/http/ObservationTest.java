@@ -326,6 +326,7 @@ final class ObservationTest extends SharedServer {
   }
 
   private static void assertRendered(String expected, DecodedId decoded) throws Exception {
+    Contract.checkSchema("DecodedId", expected);
     JsonMapper json = new JsonMapper();
     assertEquals(
         json.readTree(expected), json.readTree(ApiJson.MAPPER.writeValueAsString(decoded)));

@@ -13,6 +13,7 @@ import io.tidemark.node.InMemoryMember;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.ServiceSet;
+import io.tidemark.node.encryption.EncryptionService;
 import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
@@ -68,6 +69,9 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   volatile @Nullable StateReport stateReport;
   volatile List<NodeTraffic> traffic = List.of();
 
+  /** If set, it replaces the node's own service. */
+  volatile @Nullable EncryptionService encryption;
+
   private volatile InMemoryNode real = new InMemoryNode();
 
   public InMemoryNode real() {
@@ -88,6 +92,7 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
       gaps.clear();
       problem = null;
       fault = null;
+      encryption = null;
       waiting = null;
       waits = _ -> true;
       health = null;
@@ -148,7 +153,10 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
     if (failure != null) {
       throw new ProblemException(failure);
     }
-    return real.serving();
+    EncryptionService replacement = encryption;
+    return replacement == null
+        ? real.serving()
+        : Records.with(ServiceSet.class, real.serving(), "encryption", replacement);
   }
 
   @Override

@@ -10,8 +10,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.http.api.cluster.CommittedEntry;
+import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.operate.OperationsService;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.FakePeers;
@@ -98,6 +102,14 @@ final class OperationsTest extends SharedServer {
             .matches(
                 "\\{\"term\":1,\"index\":[1-9]\\d*,\"leader\":\"n1\",\"millis\":\\d+\\.\\d{1,3}}"),
         reply::body);
+  }
+
+  @Test
+  void aCommitsLatencyIsRoundedToMicroseconds() throws Exception {
+    var commit = new OperationsService.Commit(new LogPosition(3, 77), FakePeers.N1, 2_345_678);
+    assertEquals(
+        "{\"term\":3,\"index\":77,\"leader\":\"n1\",\"millis\":2.346}",
+        ApiJson.MAPPER.writeValueAsString(CommittedEntry.of(commit)));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URLEncoder;
@@ -39,6 +40,13 @@ final class PathIdsTest extends SharedServer {
     assertRead("ΤΠΥ-𠮷1", URLEncoder.encode("ΤΠΥ-𠮷1", StandardCharsets.UTF_8));
     assertRead("A%2B1", "A%252B1");
     assertRead("A\u00a01", "A%C2%A01");
+  }
+
+  @Test
+  void aDecodedIdIsReturnedVerbatim() throws Exception {
+    createNamespace("a", "{\"kind\":\"sequence\",\"template\":\"FT A/{seq}\"}");
+    ok(server.post("/generate?namespace=a", ""));
+    assertEquals("FT A/1", ok(server.get("/v1/ids/FT%20A/1?namespace=a")).path("id").asText());
   }
 
   @Test

@@ -12,6 +12,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.search.SearchService;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,6 +48,16 @@ final class SearchTest extends SharedServer {
         Contract.DOCUMENT
             .at("/components/schemas/SearchResult/properties/events/items/$ref")
             .asText());
+  }
+
+  @Test
+  void aResultWithTooManyMatchesIsIncomplete() throws Exception {
+    for (int i = 0; i <= SearchService.MATCHES_MAX; i++) {
+      ok(server.put("/v1/transactions/t" + i, "{\"ref\":\"order-1\"}"));
+    }
+    JsonNode result = ok(server.get("/v1/search?q=order-1"));
+    assertEquals("false", result.path("complete").asText());
+    assertEquals(SearchService.MATCHES_MAX, result.path("matches").size());
   }
 
   @Test

@@ -101,7 +101,9 @@ final class TokensTest extends SharedServer {
             "jwks":%s}\
             """
                 .formatted(
-                    new JWKSet(keys).toString().replace("\"kty\"", "\"x5t#S256\":\"a\",\"kty\"")));
+                    new JWKSet(keys)
+                        .toString()
+                        .replace("\"kty\"", "\"x5c\":[\"...\"],\"x5t#S256\":\"a\",\"kty\"")));
     assertEquals(200, put.status(), put::toString);
     assertTrue(put.json().at("/jwks/keys").findValuesAsText("kid").contains("k1"), put::body);
     assertTrue(put.json().at("/warnings/0").asText().contains("key"), put::body);

@@ -176,6 +176,17 @@ final class TransactionsTest extends SharedServer {
   }
 
   @Test
+  void gapsAreReportedForTheGivenPeriod() throws Exception {
+    createNamespace(
+        "a",
+        "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"{date:yyyyMM}/{seq}\",\"reset\":\"monthly\",\"late\":\"30d\"}");
+    ok(server.post("/generate?namespace=a&ref=a&date=2026-11-30", ""));
+    String path = "/v1/namespaces/a/gaps?period=";
+    assertEquals("1", ok(server.get(path + "2026-11")).path("issued").asText());
+    assertEquals("0", ok(server.get(path + "2026-12")).path("issued").asText());
+  }
+
+  @Test
   void aRaiseWithAKeyIsIdempotent() throws Exception {
     for (String replayed : List.of("", "true")) {
       Reply raised =

@@ -111,6 +111,18 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
+  void setFailsIfADeletedKeyContinuesHigher() {
+    redis.expect("INCRBY a 3 => :3");
+    node.delete("a");
+
+    redis.expect(
+        """
+        SET a 0 NX => -ERR precondition_failed: namespace a exists now, but continues at 4: .*
+        INCR a => :4
+        """);
+  }
+
+  @Test
   void adviceAfterARefusedSetNamesTheNumberAfterItsValue() {
     node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
     redis.expect(

@@ -6,14 +6,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
+import io.tidemark.node.document.DocumentService.Document;
 import io.tidemark.node.document.DocumentService.Page;
+import io.tidemark.node.document.DocumentService.State;
+import io.tidemark.node.service.DocumentDate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class DocumentExportTest {
@@ -40,6 +47,50 @@ final class DocumentExportTest {
     }
     assertEquals(2_400, seconds);
     assertEquals(table.header(), received.toString(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void emptyPagesInTheMiddleDoNotEndAnExport() throws IOException {
+    List<Page> pages =
+        List.of(
+            page(0, 100, "1"),
+            page(100, 100, "2"),
+            page(100, 101, "3"),
+            page(101, 101, "4"),
+            page(101, 101, "5"),
+            page(101, 200, null));
+    try (InputStream export =
+        new DocumentExport(
+            CsvTable.documents(CsvFormat.PLAIN),
+            pages.getFirst(),
+            token -> pages.get(Integer.parseInt(token.orElseThrow())),
+            () -> 0)) {
+      assertEquals(
+          IntStream.range(0, 200)
+              .mapToObj(id -> id + ",r,,,,2026-12-18,issued,1970-01-01T00:00:00Z,")
+              .toList(),
+          new String(export.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).toList());
+    }
+  }
+
+  private static Page page(int first, int end, @Nullable String nextToken) {
+    return new Page(
+        IntStream.range(first, end).mapToObj(DocumentExportTest::document).toList(),
+        Optional.ofNullable(nextToken));
+  }
+
+  private static Document document(int id) {
+    return new Document(
+        Integer.toString(id),
+        OptionalLong.of(id),
+        "r",
+        "",
+        "",
+        "",
+        DocumentDate.parse("2026-12-18").orElseThrow(),
+        State.ISSUED,
+        Instant.EPOCH,
+        "");
   }
 
   private Page emptyPageAfterASecond() {
