@@ -13,6 +13,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
@@ -177,7 +178,14 @@ public final class DocumentFiller {
     return new IdempotentCommand.BindRef(
         new UUID(random.nextLong(), random.nextLong()).toString(),
         new LineCommand.ReserveRange(
-            namespace.name(), namespace.generation(), PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY));
+            namespace.name(),
+            namespace.generation(),
+            PeriodLabel.NONE,
+            1,
+            1,
+            TimeWindow.EMPTY,
+            false,
+            DocumentDetails.NONE));
   }
 
   /** Applies the next log entry, as if the node's last process had proposed it. */

@@ -530,7 +530,8 @@ final class NamespacesTest extends SharedServer {
                     rule,
                     "",
                     new TreeMap<>(Map.of("left", left.toString())),
-                    plain.form()));
+                    plain.form(),
+                    0));
           }
         };
   }
@@ -564,7 +565,7 @@ final class NamespacesTest extends SharedServer {
     assertEquals("of 2027", changed.json().path("description").asText());
     assertEquals(
         new NamespaceRule(
-            before.kind(), before.sequence(), "of 2027", before.labels(), before.form()),
+            before.kind(), before.sequence(), "of 2027", before.labels(), before.form(), 0),
         server.node.rule(NAME));
   }
 

@@ -185,10 +185,17 @@ final class ObservationTest extends SharedServer {
                     true,
                     "",
                     1_700_000_000_005L,
-                    new Vitals(true, 300, 1_000, 16, 4_096)
-                        .withZones(new Zones("a", "b"))
-                        .withTls(new TlsState("prefer", 1_700_000_000_000L))
-                        .withHistory(new HistoryReport(List.of(), List.of("n3")))),
+                    new Vitals(
+                        true,
+                        300,
+                        1_000,
+                        16,
+                        4_096,
+                        new TlsState("prefer", 1_700_000_000_000L),
+                        new HistoryReport(List.of(), List.of("n3")),
+                        null,
+                        new Zones("a", "b"),
+                        false)),
                 new MemberStatus(
                     new NodeName("n3"),
                     MemberStatus.Role.LISTENER,

@@ -113,7 +113,8 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   public void put(String name, NamespaceRule rule) {
     real.commit(
         RequestContext.ofNode(),
-        new NamespaceCommand.PutNamespace(new NamespaceName(name), rule, Precondition.none()));
+        new NamespaceCommand.PutNamespace(
+            new NamespaceName(name), rule, Precondition.none(), false));
   }
 
   /** Deletes a namespace, as another client would. */

@@ -132,8 +132,17 @@ final class OperationsTest extends SharedServer {
         "{\"previous_level\":%1$d,\"feature_level\":%1$d}".formatted(level),
         server.post("/v1/cluster/upgrade/finish", "").body());
     Vitals newer =
-        new Vitals(false, 300, 1_000, 16, 4_096)
-            .withUpgrade(new UpgradeState(level + 1, false, false));
+        new Vitals(
+            false,
+            300,
+            1_000,
+            16,
+            4_096,
+            null,
+            null,
+            new UpgradeState(level + 1, false, false),
+            null,
+            false);
     peers.statuses =
         List.of(
             voter(FakePeers.N2, MemberStatus.State.DOWN, null),

@@ -73,16 +73,16 @@ final class PeriodicChecks {
   Vitals vitals(boolean draining) {
     DiskSpace known = disk;
     return new Vitals(
-            draining,
-            known.diskUsableBytes(),
-            known.diskTotalBytes(),
-            known.mapUsedBytes(),
-            known.mapBytes())
-        .withUpgrade(
-            new UpgradeState(FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated))
-        .withHistory(history.report())
-        .withZones(config.zones())
-        .withFormsAlone(config.formsAlone());
+        draining,
+        known.diskUsableBytes(),
+        known.diskTotalBytes(),
+        known.mapUsedBytes(),
+        known.mapBytes(),
+        /* tls= */ null,
+        history.report(),
+        new UpgradeState(FeatureLevel.LATEST, config.upgrade() == UpgradeMode.MANUAL, migrated),
+        config.zones(),
+        config.formsAlone());
   }
 
   private void checkMigration(RaftMember member) {

@@ -7,13 +7,13 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.log.TestCommands;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ final class ChangeLogTest {
         Optional.of("the high-water mark of namespace orders was raised from 5 to 900"),
         text(
             TenantId.DEFAULT,
-            new LineCommand.RaiseHighWaterMark(orders, PeriodLabel.NONE, 900),
+            TestCommands.raiseHighWaterMark(orders, PeriodLabel.NONE, 900),
             new LineOutcome.HighWaterMarkRaised(5, 900)));
   }
 

@@ -70,7 +70,7 @@ public final class CompositeCommands {
         LineRules.reserve(
             transition,
             envelope,
-            new LineCommand.ReserveRange(
+            TestCommands.reserveRange(
                 name,
                 second == null ? 1 : second.generation(),
                 command.label(),

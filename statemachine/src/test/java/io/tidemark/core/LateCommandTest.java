@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome.WorkerClaimed;
 import io.tidemark.core.window.WindowOutcome.WorkerReleased;
 import io.tidemark.core.window.WindowOwner;
@@ -28,8 +27,7 @@ class LateCommandTest {
   void aDuplicateReleaseDoesNotFreeANumberThatWasClaimedAgain() {
     WorkerClaimed first = process.granted(WorkerClaimed.class, claim());
     long releaseNonce = cluster.nextNonce();
-    Command release =
-        new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1);
+    Command release = TestCommands.releaseWorker(first.worker(), first.window().startMillis() + 1);
     assertInstanceOf(WorkerReleased.class, process.propose(releaseNonce, release));
     cluster.passMillis(5_000);
     WorkerClaimed second = process.granted(WorkerClaimed.class, claim());
@@ -54,7 +52,7 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             releaseNonce,
-            new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
+            TestCommands.releaseWorker(first.worker(), first.window().startMillis() + 1)));
   }
 
   @Test
@@ -68,7 +66,7 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             extendNonce,
-            new WindowCommand.ExtendWindow(
+            TestCommands.extendWindow(
                 new WindowOwner.Worker(first.worker()),
                 first.window().endMillis(),
                 first.window().endMillis() + 5_000)));
@@ -76,7 +74,7 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             releaseNonce,
-            new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
+            TestCommands.releaseWorker(first.worker(), first.window().startMillis() + 1)));
   }
 
   @Test
@@ -92,10 +90,10 @@ class LateCommandTest {
         RejectionReason.WINDOW_CONFLICT,
         process.propose(
             releaseNonce,
-            new WindowCommand.ReleaseWorker(first.worker(), first.window().startMillis() + 1)));
+            TestCommands.releaseWorker(first.worker(), first.window().startMillis() + 1)));
   }
 
   private Command claim() {
-    return new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000);
+    return TestCommands.claimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000);
   }
 }

@@ -55,7 +55,6 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
@@ -210,7 +209,7 @@ public final class RandomTraffic {
         "",
         random.nextInt(40) == 0 ? FeatureLevel.LATEST + 1 : 1,
         registers
-            ? new IncarnationCommand.RegisterIncarnation("p" + random.nextInt(1_000))
+            ? TestCommands.registerIncarnation("p" + random.nextInt(1_000))
             : nextCommand(node, incarnation, tenant));
   }
 
@@ -237,30 +236,29 @@ public final class RandomTraffic {
       case 14 -> nextDocument(name, tenant);
       case 0 -> new IncarnationCommand.ReportClock();
       case 1 ->
-          new WindowCommand.ExtendWindow(
+          TestCommands.extendWindow(
               new WindowOwner.TimeLine(incarnation),
               windowEnds.getOrDefault(incarnation, 0L),
               windowEnd);
-      case 2 ->
-          new WindowCommand.ClaimWorker(oneOf(List.of(WorkerClass.DEFAULT, tiny())), windowEnd);
+      case 2 -> TestCommands.claimWorker(oneOf(List.of(WorkerClass.DEFAULT, tiny())), windowEnd);
       case 3 ->
-          new WindowCommand.ExtendWindow(
+          TestCommands.extendWindow(
               new WindowOwner.Worker(workers.getOrDefault(node, new WorkerKey(tiny(), 0))),
               windowEnds.getOrDefault(incarnation, 0L),
               windowEnd);
       case 4 ->
-          new WindowCommand.ReleaseWorker(
+          TestCommands.releaseWorker(
               workers.getOrDefault(node, new WorkerKey(tiny(), 0)), clockMillis);
-      case 5, 6 -> new NamespaceCommand.PutNamespace(name, nextRule(), nextPrecondition());
+      case 5, 6 -> TestCommands.putNamespace(name, nextRule(), nextPrecondition());
       case 7 -> new NamespaceCommand.DeleteNamespace(name, nextPrecondition());
       case 8 -> ranges.isEmpty() ? new IncarnationCommand.ReportClock() : oneOf(ranges);
-      case 9 -> new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, random.nextInt(6_000));
+      case 9 -> TestCommands.raiseHighWaterMark(name, PeriodLabel.NONE, random.nextInt(6_000));
       default -> nextReservation(name, tenant);
     };
   }
 
   private LineCommand.ReserveRange nextReservation(NamespaceName name, TenantId tenant) {
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         name,
         generations.getOrDefault(new NamespaceKey(tenant, name), 1L),
         PeriodLabel.NONE,
@@ -315,7 +313,7 @@ public final class RandomTraffic {
 
   private Command nextCompensation() {
     if (compensations.isEmpty() || random.nextInt(4) == 0) {
-      return new CompensationCommand.Register(nextId(), nextCall());
+      return TestCommands.registerCompensation(nextId(), nextCall());
     }
     CompensationKey key = oneOf(List.copyOf(compensations.keySet()));
     int attempts = compensations.getOrDefault(key, 0);
@@ -323,7 +321,7 @@ public final class RandomTraffic {
     return switch (random.nextInt(8)) {
       case 0 -> new CompensationCommand.Retry(key.saga(), key.step());
       case 1 -> new CompensationCommand.Dismiss(key.saga(), key.step(), "");
-      case 2, 3, 4 -> new CompensationCommand.EndCall(key.saga(), key.step(), attempts, status, "");
+      case 2, 3, 4 -> TestCommands.endCall(key.saga(), key.step(), attempts, status, "");
       default -> new CompensationCommand.BeginCall(key.saga(), key.step(), attempts + 1);
     };
   }
@@ -347,8 +345,8 @@ public final class RandomTraffic {
               1 + random.nextInt(60_000),
               random.nextBoolean() ? List.of() : List.of(nextCall()));
       case 2 -> new TransactionCommand.Commit(id, List.of(place));
-      case 3 -> new TransactionCommand.VoidTransaction(id, "");
-      default -> new TransactionCommand.Cancel(id, "");
+      case 3 -> TestCommands.voidTransaction(id, "");
+      default -> TestCommands.cancelTransaction(id, "");
     };
   }
 

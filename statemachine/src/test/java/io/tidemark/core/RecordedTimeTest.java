@@ -18,7 +18,6 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.TableId;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -86,10 +85,7 @@ final class RecordedTimeTest {
     Wanted early =
         new Wanted(invoices.name(), 1, true, new Place(PeriodLabel.NONE, TimeWindow.EMPTY));
     apply(
-        cluster,
-        NOW + error,
-        CORRECT,
-        new TransactionCommand.Reserve("t", List.of(early), "", HOUR));
+        cluster, NOW + error, CORRECT, TestCommands.openTransaction("t", List.of(early), "", HOUR));
     assertEquals(NOW, lastEventMillis());
 
     long later = NOW + 700;
@@ -97,7 +93,7 @@ final class RecordedTimeTest {
         cluster,
         later + error,
         Map.of(N2, later, N3, later),
-        new TransactionCommand.VoidTransaction("t", ""));
+        TestCommands.voidTransaction("t", ""));
 
     TransactionRecord voided = rows(cluster, TransactionRecord.TABLE).getFirst();
     assertEquals(NOW, voided.openedMillis());

@@ -86,7 +86,7 @@ final class ReplicatedStateTest {
             "",
             "",
             FeatureLevel.LATEST + 1,
-            new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 1_000));
+            TestCommands.claimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 1_000));
     cluster.assertRejectedWithoutTrace(
         RejectionReason.UNKNOWN_FEATURE, () -> cluster.apply(later).outcome());
   }

@@ -157,7 +157,7 @@ final class ReplicatedTimeTest {
                 IncarnationNumber.NONE,
                 -1,
                 cluster.nextNonce(),
-                new IncarnationCommand.RegisterIncarnation("p" + cluster.nextNonce())));
+                TestCommands.registerIncarnation("p" + cluster.nextNonce())));
     return new TestProcess(
         cluster, name, ((IncarnationOutcome.IncarnationRegistered) reply.outcome()).number());
   }

@@ -101,7 +101,7 @@ public final class TestCluster {
                 IncarnationNumber.NONE,
                 nowMillis,
                 ++lastNonce,
-                new IncarnationCommand.RegisterIncarnation(processNonce)))
+                TestCommands.registerIncarnation(processNonce)))
         .outcome();
   }
 

@@ -7,7 +7,6 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -49,8 +48,7 @@ public record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber 
   public NamespaceRecord put(String namespace, NamespaceRule rule) {
     return granted(
             NamespaceOutcome.NamespacePut.class,
-            new NamespaceCommand.PutNamespace(
-                new NamespaceName(namespace), rule, Precondition.none()))
+            TestCommands.putNamespace(new NamespaceName(namespace), rule, Precondition.none()))
         .namespace();
   }
 
@@ -64,7 +62,7 @@ public record TestProcess(TestCluster cluster, NodeName node, IncarnationNumber 
 
   public static LineCommand.ReserveRange reserveCommand(
       NamespaceRecord namespace, long min, long wanted) {
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         namespace.name(), namespace.generation(), PeriodLabel.NONE, min, wanted);
   }
 }

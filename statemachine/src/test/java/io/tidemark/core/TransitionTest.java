@@ -14,7 +14,6 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.fault.BrokenInvariantException;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRecord;
@@ -149,7 +148,7 @@ final class TransitionTest {
   }
 
   private static Command put(NamespaceName name) {
-    return new NamespaceCommand.PutNamespace(
+    return TestCommands.putNamespace(
         name, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
   }
 
@@ -162,7 +161,7 @@ final class TransitionTest {
   }
 
   private static Outcome reserveBoth(TestCluster cluster, TestProcess process) {
-    Command command = new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 10, 10);
+    Command command = TestCommands.reserveRange(ORDERS, 1, PeriodLabel.NONE, 10, 10);
     Envelope envelope =
         new Envelope(
             process.node(),

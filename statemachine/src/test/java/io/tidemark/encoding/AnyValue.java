@@ -1,5 +1,6 @@
 package io.tidemark.encoding;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -41,7 +42,6 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
@@ -102,11 +102,11 @@ final class AnyValue {
       case 0 -> new IncarnationCommand.RegisterIncarnation(text(), secret(), 1 + random.nextInt(9));
       case 1 -> new IncarnationCommand.ReportClock();
       case 2 ->
-          new LineCommand.ReserveRange(
+          TestCommands.reserveRange(
               namespace(), number(), label(), number(), number(), period(), random.nextBoolean());
-      case 3 -> new WindowCommand.ExtendWindow(owner(), number(), number());
-      case 4 -> new WindowCommand.ClaimWorker(workerClass(), number());
-      case 5 -> new WindowCommand.ReleaseWorker(worker(), number());
+      case 3 -> TestCommands.extendWindow(owner(), number(), number());
+      case 4 -> TestCommands.claimWorker(workerClass(), number());
+      case 5 -> TestCommands.releaseWorker(worker(), number());
       case 6 ->
           new NamespaceCommand.PutNamespace(
               namespace(), rule(), precondition(), random.nextBoolean());
@@ -275,7 +275,8 @@ final class AnyValue {
                 Numbering.DEFAULT),
         text(),
         labels,
-        form());
+        form(),
+        0);
   }
 
   private Form form() {
@@ -291,7 +292,8 @@ final class AnyValue {
                   random.nextInt(),
                   random.nextInt(),
                   random.nextInt(),
-                  oneOf(FieldOrder.values())));
+                  oneOf(FieldOrder.values()),
+                  null));
     };
   }
 

@@ -1,5 +1,6 @@
 package io.tidemark.encoding;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.Compensation;
@@ -61,9 +62,9 @@ final class CompensationSamples {
 
   static List<Command> commands() {
     return List.of(
-        new CompensationCommand.Register(TransactionSamples.KEY.id(), CALL),
+        TestCommands.registerCompensation(TransactionSamples.KEY.id(), CALL),
         new CompensationCommand.BeginCall(KEY.saga(), 16, 7),
-        new CompensationCommand.EndCall(KEY.saga(), 16, 7, 503, "für später"),
+        TestCommands.endCall(KEY.saga(), 16, 7, 503, "für später"),
         new CompensationCommand.Retry(KEY.saga(), 16),
         new CompensationCommand.Dismiss(KEY.saga(), 16, "von Hand für ihn"),
         new CompensationCommand.PutDestination(

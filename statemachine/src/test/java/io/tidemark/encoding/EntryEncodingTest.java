@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -107,7 +108,7 @@ final class EntryEncodingTest {
     assertThrows(IllegalArgumentException.class, () -> EntryEncoding.encode(new Entry(tooMany)));
     Envelope long1 =
         Samples.envelope(
-            new IncarnationCommand.RegisterIncarnation("x".repeat(EntryEncoding.ENTRY_BYTES_MAX)));
+            TestCommands.registerIncarnation("x".repeat(EntryEncoding.ENTRY_BYTES_MAX)));
     assertThrows(
         IllegalArgumentException.class, () -> EntryEncoding.encode(new Entry(List.of(long1))));
   }
@@ -128,10 +129,9 @@ final class EntryEncodingTest {
   @Test
   void textThatUtf8CannotCarryIsStillReadableByEveryNode() {
     Entry entry =
-        new Entry(
-            List.of(Samples.envelope(new IncarnationCommand.RegisterIncarnation("a\ud800b"))));
+        new Entry(List.of(Samples.envelope(TestCommands.registerIncarnation("a\ud800b"))));
     Command read = EntryEncoding.decode(EntryEncoding.encode(entry)).envelopes().get(0).command();
-    assertEquals(new IncarnationCommand.RegisterIncarnation("a?b"), read);
+    assertEquals(TestCommands.registerIncarnation("a?b"), read);
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.tidemark.core.Subtypes;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.TokenCommand;
@@ -211,7 +212,7 @@ final class GoldenFilesTest {
           entry(
               "entry-put-" + rule.getKey(),
               rule.getValue().featureLevel(),
-              new NamespaceCommand.PutNamespace(
+              TestCommands.putNamespace(
                   Samples.ORDERS, rule.getValue(), new Precondition.Absent())));
     }
     goldens.add(entry("entry-reserve-late", 4, Samples.LATE_RESERVATION));
@@ -391,7 +392,7 @@ final class GoldenFilesTest {
     goldens.add(
         entry(
             "entry-put-gapless",
-            new NamespaceCommand.PutNamespace(
+            TestCommands.putNamespace(
                 Samples.ORDERS,
                 NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
                 Precondition.none())));

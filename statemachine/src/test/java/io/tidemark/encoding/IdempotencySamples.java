@@ -1,5 +1,6 @@
 package io.tidemark.encoding;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentCommand;
@@ -59,7 +60,7 @@ final class IdempotencySamples {
   static final AgeRecord AGE = new AgeRecord(259_140_000);
 
   private static final LineCommand.ReserveRange RESERVATION =
-      new LineCommand.ReserveRange(Samples.ORDERS, 3, LABEL, 1, 1, Samples.DAY);
+      TestCommands.reserveRange(Samples.ORDERS, 3, LABEL, 1, 1, Samples.DAY);
 
   private IdempotencySamples() {}
 

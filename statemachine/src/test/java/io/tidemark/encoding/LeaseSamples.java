@@ -1,5 +1,6 @@
 package io.tidemark.encoding;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.lease.LeaseCommand;
@@ -11,7 +12,6 @@ import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SnowflakeRule;
@@ -62,7 +62,7 @@ final class LeaseSamples {
         new WindowCommand.ExtendWindow(
             new WindowOwner.Worker(worker), 1_800_000_033_000L, 1_800_000_044_000L, WORKERS),
         new WindowCommand.ReleaseWorker(worker, 1_800_000_040_000L, WORKERS),
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             Samples.ORDERS,
             NamespaceRule.of(Kind.SNOWFLAKE, new Form.LaidOut(layout)),
             new Precondition.Absent()));

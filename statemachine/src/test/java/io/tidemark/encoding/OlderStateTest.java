@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
@@ -89,7 +88,7 @@ class OlderStateTest {
   @Test
   void itsLinesContinueAboveTheirMarks() throws IOException {
     load();
-    Outcome outcome = apply(new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, 1, 10));
+    Outcome outcome = apply(TestCommands.reserveRange(ORDERS, 1, PeriodLabel.NONE, 1, 10));
     assertEquals(
         new IdRange(301, 311, 1),
         assertInstanceOf(LineOutcome.RangeReserved.class, outcome, outcome::toString).range());
@@ -100,7 +99,7 @@ class OlderStateTest {
     load();
     Outcome outcome =
         apply(
-            new NamespaceCommand.PutNamespace(
+            TestCommands.putNamespace(
                 new NamespaceName("new"),
                 NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("{seq:8}", Reset.NONE, "UTC")),
                 Precondition.none()));

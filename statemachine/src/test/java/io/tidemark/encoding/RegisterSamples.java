@@ -1,5 +1,8 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.core.TestRules.withRetention;
+
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
@@ -17,7 +20,6 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -68,12 +70,13 @@ final class RegisterSamples {
       new TransactionCommand.Place(LABEL, PERIOD, DETAILS, true, List.of(ID));
 
   private static final NamespaceRule RULE =
-      NamespaceRule.of(
+      withRetention(
+          NamespaceRule.of(
               SequenceRule.DEFAULT
                   .withMode(SequenceMode.GAPLESS)
                   .withTemplate("{series}/{date:yyyy}/{seq:4+}", Reset.YEARLY, "UTC")
-                  .withNumbering(new Numbering(864_000_000, true, false)))
-          .withRetention(315_360_000_000L);
+                  .withNumbering(new Numbering(864_000_000, true, false))),
+          315_360_000_000L);
 
   /** A key and its record. */
   record Row<K extends Comparable<? super K>, V>(TableEncoding<K, V> table, K key, V value) {}
@@ -105,9 +108,9 @@ final class RegisterSamples {
         "cancel-ref", new IdempotentCommand.CancelRef(Samples.ORDERS, HASH, "wrong customer"),
         "reserve",
             new LineCommand.ReserveRange(Samples.ORDERS, 4, LABEL, 1, 3, PERIOD, false, DETAILS),
-        "put", new NamespaceCommand.PutNamespace(Samples.ORDERS, RULE, Precondition.none()),
+        "put", TestCommands.putNamespace(Samples.ORDERS, RULE, Precondition.none()),
         "transaction-reserve",
-            new TransactionCommand.Reserve(
+            TestCommands.openTransaction(
                 "t-1",
                 List.of(new TransactionCommand.Wanted(Samples.ORDERS, 3, false, PLACE)),
                 "note",

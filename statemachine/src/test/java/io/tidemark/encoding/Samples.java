@@ -1,5 +1,6 @@
 package io.tidemark.encoding;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -38,7 +39,6 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
@@ -243,29 +243,26 @@ final class Samples {
     return List.of(
         new IncarnationCommand.RegisterIncarnation("9d1a2b3c", null, 1),
         new IncarnationCommand.ReportClock(),
-        new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000),
-        new WindowCommand.ExtendWindow(
+        TestCommands.reserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000),
+        TestCommands.extendWindow(
             new WindowOwner.TimeLine(INCARNATION), 1_800_000_001_000L, 1_800_000_031_000L),
-        new WindowCommand.ExtendWindow(
+        TestCommands.extendWindow(
             new WindowOwner.Worker(WORKER), 1_800_000_002_000L, 1_800_000_032_000L),
-        new WindowCommand.ClaimWorker(new WorkerClass(10, 8), 1_800_000_033_000L),
-        new WindowCommand.ReleaseWorker(WORKER, 1_800_000_034_567L),
-        new NamespaceCommand.PutNamespace(ORDERS, RULE, new Precondition.AtGeneration(3)),
-        new NamespaceCommand.PutNamespace(
-            ORDERS, NamespaceRule.of(Kind.UUID7), new Precondition.Absent()),
-        new NamespaceCommand.PutNamespace(
-            ORDERS, NamespaceRule.of(Kind.UUID4), new Precondition.Present()),
-        new NamespaceCommand.PutNamespace(
-            ORDERS, NamespaceRule.of(Kind.ULID), new Precondition.None()),
-        new NamespaceCommand.PutNamespace(
+        TestCommands.claimWorker(new WorkerClass(10, 8), 1_800_000_033_000L),
+        TestCommands.releaseWorker(WORKER, 1_800_000_034_567L),
+        TestCommands.putNamespace(ORDERS, RULE, new Precondition.AtGeneration(3)),
+        TestCommands.putNamespace(ORDERS, NamespaceRule.of(Kind.UUID7), new Precondition.Absent()),
+        TestCommands.putNamespace(ORDERS, NamespaceRule.of(Kind.UUID4), new Precondition.Present()),
+        TestCommands.putNamespace(ORDERS, NamespaceRule.of(Kind.ULID), new Precondition.None()),
+        TestCommands.putNamespace(
             ORDERS, NamespaceRule.of(Kind.SNOWFLAKE), new Precondition.None()),
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             ORDERS,
             NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 0, 1, Long.MAX_VALUE, 1, 2)),
             new Precondition.None()),
         new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(4)),
         new LineCommand.SealRange(12, new PeriodLabel("2026-11-22"), 1_000, 1_250),
-        new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50_000),
+        TestCommands.raiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50_000),
         new IncarnationCommand.FinishUpgrade(6));
   }
 
@@ -283,9 +280,9 @@ final class Samples {
   static List<Command> templateCommands() {
     return List.of(
         new IncarnationCommand.RegisterIncarnation("9d1a2b3c", SECRET, 2),
-        new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000, DAY),
-        new NamespaceCommand.PutNamespace(ORDERS, TEMPLATED, new Precondition.None()),
-        new NamespaceCommand.PutNamespace(
+        TestCommands.reserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 10, 5_000, DAY),
+        TestCommands.putNamespace(ORDERS, TEMPLATED, new Precondition.None()),
+        TestCommands.putNamespace(
             ORDERS,
             NamespaceRule.of(SEQUENCE.withTemplate("{seq:8}", Reset.NONE, "UTC")),
             new Precondition.None()),
@@ -347,7 +344,7 @@ final class Samples {
 
   /** A reservation from a period that may be over. */
   static final Command LATE_RESERVATION =
-      new LineCommand.ReserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 1, 1, DAY, true);
+      TestCommands.reserveRange(ORDERS, 3, new PeriodLabel("2026-11-22"), 1, 1, DAY, true);
 
   /** A namespace whose old lines may have been deleted before its rule kept periods open. */
   static final NamespaceRecord CLOSED_NAMESPACE =

@@ -1,6 +1,7 @@
 package io.tidemark.encoding;
 
 import io.tidemark.access.NamePattern;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.compensation.CompensationCommand;
@@ -104,7 +105,7 @@ final class TransactionSamples {
     return List.of(
         new TransactionCommand.Commit(KEY.id(), List.of(PLACE), ATTEMPT),
         new TransactionCommand.VoidTransaction(KEY.id(), "timed out", ATTEMPT, SCOPE),
-        new CompensationCommand.Register(KEY.id(), CompensationSamples.CALL, ATTEMPT));
+        new CompensationCommand.Register(KEY.id(), CompensationSamples.CALL, ATTEMPT, List.of()));
   }
 
   /** The commands that carry a scope from feature level 7 on. */
@@ -136,7 +137,7 @@ final class TransactionSamples {
 
   static List<Command> commands() {
     return List.of(
-        new TransactionCommand.Reserve(
+        TestCommands.openTransaction(
             KEY.id(),
             List.of(
                 new TransactionCommand.Wanted(Samples.ORDERS, 3, true, PLACE),
@@ -144,8 +145,8 @@ final class TransactionSamples {
             "Bestellung 8812 / für",
             900_000),
         new TransactionCommand.Commit(KEY.id(), List.of(PLACE, PLACE)),
-        new TransactionCommand.VoidTransaction(KEY.id(), "zurückgeschickt"),
-        new TransactionCommand.Cancel(KEY.id(), "zurückgeschickt"));
+        TestCommands.voidTransaction(KEY.id(), "zurückgeschickt"),
+        TestCommands.cancelTransaction(KEY.id(), "zurückgeschickt"));
   }
 
   /** Opens a transaction with compensations. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -18,7 +19,6 @@ import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -440,7 +440,7 @@ class BackupTest {
     ClusterSecret secret = ClusterSecret.of(new byte[ClusterSecret.BYTES]);
     apply(List.of(new IncarnationCommand.RegisterIncarnation("process", secret, level)));
     NamespaceRule gapless = NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS));
-    apply(List.of(new NamespaceCommand.PutNamespace(INVOICES, gapless, Precondition.none())));
+    apply(List.of(TestCommands.putNamespace(INVOICES, gapless, Precondition.none())));
     List<Command> commands = new ArrayList<>();
     LineCommand.ReserveRange one = oneValue();
     for (int i = 0; i < DOCUMENTS; i++) {
@@ -467,7 +467,7 @@ class BackupTest {
   private LineCommand.ReserveRange oneValue() {
     NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, INVOICES);
     long generation = replica.read(view -> view.table(NamespaceRecord.TABLE).get(key).generation());
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         INVOICES, generation, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY);
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -18,7 +19,6 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -116,7 +116,7 @@ class CheckpointTest {
     open();
     register(FeatureLevel.CHECKPOINTS - 1);
     apply(
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             INVOICES,
             NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
             Precondition.none()));
@@ -363,8 +363,7 @@ class CheckpointTest {
                     .get(new NamespaceKey(TenantId.DEFAULT, INVOICES))
                     .generation());
     LineCommand.ReserveRange one =
-        new LineCommand.ReserveRange(
-            INVOICES, generation, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY);
+        TestCommands.reserveRange(INVOICES, generation, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY);
     for (int i = first; i < first + count; i++) {
       Outcome outcome = apply(new IdempotentCommand.BindRef("order-" + i, one));
       assertEquals(i + 1, ((IdempotentOutcome.RefBound) outcome).ref().value());

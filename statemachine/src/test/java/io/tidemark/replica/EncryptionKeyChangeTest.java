@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Outcome;
@@ -15,7 +16,6 @@ import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.crypto.DataKey;
@@ -149,7 +149,7 @@ final class EncryptionKeyChangeTest {
       member.start(cluster.group(), BOUNDS);
     }
     for (Member member : cluster.members().reversed()) {
-      Command register = new IncarnationCommand.RegisterIncarnation(MARKER);
+      Command register = TestCommands.registerIncarnation(MARKER);
       Reply reply =
           cluster
               .propose(

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.document.DocumentIndex;
@@ -14,7 +15,6 @@ import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.IncarnationNumber;
@@ -80,7 +80,7 @@ final class GoldenCiphertextTest {
                   "",
                   "",
                   1,
-                  new TransactionCommand.VoidTransaction("order-17", "out of stock"))));
+                  TestCommands.voidTransaction("order-17", "out of stock"))));
 
   @TempDir private Path home = Path.of("");
 

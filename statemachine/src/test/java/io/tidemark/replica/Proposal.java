@@ -1,11 +1,10 @@
 package io.tidemark.replica;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.IncarnationNumber;
@@ -52,7 +51,7 @@ final class Proposal {
                         "n1",
                         incarnation,
                         "",
-                        new NamespaceCommand.PutNamespace(
+                        TestCommands.putNamespace(
                             new NamespaceName("filler-" + i),
                             NamespaceRule.of(Kind.UUID7),
                             Precondition.none())))
@@ -61,10 +60,7 @@ final class Proposal {
 
   private static Envelope envelope(String node, String process, String principal) {
     return envelope(
-        node,
-        IncarnationNumber.NONE,
-        principal,
-        new IncarnationCommand.RegisterIncarnation(process));
+        node, IncarnationNumber.NONE, principal, TestCommands.registerIncarnation(process));
   }
 
   static Envelope envelope(

@@ -1,14 +1,13 @@
 package io.tidemark.replica;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -53,7 +52,7 @@ final class Reservations {
                 new Entry(
                     List.of(
                         reservations.envelope(
-                            new NamespaceCommand.PutNamespace(
+                            TestCommands.putNamespace(
                                 ORDERS,
                                 NamespaceRule.of(SequenceRule.DEFAULT),
                                 Precondition.none())))))
@@ -74,8 +73,7 @@ final class Reservations {
     List<Envelope> envelopes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       envelopes.add(
-          envelope(
-              new LineCommand.ReserveRange(ORDERS, 1, PeriodLabel.NONE, RANGE_SIZE, RANGE_SIZE)));
+          envelope(TestCommands.reserveRange(ORDERS, 1, PeriodLabel.NONE, RANGE_SIZE, RANGE_SIZE)));
     }
     for (Reply reply : cluster.propose(new Entry(envelopes))) {
       if (!(reply.outcome() instanceof LineOutcome.RangeReserved reserved)) {

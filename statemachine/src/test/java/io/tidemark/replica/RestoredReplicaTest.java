@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
@@ -56,7 +56,7 @@ class RestoredReplicaTest {
     backup = home.resolve("backup");
     NodeName node = new NodeName("n1");
     Command register =
-        new IncarnationCommand.RegisterIncarnation(
+        TestCommands.registerIncarnation(
             "old-process", ClusterSecret.of(new byte[ClusterSecret.BYTES]));
     Envelope envelope =
         new Envelope(

@@ -7,6 +7,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.access.SecretHash;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
@@ -93,7 +94,7 @@ final class AccessWorkload {
     NamespaceName name = new NamespaceName("tenants-" + chance.between(0, 3));
     return chance.percent(40)
         ? new NamespaceCommand.DeleteNamespace(name, Precondition.none())
-        : new NamespaceCommand.PutNamespace(
+        : TestCommands.putNamespace(
             name, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
   }
 

@@ -3,6 +3,7 @@ package io.tidemark.simulation;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.core.CompositeCommands;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -367,7 +368,7 @@ final class BrokenCore {
             envelope.principal(),
             envelope.requestId(),
             envelope.featureLevel(),
-            new LineCommand.ReserveRange(
+            TestCommands.reserveRange(
                 reserve.namespace(),
                 reserve.generation(),
                 reserve.label(),

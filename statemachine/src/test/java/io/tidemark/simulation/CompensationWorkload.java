@@ -2,6 +2,7 @@ package io.tidemark.simulation;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.Compensation;
@@ -90,9 +91,7 @@ final class CompensationWorkload {
                       && chance.percent(85)) {
                     int status = chance.percent(70) ? 200 : 503;
                     propose(
-                        process,
-                        new CompensationCommand.EndCall(
-                            key.saga(), key.step(), attempt, status, ""));
+                        process, TestCommands.endCall(key.saga(), key.step(), attempt, status, ""));
                   }
                 }));
   }
@@ -109,7 +108,7 @@ final class CompensationWorkload {
         switch (chance.between(0, 3)) {
           case 0 -> new CompensationCommand.Dismiss(key.saga(), key.step(), "by hand");
           case 1 ->
-              new CompensationCommand.Register(
+              TestCommands.registerCompensation(
                   "t" + chance.between(1, 12), new Compensation(SHOP, "step " + key.step()));
           default -> new CompensationCommand.Retry(key.saga(), key.step());
         });

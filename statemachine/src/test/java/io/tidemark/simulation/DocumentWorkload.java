@@ -1,12 +1,11 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.lease.LeaseCommand;
-import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -81,13 +80,12 @@ final class DocumentWorkload {
           new IdempotentCommand.Execute(
               hash("key", chance.between(1, 30)),
               hash("asked", count),
-              new LineCommand.ReserveRange(
+              TestCommands.reserveRange(
                   RECEIPTS, receipts.generation(), PeriodLabel.NONE, count, count));
       case 3, 4 ->
           new IdempotentCommand.BindRef(
               "document " + chance.between(1, 30),
-              new LineCommand.ReserveRange(
-                  RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, 1));
+              TestCommands.reserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, 1));
       case 5, 6, 7, 8, 9 ->
           new TransactionCommand.Reserve(
               transaction,
@@ -106,12 +104,12 @@ final class DocumentWorkload {
               "of no use",
               attempt(transaction, count),
               count == 1 ? IssueScope.UNSTATED : IssueScope.ALL);
-      case 16, 20 -> new TransactionCommand.Cancel(transaction, "sent back");
+      case 16, 20 -> TestCommands.cancelTransaction(transaction, "sent back");
       case 17 ->
-          new LineCommand.ReserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);
+          TestCommands.reserveRange(RECEIPTS, receipts.generation(), PeriodLabel.NONE, 1, count);
       case 18 ->
           new IdempotentCommand.BindRef(
-              "throw", new LineCommand.ReserveRange(DICE, 1, PeriodLabel.NONE, 1, 1));
+              "throw", TestCommands.reserveRange(DICE, 1, PeriodLabel.NONE, 1, 1));
       default -> put(RECEIPTS, rule(chance.between(1, VALUES)));
     };
   }
@@ -161,7 +159,7 @@ final class DocumentWorkload {
   }
 
   private static Command put(NamespaceName name, SequenceRule rule) {
-    return new NamespaceCommand.PutNamespace(name, NamespaceRule.of(rule), Precondition.none());
+    return TestCommands.putNamespace(name, NamespaceRule.of(rule), Precondition.none());
   }
 
   private void propose(IssuingProcess process, Command command) {

@@ -1,5 +1,6 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -92,7 +93,7 @@ final class IssuingProcess {
       return;
     }
     proposer.propose(
-        new IncarnationCommand.RegisterIncarnation(processNonce),
+        TestCommands.registerIncarnation(processNonce),
         OutcomeCallback.of(outcome -> registered(outcome, kept), () -> begin(kept)));
   }
 

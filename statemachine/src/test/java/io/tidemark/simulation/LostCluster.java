@@ -1,13 +1,13 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefRecord;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
@@ -54,7 +54,7 @@ final class LostCluster {
     incarnation =
         granted(
                 IncarnationOutcome.IncarnationRegistered.class,
-                new IncarnationCommand.RegisterIncarnation("lost", secret))
+                TestCommands.registerIncarnation("lost", secret))
             .number();
     // Each is used in the backup, unused, or missing from it.
     List<RegisterNamespace> known = new ArrayList<>();

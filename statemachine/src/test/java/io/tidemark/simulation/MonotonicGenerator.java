@@ -1,7 +1,7 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -78,8 +78,7 @@ final class MonotonicGenerator {
     process
         .proposer()
         .propose(
-            new LineCommand.ReserveRange(
-                name, namespace.generation(), PeriodLabel.NONE, count, count),
+            TestCommands.reserveRange(name, namespace.generation(), PeriodLabel.NONE, count, count),
             OutcomeCallback.of(
                 outcome -> reserved(name, queue, together, outcome),
                 () -> queue.reserving = false));

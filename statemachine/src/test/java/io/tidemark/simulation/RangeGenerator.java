@@ -1,5 +1,6 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
@@ -98,7 +99,7 @@ final class RangeGenerator {
     process
         .proposer()
         .propose(
-            new LineCommand.ReserveRange(
+            TestCommands.reserveRange(
                 name, namespace.generation(), span.label(), 1, 1, span.window(), true),
             OutcomeCallback.of(outcome -> issuedLate(outcome, since), () -> {}));
   }
@@ -221,11 +222,11 @@ final class RangeGenerator {
   private LineCommand.ReserveRange reservation(NamespaceRecord namespace, long wanted) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null || rule.reset() == Reset.NONE) {
-      return new LineCommand.ReserveRange(
+      return TestCommands.reserveRange(
           namespace.name(), namespace.generation(), PeriodLabel.NONE, 1, wanted);
     }
     SimulatedCalendar.Span span = present();
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         namespace.name(), namespace.generation(), span.label(), 1, wanted, span.window());
   }
 

@@ -1,11 +1,11 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
@@ -81,7 +81,7 @@ enum RegisterNamespace {
   }
 
   Command create() {
-    return new NamespaceCommand.PutNamespace(id(), rule(), new Precondition.Absent());
+    return TestCommands.putNamespace(id(), rule(), new Precondition.Absent());
   }
 
   /** Returns the details of a document that is dated on a day in January. */

@@ -1,5 +1,8 @@
 package io.tidemark.simulation;
 
+import static io.tidemark.core.TestRules.withRetention;
+
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefKey;
@@ -7,7 +10,6 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.register.ImportRow;
@@ -87,9 +89,9 @@ final class RegisterWorkload {
   /** The retention comes late, so that the first sweep finds expired documents. */
   private Command ofExpiring(RegisterNamespace namespace, NamespaceRecord known) {
     if (known.rule().retentionMillis() == 0 && chance.percent(25)) {
-      return new NamespaceCommand.PutNamespace(
+      return TestCommands.putNamespace(
           namespace.id(),
-          namespace.rule().withRetention(chance.between(1_000L, 6_000L)),
+          withRetention(namespace.rule(), chance.between(1_000L, 6_000L)),
           new Precondition.AtGeneration(known.generation()));
     }
     if (chance.percent(15)) {

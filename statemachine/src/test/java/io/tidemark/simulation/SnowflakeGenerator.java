@@ -1,7 +1,7 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Outcome;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
@@ -59,7 +59,7 @@ final class SnowflakeGenerator {
     process
         .proposer()
         .propose(
-            new WindowCommand.ClaimWorker(workerClass, process.windowEndWanted(0)),
+            TestCommands.claimWorker(workerClass, process.windowEndWanted(0)),
             OutcomeCallback.of(outcome -> claimed(outcome, since), () -> claiming = false));
   }
 
@@ -101,7 +101,7 @@ final class SnowflakeGenerator {
       process
           .proposer()
           .propose(
-              new WindowCommand.ReleaseWorker(released.key(), released.stamper().usedUntilMillis()),
+              TestCommands.releaseWorker(released.key(), released.stamper().usedUntilMillis()),
               OutcomeCallback.IGNORED);
     }
   }

@@ -1,5 +1,6 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.value.TimeWindow;
@@ -57,7 +58,7 @@ final class WindowExtension {
     }
     Request first =
         new Request(
-            new WindowCommand.ExtendWindow(owner, grantedEndMillis, endMillis),
+            TestCommands.extendWindow(owner, grantedEndMillis, endMillis),
             process.holdingFromNow(),
             process.proposer().nextNonce());
     unanswered = first;

@@ -1,5 +1,6 @@
 package io.tidemark.simulation;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
@@ -186,7 +187,7 @@ final class Workload {
     NamespaceRecord namespace = process.namespace(first);
     if (namespace != null) {
       LineCommand.ReserveRange command =
-          new LineCommand.ReserveRange(
+          TestCommands.reserveRange(
               first, namespace.generation(), PeriodLabel.NONE, 1, chance.between(1, 6));
       process.proposer().proposeBoth(command, second, OutcomeCallback.IGNORED);
     }
@@ -200,17 +201,17 @@ final class Workload {
     Command command =
         switch (chance.between(0, 12)) {
           case 11, 12 -> stretched(process);
-          case 0 -> new LineCommand.ReserveRange(name, generation, PeriodLabel.NONE, any, any);
-          case 1 -> new LineCommand.ReserveRange(name, generation, new PeriodLabel("2030"), 1, 1);
-          case 2 -> new LineCommand.ReserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1);
+          case 0 -> TestCommands.reserveRange(name, generation, PeriodLabel.NONE, any, any);
+          case 1 -> TestCommands.reserveRange(name, generation, new PeriodLabel("2030"), 1, 1);
+          case 2 -> TestCommands.reserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1);
           case 3 ->
-              new WindowCommand.ExtendWindow(
+              TestCommands.extendWindow(
                   new WindowOwner.TimeLine(new IncarnationNumber(chance.between(0, 9))), any, any);
-          case 4 -> new WindowCommand.ExtendWindow(new WindowOwner.Worker(worker), any, any);
-          case 5 -> new WindowCommand.ClaimWorker(worker.workerClass(), any);
-          case 6 -> new WindowCommand.ReleaseWorker(new WorkerKey(new WorkerClass(7, 2), 3), any);
+          case 4 -> TestCommands.extendWindow(new WindowOwner.Worker(worker), any, any);
+          case 5 -> TestCommands.claimWorker(worker.workerClass(), any);
+          case 6 -> TestCommands.releaseWorker(new WorkerKey(new WorkerClass(7, 2), 3), any);
           case 7 -> new LineCommand.SealRange(any, PeriodLabel.NONE, chance.anyLong(), any);
-          case 8 -> new LineCommand.RaiseHighWaterMark(name, PeriodLabel.NONE, any);
+          case 8 -> TestCommands.raiseHighWaterMark(name, PeriodLabel.NONE, any);
           case 9 -> delete(NamespaceName.DEFAULT, Precondition.none());
           default -> new Command.Unrecognized("from-the-future");
         };
@@ -228,7 +229,7 @@ final class Workload {
   }
 
   private static Command put(NamespaceName name, NamespaceRule rule, Precondition precondition) {
-    return new NamespaceCommand.PutNamespace(name, rule, precondition);
+    return TestCommands.putNamespace(name, rule, precondition);
   }
 
   private static Command delete(NamespaceName name, Precondition precondition) {
@@ -241,7 +242,7 @@ final class Workload {
     SimulatedCalendar.Span span =
         SimulatedCalendar.of(process.member().name())
             .stretched(process.member().clock().wallMillis(), chance.between(1, 3));
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         HOURS, namespace == null ? 1 : namespace.generation(), span.label(), 1, 5, span.window());
   }
 
@@ -258,7 +259,7 @@ final class Workload {
         namespace == null || replica == null
             ? 0
             : replica.store().highWaterMarkOrZero(line(namespace.number()));
-    return new LineCommand.RaiseHighWaterMark(
+    return TestCommands.raiseHighWaterMark(
         name, PeriodLabel.NONE, mark + chance.between(-20L, 60L));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.RandomTraffic;
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Subtypes;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -22,7 +23,6 @@ import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.lease.LeaseOutcome;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.limit.LimitCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
@@ -156,7 +156,7 @@ final class StoresAgreeTest {
             sequence, 1, true, new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY));
     List<Command> commands = new ArrayList<>();
     commands.add(
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             sequence,
             NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
             Precondition.none()));

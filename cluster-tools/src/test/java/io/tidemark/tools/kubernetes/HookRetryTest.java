@@ -14,6 +14,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
@@ -306,7 +307,7 @@ final class HookRetryTest {
           store,
           1,
           new IncarnationCommand.RegisterIncarnation(
-              "process", ClusterSecret.of(new byte[ClusterSecret.BYTES])));
+              "process", ClusterSecret.of(new byte[ClusterSecret.BYTES]), FeatureLevel.LATEST));
       apply(store, 2, new AccessCommand.BootstrapAccess(key.id(), key.hash()));
       store.read(view -> SnapshotFile.write(view, file));
     }

@@ -103,7 +103,8 @@ final class SnapshotRestoreCommandTest {
             new NamespaceCommand.PutNamespace(
                 new NamespaceName(rule.getKey()),
                 NamespaceRule.of(rule.getValue()),
-                Precondition.none()));
+                Precondition.none(),
+                false));
       }
       store.read(view -> SnapshotFile.write(view, file));
     }

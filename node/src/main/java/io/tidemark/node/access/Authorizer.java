@@ -69,17 +69,6 @@ public final class Authorizer implements Admission {
    * @param shares reserves shares of a tenant's daily quota
    * @param nanos monotonic clock
    */
-  public Authorizer(
-      AccessState state,
-      TokenState tokens,
-      Supplier<@Nullable Problem> read,
-      Freshness freshness,
-      Function<TenantId, DailyQuota.Shares> shares,
-      LongSupplier nanos,
-      InstantSource wall) {
-    this(state, tokens, read, freshness, shares, LookupLimiter.MEMBER_PER_SECOND_MAX, nanos, wall);
-  }
-
   Authorizer(
       AccessState state,
       TokenState tokens,

@@ -30,26 +30,6 @@ public record Vitals(
     @Nullable Zones zones,
     boolean formsAlone) {
 
-  /** Creates vitals without the optional parts. */
-  public Vitals(
-      boolean draining,
-      long diskUsableBytes,
-      long diskTotalBytes,
-      long mapUsedBytes,
-      long mapBytes) {
-    this(
-        draining,
-        diskUsableBytes,
-        diskTotalBytes,
-        mapUsedBytes,
-        mapBytes,
-        null,
-        null,
-        null,
-        null,
-        false);
-  }
-
   /** Returns a copy with the given peer TLS state. */
   public Vitals withTls(TlsState state) {
     return new Vitals(
@@ -78,50 +58,5 @@ public record Vitals(
         upgrade,
         zones,
         formsAlone);
-  }
-
-  /** Returns a copy with the given upgrade state. */
-  public Vitals withUpgrade(UpgradeState state) {
-    return new Vitals(
-        draining,
-        diskUsableBytes,
-        diskTotalBytes,
-        mapUsedBytes,
-        mapBytes,
-        tls,
-        history,
-        state,
-        zones,
-        formsAlone);
-  }
-
-  /** Returns a copy with the given zone settings. */
-  public Vitals withZones(Zones settings) {
-    return new Vitals(
-        draining,
-        diskUsableBytes,
-        diskTotalBytes,
-        mapUsedBytes,
-        mapBytes,
-        tls,
-        history,
-        upgrade,
-        settings,
-        formsAlone);
-  }
-
-  /** Returns a copy that says whether the member's settings let it form a cluster by itself. */
-  public Vitals withFormsAlone(boolean alone) {
-    return new Vitals(
-        draining,
-        diskUsableBytes,
-        diskTotalBytes,
-        mapUsedBytes,
-        mapBytes,
-        tls,
-        history,
-        upgrade,
-        zones,
-        alone);
   }
 }

@@ -34,29 +34,14 @@ public record IssueRequest(
     }
   }
 
-  /** Creates a request without a series. */
-  public IssueRequest(
-      RequestContext context,
-      Source source,
-      int count,
-      @Nullable DocumentDate date,
-      @Nullable Idempotency idempotency) {
-    this(context, source, count, date, idempotency, "");
-  }
-
   /** Creates a request for IDs of the current period. */
   public IssueRequest(RequestContext context, Source source, int count) {
-    this(context, source, count, null, null);
+    this(context, source, count, null, null, "");
   }
 
   /** Returns a copy with the given idempotency key or ref. */
   public IssueRequest withIdempotency(@Nullable Idempotency name) {
     return new IssueRequest(context, source, count, date, name, series);
-  }
-
-  /** Returns a copy for a series. */
-  public IssueRequest withSeries(String other) {
-    return new IssueRequest(context, source, count, date, idempotency, other);
   }
 
   /** Returns whether the request has no date, series, idempotency key or ref. */

@@ -84,7 +84,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
   String ownId(RequestContext context, @Nullable Idempotency idempotency) {
     var source = new IssueRequest.Source.OfKind(Kind.UUID7);
     return generator
-        .apply(new IssueRequest(context, source, 1, null, idempotency))
+        .apply(new IssueRequest(context, source, 1, null, idempotency, ""))
         .ids()
         .getFirst();
   }

@@ -74,7 +74,7 @@ final class AccessControlServiceTest {
     QuorumRead quorum = new QuorumRead(node.log, node.leaderTracker);
     Supplier<@Nullable Problem> read = () -> quorum.confirm(node.leaderTracker.deadlineNanos());
     authorizer =
-        new Authorizer(
+        Authorizers.ofMember(
             new StoredAccess(state, false),
             new StoredTokens(state),
             read,

@@ -50,7 +50,7 @@ final class AuthorizerTest {
   private final Authorizer authorizer = authorizer();
 
   private Authorizer authorizer() {
-    return new Authorizer(
+    return Authorizers.ofMember(
         state,
         state,
         state::read,

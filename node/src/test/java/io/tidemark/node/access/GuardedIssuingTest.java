@@ -48,7 +48,7 @@ final class GuardedIssuingTest {
 
   private final FakeAccessState state = new FakeAccessState();
   private final Authorizer authorizer =
-      new Authorizer(
+      Authorizers.ofMember(
           state,
           state,
           state::read,

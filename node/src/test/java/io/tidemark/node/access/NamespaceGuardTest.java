@@ -60,7 +60,7 @@ final class NamespaceGuardTest {
 
   private final FakeAccessState state = new FakeAccessState();
   private final Authorizer authorizer =
-      new Authorizer(
+      Authorizers.ofMember(
           state,
           state,
           state::read,

@@ -61,7 +61,7 @@ final class TokenCluster {
   /** Another process of the cluster. */
   Authorizer authorizer() {
     Authorizer made =
-        new Authorizer(
+        Authorizers.ofMember(
             access,
             new StoredTokens(state),
             () -> {

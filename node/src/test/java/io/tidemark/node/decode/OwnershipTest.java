@@ -1,5 +1,6 @@
 package io.tidemark.node.decode;
 
+import static io.tidemark.node.issue.TestRequests.inSeries;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -139,8 +140,8 @@ final class OwnershipTest {
   @Test
   void onlyTheIssuedSeriesAndDateHaveTheOwner() {
     node.put("books", GAPLESS.withTemplate("{series}/{date:yyyy}/{seq}", Reset.NONE, "UTC"));
-    String first = issue(byRef("a").withSeries("x"));
-    String second = issue(byRef("b").withSeries("y"));
+    String first = issue(inSeries(byRef("a"), "x"));
+    String second = issue(inSeries(byRef("b"), "y"));
     assertEquals("a", owner(anywhere(first).getFirst()).ref());
     assertEquals("y", owner(anywhere(second).getFirst()).series());
     assertInstanceOf(Reading.Value.class, anywhere("x/2001/1").getFirst());

@@ -213,13 +213,20 @@ class ExchangeTest {
   }
 
   private static final Vitals VITALS =
-      new Vitals(true, 1, 2, 3, 4)
-          .withHistory(
-              new HistoryReport(
-                  List.of(
-                      new HistoryReport.Sample(
-                          16, Map.of("refs", new HistoryReport.Totals(2, -3)))),
-                  List.of("n2")));
+      new Vitals(
+          true,
+          1,
+          2,
+          3,
+          4,
+          null,
+          new HistoryReport(
+              List.of(
+                  new HistoryReport.Sample(16, Map.of("refs", new HistoryReport.Totals(2, -3)))),
+              List.of("n2")),
+          null,
+          null,
+          false);
 
   private static final Optional<PendingMember> PENDING =
       Optional.of(

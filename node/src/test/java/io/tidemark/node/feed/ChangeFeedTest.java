@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.incarnation.IncarnationCommand;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -13,6 +12,7 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.log.TestCommands;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ final class ChangeFeedTest {
     voter.put("gone", ULID);
     long before = voter.put("orders", NamespaceRule.of(SequenceRule.DEFAULT));
     voter.commit(
-        new LineCommand.RaiseHighWaterMark(new NamespaceName("orders"), PeriodLabel.NONE, 500));
+        TestCommands.raiseHighWaterMark(new NamespaceName("orders"), PeriodLabel.NONE, 500));
     voter.commit(
         new NamespaceCommand.DeleteNamespace(new NamespaceName("gone"), Precondition.none()));
 

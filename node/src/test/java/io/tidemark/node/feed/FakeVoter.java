@@ -15,7 +15,6 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.issuer.IssuerOutcome;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.state.ClusterRecord;
@@ -38,6 +37,7 @@ import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.process.Registration;
@@ -131,8 +131,7 @@ public final class FakeVoter {
 
   /** Stores a namespace, and returns the log index. */
   public long put(String name, NamespaceRule rule) {
-    return commit(
-        new NamespaceCommand.PutNamespace(new NamespaceName(name), rule, Precondition.none()));
+    return commit(TestCommands.putNamespace(new NamespaceName(name), rule, Precondition.none()));
   }
 
   /** Changes the access settings, and returns the log index. */

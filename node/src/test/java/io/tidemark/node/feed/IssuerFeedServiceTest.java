@@ -13,9 +13,7 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.issuer.IssuerCommand;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -28,6 +26,7 @@ import io.tidemark.node.exchange.IssuerPoll;
 import io.tidemark.node.exchange.IssuerWatch;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.peer.TrafficCounts;
 import java.util.Arrays;
 import java.util.Collections;
@@ -78,11 +77,11 @@ final class IssuerFeedServiceTest {
   void oneForbiddenCommandRefusesTheWholeEntry() {
     for (Command command :
         List.of(
-            new NamespaceCommand.PutNamespace(
+            TestCommands.putNamespace(
                 new NamespaceName("a"), NamespaceRule.of(Kind.ULID), Precondition.none()),
-            new LineCommand.RaiseHighWaterMark(new NamespaceName("a"), PeriodLabel.NONE, 5),
+            TestCommands.raiseHighWaterMark(new NamespaceName("a"), PeriodLabel.NONE, 5),
             new AccessCommand.PutTenant(new TenantId("acme"), TenantLimits.NONE),
-            new IncarnationCommand.RegisterIncarnation("other"),
+            TestCommands.registerIncarnation("other"),
             new IncarnationCommand.ReportClock())) {
       assertRefused(
           "only reserve",

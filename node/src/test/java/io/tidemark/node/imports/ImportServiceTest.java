@@ -113,7 +113,8 @@ class ImportServiceTest {
                 .map(name -> new TransactionCommand.Wanted(name, 1, false, place))
                 .toList(),
             "",
-            50_000));
+            50_000,
+            List.of()));
     node.log
         .store()
         .writeOnly(

@@ -1,5 +1,6 @@
 package io.tidemark.node.issue;
 
+import static io.tidemark.node.issue.TestRequests.inSeries;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -119,12 +120,12 @@ final class DocumentIssuingTest {
   void eachSeriesCountsOnItsOwn() {
     node.put("n", GAPLESS.withTemplate("INV-{series}-{seq:3}", Reset.NONE, "UTC"));
 
-    assertEquals("INV-a-001", id(byRef("1").withSeries("a")));
-    assertEquals("INV-A-001", id(byRef("2").withSeries("A")));
-    assertEquals("INV-a-002", id(byRef("3").withSeries("a")));
-    assertEquals(Problem.Code.REF_CONFLICT, code(byRef("1").withSeries("b")));
+    assertEquals("INV-a-001", id(inSeries(byRef("1"), "a")));
+    assertEquals("INV-A-001", id(inSeries(byRef("2"), "A")));
+    assertEquals("INV-a-002", id(inSeries(byRef("3"), "a")));
+    assertEquals(Problem.Code.REF_CONFLICT, code(inSeries(byRef("1"), "b")));
     assertEquals(Problem.Code.SERIES_INVALID, code(byRef("4")));
-    assertEquals(Problem.Code.SERIES_INVALID, code(byRef("4").withSeries("a b")));
+    assertEquals(Problem.Code.SERIES_INVALID, code(inSeries(byRef("4"), "a b")));
   }
 
   @Test
@@ -136,8 +137,8 @@ final class DocumentIssuingTest {
             .withTemplate("{series}-{seq}", Reset.NONE, "UTC")
             .withNumbering(new Numbering(0, false, true)));
 
-    assertEquals("INV-1", id(plain().withSeries("INV")));
-    assertEquals("CN-2", id(plain().withSeries("CN")));
+    assertEquals("INV-1", id(inSeries(plain(), "INV")));
+    assertEquals("CN-2", id(inSeries(plain(), "CN")));
     assertEquals(Problem.Code.SERIES_INVALID, code(plain()));
   }
 
@@ -262,7 +263,8 @@ final class DocumentIssuingTest {
   }
 
   private static IssueRequest dated(String ref, LocalDate day) {
-    return new IssueRequest(CONTEXT, plain().source(), 1, date(day), new Idempotency.ByRef(ref));
+    return new IssueRequest(
+        CONTEXT, plain().source(), 1, date(day), new Idempotency.ByRef(ref), "");
   }
 
   private static DocumentDate date(LocalDate day) {

@@ -35,7 +35,12 @@ final class FingerprintsTest {
   private String hashOf(Source source, int count, String date) {
     IssueRequest request =
         new IssueRequest(
-            RequestContext.ofNode(), source, count, DocumentDate.parse(date).orElse(null), null);
+            RequestContext.ofNode(),
+            source,
+            count,
+            DocumentDate.parse(date).orElse(null),
+            null,
+            "");
     return fingerprints.ofParameters(request).hex();
   }
 }

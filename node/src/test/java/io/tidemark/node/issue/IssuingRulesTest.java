@@ -22,6 +22,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
@@ -101,7 +102,7 @@ final class IssuingRulesTest {
 
   private void storeSequence() {
     byRoot(
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             NamespaceName.DEFAULT, NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none()));
     generators.ruleChanged(DEFAULT, 1);
   }

@@ -10,7 +10,6 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -43,6 +42,7 @@ import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.request.Problem;
@@ -203,8 +203,7 @@ public final class TestingNode {
   /** Creates or changes a namespace. */
   public NamespaceRecord put(String name, NamespaceRule rule) {
     Outcome outcome =
-        outcomeOf(
-            new NamespaceCommand.PutNamespace(new NamespaceName(name), rule, Precondition.none()));
+        outcomeOf(TestCommands.putNamespace(new NamespaceName(name), rule, Precondition.none()));
     if (outcome instanceof NamespaceOutcome.NamespacePut(NamespaceRecord namespace, _)) {
       return namespace;
     }

@@ -13,10 +13,10 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -62,8 +62,7 @@ final class ProposerTest {
   private void register(String processNonce) {
     Proposal proposal =
         proposer
-            .propose(
-                new IncarnationCommand.RegisterIncarnation(processNonce), RequestContext.ofNode())
+            .propose(TestCommands.registerIncarnation(processNonce), RequestContext.ofNode())
             .join();
     if (proposal
         instanceof
@@ -185,7 +184,7 @@ final class ProposerTest {
     register("p");
     log.always(Fate.HOLD);
     Command put =
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     for (int i = 0; i < 26; i++) {
       var _ = proposer.propose(put, RequestContext.ofNode());
@@ -209,7 +208,7 @@ final class ProposerTest {
     assertEquals(1 + LIMITS.entriesInFlightMax() + more, sum(entrySizes()));
 
     Command put =
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     var _ = stall(put);
     for (int i = 0; i < 100; i++) {
@@ -232,7 +231,8 @@ final class ProposerTest {
     Command large =
         switch (type) {
           case "reserve" ->
-              new TransactionCommand.Reserve("t", Collections.nCopies(items, wanted), "", 1_000);
+              new TransactionCommand.Reserve(
+                  "t", Collections.nCopies(items, wanted), "", 1_000, List.of());
           case "commit" -> new TransactionCommand.Commit("t", Collections.nCopies(items, place));
           default ->
               new IdempotentCommand.Execute(
@@ -253,7 +253,7 @@ final class ProposerTest {
 
   @Test
   void smallCommandsThatReturnWholeTransactionsAreSpreadOverEntries() {
-    Command cancel = new TransactionCommand.Cancel("t", "");
+    Command cancel = new TransactionCommand.Cancel("t", "", IssueScope.UNSTATED);
     register("p");
     var _ = stall(CLOCK);
     for (int i = 0; i < 1_000; i++) {
@@ -290,7 +290,7 @@ final class ProposerTest {
     register("p");
     var _ = stall(CLOCK);
     Command put =
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     List<CompletableFuture<Proposal>> waiting =
         IntStream.range(0, LIMITS.queuedCommandsMax())
@@ -397,9 +397,7 @@ final class ProposerTest {
     register("p");
     Proposer successor = proposer(log, 5_000);
     var _ =
-        successor
-            .propose(new IncarnationCommand.RegisterIncarnation("q"), RequestContext.ofNode())
-            .join();
+        successor.propose(TestCommands.registerIncarnation("q"), RequestContext.ofNode()).join();
     assertInstanceOf(
         Proposal.Decided.class, proposer.propose(CLOCK, RequestContext.ofNode()).join());
     assertEquals(List.of(Fault.Cause.SUPERSEDED), faults.causes());

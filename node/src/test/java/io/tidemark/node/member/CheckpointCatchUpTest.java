@@ -10,12 +10,12 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
@@ -28,6 +28,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.process.LiveStores;
 import io.tidemark.replica.RaftEvents;
@@ -209,7 +210,7 @@ class CheckpointCatchUpTest {
     commit(
         leader,
         leader.entry(
-            new NamespaceCommand.PutNamespace(
+            TestCommands.putNamespace(
                 INVOICES,
                 NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
                 Precondition.none())));
@@ -249,7 +250,14 @@ class CheckpointCatchUpTest {
                         .generation());
     LineCommand.ReserveRange one =
         new LineCommand.ReserveRange(
-            INVOICES, generation, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY);
+            INVOICES,
+            generation,
+            PeriodLabel.NONE,
+            1,
+            1,
+            TimeWindow.EMPTY,
+            false,
+            DocumentDetails.NONE);
     Set<LogPosition> snapshots = new HashSet<>();
     for (int entries = 0; entries < 10 || snapshots.size() < 4; entries++) {
       List<Envelope> batch = new ArrayList<>();

@@ -5,7 +5,6 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.fault.Fault;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.IncarnationNumber;
@@ -18,6 +17,7 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.TrafficCounts;
@@ -143,9 +143,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
   void register() throws Exception {
     Submission submission =
         member()
-            .submit(
-                entry(new IncarnationCommand.RegisterIncarnation(member().processNonce())),
-                SUBMIT_MILLIS)
+            .submit(entry(TestCommands.registerIncarnation(member().processNonce())), SUBMIT_MILLIS)
             .get();
     if (submission instanceof Submission.Committed committed
         && committed.replies().getFirst().outcome()
@@ -203,7 +201,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   @Override
   public Vitals vitals() {
-    return new Vitals(drained, 0, 0, -1, 0);
+    return new Vitals(drained, 0, 0, -1, 0, null, null, null, null, false);
   }
 
   @Override

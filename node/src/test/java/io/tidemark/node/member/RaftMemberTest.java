@@ -12,6 +12,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.NodeTraffic;
@@ -248,9 +249,7 @@ class RaftMemberTest {
     Submission submission =
         cluster
             .node(1)
-            .submit(
-                new IncarnationCommand.RegisterIncarnation(
-                    "x".repeat(EntryEncoding.ENTRY_BYTES_MAX)))
+            .submit(TestCommands.registerIncarnation("x".repeat(EntryEncoding.ENTRY_BYTES_MAX)))
             .get();
     assertInstanceOf(Submission.Refused.class, submission);
   }

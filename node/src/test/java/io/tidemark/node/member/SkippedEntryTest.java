@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.LogPosition;
@@ -18,6 +17,7 @@ import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.member.start.ProbeRounds;
 import io.tidemark.node.member.start.SkipAgreement;
 import io.tidemark.replica.disk.SkippedEntries;
@@ -187,7 +187,7 @@ class SkippedEntryTest {
 
   private static CompletableFuture<Submission> put(LocalNode node, String name) {
     return node.submit(
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             new NamespaceName(name), NamespaceRule.of(Kind.UUID4), Precondition.none()));
   }
 

@@ -71,7 +71,8 @@ final class LineDemandTest {
   }
 
   private static LineCommand.ReserveRange reservation(int count) {
-    return new LineCommand.ReserveRange(NAME, 1, PeriodLabel.NONE, count, count);
+    return new LineCommand.ReserveRange(
+        NAME, 1, PeriodLabel.NONE, count, count, TimeWindow.EMPTY, false, DocumentDetails.NONE);
   }
 
   private void issue(int count, long secondsEach) {

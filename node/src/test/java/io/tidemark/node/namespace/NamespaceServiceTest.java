@@ -41,6 +41,7 @@ import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.ScanThread;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.mark.MarkService.Raised;
 import io.tidemark.node.mark.TestingMarks;
@@ -228,8 +229,7 @@ final class NamespaceServiceTest {
               && raise.to() == 5_000
               && node.log.submitted(LineCommand.RaiseHighWaterMark.class).size() == 1) {
             var _ =
-                other.outcomeOf(
-                    new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
+                other.outcomeOf(TestCommands.raiseHighWaterMark(ORDERS, PeriodLabel.NONE, 9_000));
           }
         });
     Problem problem = problemOf(() -> raise(5_000));
@@ -249,8 +249,7 @@ final class NamespaceServiceTest {
               && stored().generation() == 2) {
             var _ =
                 other.outcomeOf(
-                    new NamespaceCommand.PutNamespace(
-                        ORDERS, described("theirs"), Precondition.none()));
+                    TestCommands.putNamespace(ORDERS, described("theirs"), Precondition.none()));
           }
         });
     Problem problem = problemOf(() -> put(described("mine"), condition));
@@ -278,7 +277,7 @@ final class NamespaceServiceTest {
     await().until(() -> node.log.held() == 1);
     var _ =
         other.outcomeOf(
-            new NamespaceCommand.PutNamespace(ORDERS, described("theirs"), Precondition.none()));
+            TestCommands.putNamespace(ORDERS, described("theirs"), Precondition.none()));
     node.log.release(0);
     assertEquals(3, get(mine).namespace().generation());
     assertEquals(described("mine"), stored().rule());

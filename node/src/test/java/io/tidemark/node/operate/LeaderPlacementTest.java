@@ -156,7 +156,7 @@ final class LeaderPlacementTest {
         true,
         "",
         1,
-        new Vitals(drained, 0, 0, -1, 0).withZones(zones));
+        new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false));
   }
 
   private static MemberStatus down(String name) {

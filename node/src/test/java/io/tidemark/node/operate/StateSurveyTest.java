@@ -9,10 +9,13 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ScanThread;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.StateReport.Cause;
 import java.util.List;
@@ -37,7 +40,7 @@ final class StateSurveyTest {
     assertInstanceOf(
         LineOutcome.class,
         node.outcomeOf(
-            new LineCommand.RaiseHighWaterMark(new NamespaceName(name), PeriodLabel.NONE, mark)));
+            TestCommands.raiseHighWaterMark(new NamespaceName(name), PeriodLabel.NONE, mark)));
   }
 
   private List<String> risks() {
@@ -59,7 +62,15 @@ final class StateSurveyTest {
     assertInstanceOf(
         LineOutcome.RangeReserved.class,
         node.outcomeOf(
-            new LineCommand.ReserveRange(new NamespaceName("z-none"), 1, PeriodLabel.NONE, 1, 1)));
+            new LineCommand.ReserveRange(
+                new NamespaceName("z-none"),
+                1,
+                PeriodLabel.NONE,
+                1,
+                1,
+                TimeWindow.EMPTY,
+                false,
+                DocumentDetails.NONE)));
     assertEquals(1, risks().size());
 
     node.ticker.advanceMillis(10_000);

@@ -184,8 +184,7 @@ final class UpgradeServiceTest {
       MemberStatus.Role role,
       MemberStatus.State reachable,
       @Nullable UpgradeState upgrade) {
-    Vitals plain = new Vitals(false, 0, 0, -1, 0);
-    Vitals vitals = upgrade == null ? plain : plain.withUpgrade(upgrade);
+    Vitals vitals = new Vitals(false, 0, 0, -1, 0, null, null, upgrade, null, false);
     return new MemberStatus(
         name, role, reachable, "h:1", null, null, null, -1, -1, -1, null, true, "", -1, vitals);
   }

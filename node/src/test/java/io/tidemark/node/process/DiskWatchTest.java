@@ -57,7 +57,9 @@ final class DiskWatchTest {
         up,
         "",
         1,
-        up ? new Vitals(false, freeMib * MIB, totalMib * MIB, 0, 0) : null);
+        up
+            ? new Vitals(false, freeMib * MIB, totalMib * MIB, 0, 0, null, null, null, null, false)
+            : null);
   }
 
   @Test

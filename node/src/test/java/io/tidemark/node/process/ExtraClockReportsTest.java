@@ -52,7 +52,8 @@ final class ExtraClockReportsTest {
             1,
             false,
             new TransactionCommand.Place(PeriodLabel.NONE, TimeWindow.EMPTY));
-    cluster.n1.outcomeOf(new TransactionCommand.Reserve("t", List.of(wanted), "", 3_000));
+    cluster.n1.outcomeOf(
+        new TransactionCommand.Reserve("t", List.of(wanted), "", 3_000, List.of()));
     long before = cluster.index();
 
     for (int i = 0; i < 30; i++) {

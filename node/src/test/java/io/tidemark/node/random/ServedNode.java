@@ -14,6 +14,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.layout.InstanceField;
 import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.access.Authorizer;
+import io.tidemark.node.access.Authorizers;
 import io.tidemark.node.access.FakeAccessState;
 import io.tidemark.node.access.StoredAccess;
 import io.tidemark.node.access.StoredTokens;
@@ -183,7 +184,7 @@ final class ServedNode {
 
     Supplier<@Nullable Problem> confirm = () -> read.confirm(leader.deadlineNanos());
     authorizer =
-        new Authorizer(
+        Authorizers.ofMember(
             new StoredAccess(log, false),
             new StoredTokens(log),
             confirm,

@@ -1,5 +1,6 @@
 package io.tidemark.node.search;
 
+import static io.tidemark.node.issue.TestRequests.inSeries;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 import static io.tidemark.node.issue.TestingNode.problemOf;
@@ -150,8 +151,8 @@ final class SearchServiceTest {
   @Test
   void aNumberIsFoundInEverySeries() {
     node.put("shops", GAPLESS.withTemplate("{series}/{seq}", Reset.NONE, "UTC"));
-    issue(request("shops").withIdempotency(new Idempotency.ByRef("a")).withSeries("x"));
-    issue(request("shops").withIdempotency(new Idempotency.ByRef("b")).withSeries("y"));
+    issue(inSeries(request("shops").withIdempotency(new Idempotency.ByRef("a")), "x"));
+    issue(inSeries(request("shops").withIdempotency(new Idempotency.ByRef("b")), "y"));
     assertEquals(2, find(SHOP, "1").matches().size());
     assertEquals("b", document(find(SHOP, "y/1")).document().ref());
   }

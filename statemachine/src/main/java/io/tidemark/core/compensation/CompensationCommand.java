@@ -30,16 +30,6 @@ public sealed interface CompensationCommand extends Command {
       scope = List.copyOf(scope);
     }
 
-    /** For a caller that may issue in every namespace. */
-    public Register(String transaction, Compensation call, long attempt) {
-      this(transaction, call, attempt, List.of());
-    }
-
-    /** Applies to the current attempt. */
-    public Register(String transaction, Compensation call) {
-      this(transaction, call, 0);
-    }
-
     @Override
     public int featureLevel() {
       if (!scope.isEmpty()) {
@@ -67,11 +57,6 @@ public sealed interface CompensationCommand extends Command {
   record EndCall(
       String saga, int step, int attempt, int status, String detail, long retryAfterMillis)
       implements CompensationCommand {
-
-    /** Without {@code Retry-After}. */
-    public EndCall(String saga, int step, int attempt, int status, String detail) {
-      this(saga, step, attempt, status, detail, 0);
-    }
 
     @Override
     public int featureLevel() {

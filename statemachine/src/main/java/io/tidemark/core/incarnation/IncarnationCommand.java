@@ -2,7 +2,6 @@ package io.tidemark.core.incarnation;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.ClusterSecret;
-import io.tidemark.core.value.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /** Commands by which a process registers, reports its clock, and finishes an upgrade. */
@@ -19,18 +18,7 @@ public sealed interface IncarnationCommand extends Command {
    *     of all voters
    */
   record RegisterIncarnation(String processNonce, @Nullable ClusterSecret offer, int knownLevel)
-      implements IncarnationCommand {
-
-    /** Registers a process of this version. */
-    public RegisterIncarnation(String processNonce, @Nullable ClusterSecret offer) {
-      this(processNonce, offer, FeatureLevel.LATEST);
-    }
-
-    /** Registers a process of this version without offering a secret. */
-    public RegisterIncarnation(String processNonce) {
-      this(processNonce, null);
-    }
-  }
+      implements IncarnationCommand {}
 
   /** Reports the proposer's clock, which is in the envelope. */
   record ReportClock() implements IncarnationCommand {}

@@ -42,39 +42,6 @@ public sealed interface LineCommand extends Command {
       DocumentDetails details)
       implements LineCommand {
 
-    /** Reserves without a series or a date. */
-    public ReserveRange(
-        NamespaceName namespace,
-        long generation,
-        PeriodLabel label,
-        long countMin,
-        long countWanted,
-        TimeWindow period,
-        boolean late) {
-      this(namespace, generation, label, countMin, countWanted, period, late, DocumentDetails.NONE);
-    }
-
-    /** Reserves from the line of a period that has not ended. */
-    public ReserveRange(
-        NamespaceName namespace,
-        long generation,
-        PeriodLabel label,
-        long countMin,
-        long countWanted,
-        TimeWindow period) {
-      this(namespace, generation, label, countMin, countWanted, period, false);
-    }
-
-    /** Reserves from the only line of a namespace that never resets. */
-    public ReserveRange(
-        NamespaceName namespace,
-        long generation,
-        PeriodLabel label,
-        long countMin,
-        long countWanted) {
-      this(namespace, generation, label, countMin, countWanted, TimeWindow.EMPTY);
-    }
-
     @Override
     public int featureLevel() {
       if (!details.equals(DocumentDetails.NONE)) {
@@ -102,11 +69,6 @@ public sealed interface LineCommand extends Command {
    */
   record RaiseHighWaterMark(NamespaceName namespace, PeriodLabel label, long to, TimeWindow period)
       implements LineCommand {
-
-    /** Raises the only mark of a namespace that never resets. */
-    public RaiseHighWaterMark(NamespaceName namespace, PeriodLabel label, long to) {
-      this(namespace, label, to, TimeWindow.EMPTY);
-    }
 
     @Override
     public int featureLevel() {

@@ -16,11 +16,6 @@ public sealed interface NamespaceCommand extends Command {
       NamespaceName namespace, NamespaceRule rule, Precondition precondition, boolean neverIssued)
       implements NamespaceCommand {
 
-    /** Creates the command without the {@code neverIssued} assertion. */
-    public PutNamespace(NamespaceName namespace, NamespaceRule rule, Precondition precondition) {
-      this(namespace, rule, precondition, false);
-    }
-
     @Override
     public int featureLevel() {
       return rule.featureLevel();

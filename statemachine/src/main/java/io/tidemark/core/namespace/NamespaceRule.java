@@ -61,23 +61,13 @@ public record NamespaceRule(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
-  /** Creates a rule that keeps documents for ever. */
-  public NamespaceRule(
-      Kind kind,
-      @Nullable SequenceRule sequence,
-      String description,
-      SortedMap<String, String> labels,
-      Form form) {
-    this(kind, sequence, description, labels, form, 0);
-  }
-
   /** Creates a rule with the kind's default form. */
   public NamespaceRule(
       Kind kind,
       @Nullable SequenceRule sequence,
       String description,
       SortedMap<String, String> labels) {
-    this(kind, sequence, description, labels, Form.standardOf(kind));
+    this(kind, sequence, description, labels, Form.standardOf(kind), 0);
   }
 
   /** Creates a rule for a kind that has no number line. */
@@ -92,12 +82,7 @@ public record NamespaceRule(
 
   /** Creates a rule with a custom form, for a kind that has no number line. */
   public static NamespaceRule of(Kind kind, Form form) {
-    return new NamespaceRule(kind, null, "", Collections.emptySortedMap(), form);
-  }
-
-  /** Returns a copy that keeps documents for this long, or for ever with 0. */
-  public NamespaceRule withRetention(long millis) {
-    return new NamespaceRule(kind, sequence, description, labels, form, millis);
+    return new NamespaceRule(kind, null, "", Collections.emptySortedMap(), form, 0);
   }
 
   /** Returns whether a document of this age is past the retention. */

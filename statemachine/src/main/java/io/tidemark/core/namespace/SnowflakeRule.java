@@ -39,17 +39,6 @@ public record SnowflakeRule(
   /** The latest epoch: 2^48 - 1, in the year 10889. */
   public static final long EPOCH_MILLIS_MAX = (1L << 48) - 1;
 
-  /** Creates a rule that allows all worker numbers. */
-  public SnowflakeRule(
-      long epochMillis,
-      int timeUnitMillis,
-      int timeBits,
-      int workerBits,
-      int sequenceBits,
-      FieldOrder order) {
-    this(epochMillis, timeUnitMillis, timeBits, workerBits, sequenceBits, order, null);
-  }
-
   /** Returns the rule for a layout. */
   public static SnowflakeRule of(SnowflakeLayout layout) {
     return new SnowflakeRule(
@@ -58,7 +47,8 @@ public record SnowflakeRule(
         layout.timeBits(),
         layout.workerBits(),
         layout.sequenceBits(),
-        layout.order());
+        layout.order(),
+        null);
   }
 
   /** Returns a copy with another epoch. */

@@ -98,11 +98,6 @@ public sealed interface TransactionCommand extends Command {
       compensations = List.copyOf(compensations);
     }
 
-    /** Without compensations. */
-    public Reserve(String id, List<Wanted> wanted, String ref, long ttlMillis) {
-      this(id, wanted, ref, ttlMillis, List.of());
-    }
-
     @Override
     public int featureLevel() {
       return wanted.isEmpty() || wanted.stream().anyMatch(item -> item.place().isExtended())
@@ -182,14 +177,6 @@ public sealed interface TransactionCommand extends Command {
   record VoidTransaction(String id, String reason, long attempt, IssueScope scope)
       implements TransactionCommand {
 
-    /**
-     * Applies to the current attempt. If there is none yet, it blocks only the same caller's
-     * opening.
-     */
-    public VoidTransaction(String id, String reason) {
-      this(id, reason, TransactionAttempts.NONE, IssueScope.UNSTATED);
-    }
-
     @Override
     public int featureLevel() {
       return scope.isStated()
@@ -200,11 +187,6 @@ public sealed interface TransactionCommand extends Command {
 
   /** Marks the documents of a committed transaction as void. */
   record Cancel(String id, String reason, IssueScope scope) implements TransactionCommand {
-
-    /** For a caller that may issue in every namespace. */
-    public Cancel(String id, String reason) {
-      this(id, reason, IssueScope.UNSTATED);
-    }
 
     @Override
     public int featureLevel() {

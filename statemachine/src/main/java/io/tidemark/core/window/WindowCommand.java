@@ -27,10 +27,6 @@ public sealed interface WindowCommand extends Command {
       WindowOwner owner, long expectedEndMillis, long newEndMillis, @Nullable WorkerRange workers)
       implements WindowCommand {
 
-    public ExtendWindow(WindowOwner owner, long expectedEndMillis, long newEndMillis) {
-      this(owner, expectedEndMillis, newEndMillis, null);
-    }
-
     @Override
     public int featureLevel() {
       return WorkerRange.featureLevel(workers, 1);
@@ -46,10 +42,6 @@ public sealed interface WindowCommand extends Command {
   record ClaimWorker(WorkerClass workerClass, long windowEndMillis, @Nullable WorkerRange workers)
       implements WindowCommand {
 
-    public ClaimWorker(WorkerClass workerClass, long windowEndMillis) {
-      this(workerClass, windowEndMillis, null);
-    }
-
     @Override
     public int featureLevel() {
       return WorkerRange.featureLevel(workers, 1);
@@ -63,10 +55,6 @@ public sealed interface WindowCommand extends Command {
    */
   record ReleaseWorker(WorkerKey worker, long usedUntilMillis, @Nullable WorkerRange workers)
       implements WindowCommand {
-
-    public ReleaseWorker(WorkerKey worker, long usedUntilMillis) {
-      this(worker, usedUntilMillis, null);
-    }
 
     @Override
     public int featureLevel() {

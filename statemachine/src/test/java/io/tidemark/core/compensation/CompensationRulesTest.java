@@ -11,6 +11,7 @@ import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.RootKey;
@@ -23,9 +24,7 @@ import io.tidemark.core.compensation.CompensationCommand.DeleteDestination;
 import io.tidemark.core.compensation.CompensationCommand.Dismiss;
 import io.tidemark.core.compensation.CompensationCommand.EndCall;
 import io.tidemark.core.compensation.CompensationCommand.PutDestination;
-import io.tidemark.core.compensation.CompensationCommand.Register;
 import io.tidemark.core.compensation.CompensationCommand.Retry;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.RepeatedRestoreTest;
 import io.tidemark.core.restore.Restoration;
@@ -124,9 +123,7 @@ final class CompensationRulesTest {
   }
 
   private void voidTransaction(String id) {
-    n1.granted(
-        TransactionOutcome.TransactionStored.class,
-        new TransactionCommand.VoidTransaction(id, "no"));
+    n1.granted(TransactionOutcome.TransactionStored.class, TestCommands.voidTransaction(id, "no"));
   }
 
   private CompensationRecord storedAfter(TestProcess node, Command command) {
@@ -155,10 +152,14 @@ final class CompensationRulesTest {
   void stepsAreCompensatedOneAtATimeInReverseOrder() {
     String saga = open("a", REFUND);
     CompensationOutcome.CompensationStored added =
-        n1.granted(CompensationOutcome.CompensationStored.class, new Register("a", RESTOCK));
+        n1.granted(
+            CompensationOutcome.CompensationStored.class,
+            TestCommands.registerCompensation("a", RESTOCK));
     assertEquals(new CompensationKey(TenantId.DEFAULT, saga, 2), added.key());
     assertTrue(
-        n2.granted(CompensationOutcome.CompensationStored.class, new Register("a", RESTOCK))
+        n2.granted(
+                CompensationOutcome.CompensationStored.class,
+                TestCommands.registerCompensation("a", RESTOCK))
             .replayed(),
         "a retry has the same result");
     assertEquals(List.of(), due());
@@ -168,10 +169,11 @@ final class CompensationRulesTest {
     assertEquals(RESTOCK, storedAfter(n1, new BeginCall(saga, 2, 1)).call());
     assertRejected(RejectionReason.STALE_GENERATION, n2.propose(new BeginCall(saga, 2, 1)));
     assertEquals(List.of(), due(), "no other call starts before the response");
-    assertEquals(CompensationState.DONE, storedAfter(n1, new EndCall(saga, 2, 1, 204, "")).state());
+    assertEquals(
+        CompensationState.DONE, storedAfter(n1, TestCommands.endCall(saga, 2, 1, 204, "")).state());
     assertEquals(List.of(1), due());
     storedAfter(n1, new BeginCall(saga, 1, 1));
-    storedAfter(n1, new EndCall(saga, 1, 1, 200, ""));
+    storedAfter(n1, TestCommands.endCall(saga, 1, 1, 200, ""));
     assertEquals(List.of(), due());
   }
 
@@ -184,10 +186,12 @@ final class CompensationRulesTest {
     n1.granted(TransactionOutcome.TransactionStored.class, commit);
     n1.granted(
         TransactionOutcome.TransactionStored.class,
-        new TransactionCommand.Cancel("a", "sent back"));
+        TestCommands.cancelTransaction("a", "sent back"));
     assertEquals(List.of(), due());
     assertRejected(RejectionReason.COMPENSATION_NOT_FOUND, n1.propose(new BeginCall(saga, 1, 1)));
-    assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(new Register("a", RESTOCK)));
+    assertRejected(
+        RejectionReason.TRANSACTION_ENDED,
+        n1.propose(TestCommands.registerCompensation("a", RESTOCK)));
     assertTrue(
         n1.granted(TransactionOutcome.TransactionStored.class, reserve("a", REFUND)).replayed(),
         "the request can still be retried");
@@ -202,7 +206,7 @@ final class CompensationRulesTest {
     assertEquals(List.of(1), due());
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(reserve("a", REFUND)));
     storedAfter(n1, new BeginCall(saga, 1, 1));
-    storedAfter(n1, new EndCall(saga, 1, 1, 200, ""));
+    storedAfter(n1, TestCommands.endCall(saga, 1, 1, 200, ""));
     assertNotEquals(
         saga,
         open("a", REFUND),
@@ -217,8 +221,10 @@ final class CompensationRulesTest {
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     storedAfter(n2, new BeginCall(saga, 2, 2));
     assertEquals(
-        CompensationState.PENDING, storedAfter(n1, new EndCall(saga, 2, 1, 500, "late")).state());
-    assertEquals(CompensationState.DONE, storedAfter(n1, new EndCall(saga, 2, 1, 200, "")).state());
+        CompensationState.PENDING,
+        storedAfter(n1, TestCommands.endCall(saga, 2, 1, 500, "late")).state());
+    assertEquals(
+        CompensationState.DONE, storedAfter(n1, TestCommands.endCall(saga, 2, 1, 200, "")).state());
     assertEquals(List.of(), due(), "the second call may still be in flight");
     cluster.passMillis(CompensationRecord.RESPONSE_MILLIS_MAX);
     assertEquals(List.of(1), due());
@@ -261,7 +267,7 @@ final class CompensationRulesTest {
     long lastPause = 0;
     for (int attempt = 1; attempt <= CompensationRecord.ATTEMPTS_MAX; attempt++) {
       storedAfter(n1, new BeginCall(saga, 2, attempt));
-      CompensationRecord failed = storedAfter(n1, new EndCall(saga, 2, attempt, 503, ""));
+      CompensationRecord failed = storedAfter(n1, TestCommands.endCall(saga, 2, attempt, 503, ""));
       if (failed.state() == CompensationState.PENDING) {
         long pause = failed.dueMillis() - cluster.nowMillis();
         assertTrue(attempt > 12 || pause > lastPause, "pauses grow");
@@ -277,7 +283,7 @@ final class CompensationRulesTest {
     storedAfter(n1, new BeginCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1));
     assertEquals(
         CompensationState.PENDING,
-        storedAfter(n1, new EndCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1, 302, ""))
+        storedAfter(n1, TestCommands.endCall(saga, 2, CompensationRecord.ATTEMPTS_MAX + 1, 302, ""))
             .state());
     assertEquals(
         CompensationState.DISMISSED, storedAfter(n1, new Dismiss(saga, 2, "done by hand")).state());
@@ -292,7 +298,7 @@ final class CompensationRulesTest {
     voidTransaction("a");
     storedAfter(n1, new Dismiss(saga, 1, ""));
     storedAfter(n1, new BeginCall(saga, 2, 1));
-    storedAfter(n1, new EndCall(saga, 2, 1, 200, ""));
+    storedAfter(n1, TestCommands.endCall(saga, 2, 1, 200, ""));
     assertEquals(List.of(), due());
   }
 
@@ -312,7 +318,8 @@ final class CompensationRulesTest {
     voidTransaction("a");
     by(Principal.of(ROOT), new DeleteDestination(SHOP));
     storedAfter(n1, new BeginCall(saga, 1, 1));
-    CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 0, "no destination"));
+    CompensationRecord failed =
+        storedAfter(n1, TestCommands.endCall(saga, 1, 1, 0, "no destination"));
     assertEquals(CompensationState.PENDING, failed.state());
     assertTrue(failed.dueMillis() > cluster.nowMillis());
   }
@@ -390,7 +397,7 @@ final class CompensationRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new IncarnationCommand.RegisterIncarnation(
+            TestCommands.registerIncarnation(
                 "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     open("over", REFUND, RESTOCK);
     for (int minute = 0; minute < 14; minute++) {
@@ -440,8 +447,7 @@ final class CompensationRulesTest {
     storedAfter(after, new Dismiss(undone, 2, "was dismissed after the backup"));
     assertEquals(REFUND, storedAfter(after, new BeginCall(undone, 1, 1)).call());
     after.granted(
-        TransactionOutcome.TransactionStored.class,
-        new TransactionCommand.VoidTransaction("open", ""));
+        TransactionOutcome.TransactionStored.class, TestCommands.voidTransaction("open", ""));
     assertEquals(REFUND, storedAfter(after, new BeginCall(saga, 1, 1)).call());
   }
 
@@ -505,7 +511,7 @@ final class CompensationRulesTest {
     voidTransaction("a");
     storedAfter(n1, new BeginCall(saga, 1, 1));
     assertInstanceOf(Outcome.Rejected.class, n1.propose(new EndCall(saga, 1, 1, 429, "", MINUTE)));
-    CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 429, ""));
+    CompensationRecord failed = storedAfter(n1, TestCommands.endCall(saga, 1, 1, 429, ""));
     assertEquals(
         1_000 + Math.floorMod(("cp_" + saga + "_11").hashCode(), 250),
         failed.dueMillis() - failed.changedMillis());

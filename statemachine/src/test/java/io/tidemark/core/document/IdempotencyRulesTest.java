@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.event.EventRecord;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -92,7 +92,7 @@ final class IdempotencyRulesTest {
     cluster.assertRejectedWithoutTrace(RejectionReason.SEQUENCE_EXHAUSTED, () -> n1.propose(three));
     n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 5, 1, 10));
     Command later =
-        idempotent("k", "3", new LineCommand.ReserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
+        idempotent("k", "3", TestCommands.reserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
     assertEquals(new IdRange(1, 4, 1), range(n1.granted(IdempotentOutcome.Executed.class, later)));
   }
 
@@ -239,7 +239,7 @@ final class IdempotencyRulesTest {
   void raisingAMarkWithAnIdempotencyKeyIsIdempotent() {
     IdempotentCommand raise =
         idempotent(
-            "k", "50", new LineCommand.RaiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
+            "k", "50", TestCommands.raiseHighWaterMark(invoices.name(), PeriodLabel.NONE, 50));
     IdempotentOutcome.Executed first = n1.granted(IdempotentOutcome.Executed.class, raise);
     assertEquals(new LineOutcome.HighWaterMarkRaised(1, 50), first.stored().outcome());
     assertEquals(first.stored(), n2.granted(IdempotentOutcome.Executed.class, raise).stored());

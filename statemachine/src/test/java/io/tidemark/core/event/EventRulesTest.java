@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.RejectionReason;
@@ -158,7 +159,7 @@ final class EventRulesTest {
     Envelope put =
         n1.envelope(
             cluster.nextNonce(),
-            new NamespaceCommand.PutNamespace(
+            TestCommands.putNamespace(
                 new NamespaceName("orders"),
                 NamespaceRule.of(SequenceRule.DEFAULT),
                 Precondition.none()));
@@ -215,7 +216,7 @@ final class EventRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new IncarnationCommand.RegisterIncarnation(
+            TestCommands.registerIncarnation(
                 "with a secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     EventRecord last = last();
     String id = "00000000-0000-4000-8000-000000000001";

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
@@ -25,7 +26,6 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
@@ -88,11 +88,11 @@ final class IncarnationRulesTest {
         List.of(
             TestProcess.reserveCommand(orders, 1, 1),
             new LineCommand.SealRange(orders.number(), PeriodLabel.NONE, 1, 5),
-            new LineCommand.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50),
-            new WindowCommand.ExtendWindow(new WindowOwner.TimeLine(old.incarnation()), 0, 1),
-            new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, 1),
-            new WindowCommand.ReleaseWorker(new WorkerKey(WorkerClass.DEFAULT, 0), 1),
-            new NamespaceCommand.PutNamespace(orders.name(), orders.rule(), Precondition.none()),
+            TestCommands.raiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50),
+            TestCommands.extendWindow(new WindowOwner.TimeLine(old.incarnation()), 0, 1),
+            TestCommands.claimWorker(WorkerClass.DEFAULT, 1),
+            TestCommands.releaseWorker(new WorkerKey(WorkerClass.DEFAULT, 0), 1),
+            TestCommands.putNamespace(orders.name(), orders.rule(), Precondition.none()),
             new NamespaceCommand.DeleteNamespace(orders.name(), Precondition.none()),
             new IncarnationCommand.ReportClock());
     for (Command command : commands) {
@@ -106,7 +106,7 @@ final class IncarnationRulesTest {
     TestProcess old = cluster.start("n1");
     Envelope register =
         cluster.envelope(
-            N1, IncarnationNumber.NONE, 0, 50, new IncarnationCommand.RegisterIncarnation("newer"));
+            N1, IncarnationNumber.NONE, 0, 50, TestCommands.registerIncarnation("newer"));
     List<Reply> replies =
         cluster.apply(
             List.of(

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -20,7 +21,6 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.limit.LimitCommand;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -35,7 +35,6 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
@@ -64,7 +63,7 @@ class IssuerRulesTest {
     cluster.start("n3");
     TestProcess unregistered = unregistered("n1");
     ClusterSecret secret = ClusterSecret.of(new byte[ClusterSecret.BYTES]);
-    unregistered.propose(new IncarnationCommand.RegisterIncarnation("with-a-secret", secret));
+    unregistered.propose(TestCommands.registerIncarnation("with-a-secret", secret));
     return cluster.start("n1");
   }
 
@@ -120,14 +119,14 @@ class IssuerRulesTest {
   }
 
   private Command extension(TestProcess owner) {
-    return new WindowCommand.ExtendWindow(
+    return TestCommands.extendWindow(
         new WindowOwner.TimeLine(owner.incarnation()), 0, cluster.nowMillis() + 30_000);
   }
 
   private WindowOutcome.WorkerClaimed claim(TestProcess process) {
     return process.granted(
         WindowOutcome.WorkerClaimed.class,
-        new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 30_000));
+        TestCommands.claimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 30_000));
   }
 
   private void assertRefused(RejectionReason reason, TestProcess process, Command command) {
@@ -219,12 +218,12 @@ class IssuerRulesTest {
     TestProcess issuer = start("i");
     for (Command command :
         List.of(
-            new NamespaceCommand.PutNamespace(orders.name(), orders.rule(), Precondition.none()),
+            TestCommands.putNamespace(orders.name(), orders.rule(), Precondition.none()),
             new NamespaceCommand.DeleteNamespace(orders.name(), Precondition.none()),
-            new LineCommand.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 1_000),
+            TestCommands.raiseHighWaterMark(orders.name(), PeriodLabel.NONE, 1_000),
             new LeaseCommand.Acquire(orders.name(), "holder", 10_000),
             new LimitCommand.SetLimits(1_000, 1_000, 1_000),
-            new IncarnationCommand.RegisterIncarnation("p"),
+            TestCommands.registerIncarnation("p"),
             new IncarnationCommand.ReportClock(),
             new IncarnationCommand.FinishUpgrade(FeatureLevel.LATEST))) {
       assertRefused(RejectionReason.NOT_ALLOWED, issuer, command);

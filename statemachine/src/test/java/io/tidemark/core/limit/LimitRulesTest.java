@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -14,7 +15,6 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.EventRecord;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.limit.LimitCommand.SetLimits;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -163,7 +163,7 @@ final class LimitRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new IncarnationCommand.RegisterIncarnation(
+            TestCommands.registerIncarnation(
                 "with a secret", new ClusterSecret("5e".repeat(ClusterSecret.BYTES)))));
     cluster.store.writeOnly(new Restoration("restored", 10, 10, cluster.nowMillis(), 0)::applyTo);
     assertEquals(new HistoryLimits(7, 8, 9), limits());

@@ -1,6 +1,7 @@
 package io.tidemark.core.line;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
@@ -41,7 +42,7 @@ abstract class DailyOrders {
   }
 
   LineCommand.ReserveRange reserve(String label, TimeWindow period, long count) {
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         orders.name(), orders.generation(), new PeriodLabel(label), 1, count, period);
   }
 

@@ -3,9 +3,9 @@ package io.tidemark.core.line;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.LineOutcome.RangeReserved;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.NamespaceRules;
@@ -30,7 +30,7 @@ final class LatePeriodTest extends DailyOrders {
   }
 
   private LineCommand.ReserveRange late(NamespaceRecord namespace, int after) {
-    return new LineCommand.ReserveRange(
+    return TestCommands.reserveRange(
         namespace.name(),
         namespace.generation(),
         new PeriodLabel(day(after)),
@@ -64,7 +64,7 @@ final class LatePeriodTest extends DailyOrders {
     passUntil(berlin(0).endMillis());
     refused(
         RejectionReason.CLOCK_OUT_OF_BOUNDS,
-        new LineCommand.ReserveRange(
+        TestCommands.reserveRange(
             open.name(), open.generation(), new PeriodLabel(day(0)), 1, 1, berlin(0)));
   }
 
@@ -128,7 +128,7 @@ final class LatePeriodTest extends DailyOrders {
     NamespaceRecord young = putLate("young", 0);
     n1.granted(
         RangeReserved.class,
-        new LineCommand.ReserveRange(young.name(), 1, new PeriodLabel(day(0)), 1, 1, berlin(0)));
+        TestCommands.reserveRange(young.name(), 1, new PeriodLabel(day(0)), 1, 1, berlin(0)));
     assertEquals(1, issuedLate(putLate("young", 3 * DAY), -1));
   }
 
@@ -137,7 +137,7 @@ final class LatePeriodTest extends DailyOrders {
     cluster.changeFeatureLevel(3);
     refused(
         RejectionReason.UNKNOWN_FEATURE,
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             orders.name(), NamespaceRule.of(rule.withLate(1)), Precondition.none()));
     refused(RejectionReason.UNKNOWN_FEATURE, late(orders, 0));
   }

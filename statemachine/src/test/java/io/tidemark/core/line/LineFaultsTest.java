@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -43,7 +44,7 @@ final class LineFaultsTest {
       refused(RejectionReason.STATE_FULL, reserveCommand(fresh, 1, 1));
       refused(
           RejectionReason.STATE_FULL,
-          new LineCommand.RaiseHighWaterMark(fresh.name(), PeriodLabel.NONE, 50));
+          TestCommands.raiseHighWaterMark(fresh.name(), PeriodLabel.NONE, 50));
       assertEquals(new IdRange(11, 21, 1), n1.reserve(orders, 10));
     }
 
@@ -96,7 +97,7 @@ final class LineFaultsTest {
           });
       assertHalts(n1.envelope(1, reserveCommand(orders, 1, 1)));
       assertHalts(
-          n1.envelope(1, new LineCommand.RaiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50)));
+          n1.envelope(1, TestCommands.raiseHighWaterMark(orders.name(), PeriodLabel.NONE, 50)));
     }
 
     @Test

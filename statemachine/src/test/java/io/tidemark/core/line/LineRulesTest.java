@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
@@ -107,7 +108,7 @@ final class LineRulesTest {
     @Test
     void anUnknownNamespaceIsRefused() {
       Command unknown =
-          new LineCommand.ReserveRange(new NamespaceName("nobody"), 1, PeriodLabel.NONE, 1, 1);
+          TestCommands.reserveRange(new NamespaceName("nobody"), 1, PeriodLabel.NONE, 1, 1);
       refused(RejectionReason.NAMESPACE_NOT_FOUND, unknown);
     }
 
@@ -146,7 +147,7 @@ final class LineRulesTest {
     void aNamespaceWithoutALineIsRefused() {
       refused(
           RejectionReason.WRONG_KIND,
-          new LineCommand.ReserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1));
+          TestCommands.reserveRange(NamespaceName.DEFAULT, 1, PeriodLabel.NONE, 1, 1));
     }
 
     @Test
@@ -163,7 +164,7 @@ final class LineRulesTest {
     void aPeriodIsRefusedForASequenceWithoutReset() {
       refused(
           RejectionReason.BAD_COMMAND,
-          new LineCommand.ReserveRange(orders.name(), 1, new PeriodLabel("2026"), 1, 1));
+          TestCommands.reserveRange(orders.name(), 1, new PeriodLabel("2026"), 1, 1));
     }
   }
 
@@ -203,7 +204,7 @@ final class LineRulesTest {
     void theLargestStepsDoNotOverflow() {
       NamespaceRecord wide = n1.put("wide", rule(0, STEP_MAX, VALUE_MAX));
       n1.propose(
-          new LineCommand.RaiseHighWaterMark(
+          TestCommands.raiseHighWaterMark(
               wide.name(), PeriodLabel.NONE, VALUE_MAX - RANGE_SIZE_MAX * STEP_MAX));
       IdRange last = n1.reserve(wide, RANGE_SIZE_MAX);
       assertEquals(RANGE_SIZE_MAX, last.count());
@@ -334,7 +335,7 @@ final class LineRulesTest {
       refused(RejectionReason.RULE_INVALID, raise(orders, Long.MIN_VALUE));
       refused(
           RejectionReason.RULE_INVALID,
-          new LineCommand.RaiseHighWaterMark(orders.name(), new PeriodLabel("2026"), 5));
+          TestCommands.raiseHighWaterMark(orders.name(), new PeriodLabel("2026"), 5));
     }
 
     @Test
@@ -364,14 +365,14 @@ final class LineRulesTest {
     void unknownNamespacesAndOtherKindsAreRefused() {
       refused(
           RejectionReason.NAMESPACE_NOT_FOUND,
-          new LineCommand.RaiseHighWaterMark(new NamespaceName("nobody"), PeriodLabel.NONE, 5));
+          TestCommands.raiseHighWaterMark(new NamespaceName("nobody"), PeriodLabel.NONE, 5));
       refused(
           RejectionReason.WRONG_KIND,
-          new LineCommand.RaiseHighWaterMark(NamespaceName.DEFAULT, PeriodLabel.NONE, 5));
+          TestCommands.raiseHighWaterMark(NamespaceName.DEFAULT, PeriodLabel.NONE, 5));
     }
 
     private LineCommand.RaiseHighWaterMark raise(NamespaceRecord namespace, long to) {
-      return new LineCommand.RaiseHighWaterMark(namespace.name(), PeriodLabel.NONE, to);
+      return TestCommands.raiseHighWaterMark(namespace.name(), PeriodLabel.NONE, to);
     }
   }
 

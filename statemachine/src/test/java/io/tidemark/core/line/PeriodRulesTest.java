@@ -3,11 +3,11 @@ package io.tidemark.core.line;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.LineOutcome.RangeReserved;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -66,9 +66,9 @@ class PeriodRulesTest extends DailyOrders {
     NamespaceName name = new NamespaceName("rising");
     n1.granted(
         NamespaceOutcome.NamespacePut.class,
-        new NamespaceCommand.PutNamespace(name, NamespaceRule.of(rule), Precondition.none()));
+        TestCommands.putNamespace(name, NamespaceRule.of(rule), Precondition.none()));
     LineCommand.ReserveRange next =
-        new LineCommand.ReserveRange(name, 1, new PeriodLabel(day(1)), 1, 1, berlin(1));
+        TestCommands.reserveRange(name, 1, new PeriodLabel(day(1)), 1, 1, berlin(1));
     passUntil(berlin(1).startMillis() - 1);
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, next);
     cluster.passMillis(1);
@@ -115,7 +115,7 @@ class PeriodRulesTest extends DailyOrders {
     long begin = LocalDate.of(2027, 10, 31).toEpochDay() * DAY;
     TimeWindow twoHours = new TimeWindow(begin, begin + 2 * HOUR);
     LineCommand.ReserveRange command =
-        new LineCommand.ReserveRange(
+        TestCommands.reserveRange(
             hourly.name(), 1, new PeriodLabel("2027-10-31T02"), 1, 5, twoHours);
     passUntil(begin + HOUR / 2);
     assertEquals(1, n1.granted(RangeReserved.class, command).range().first());
@@ -212,7 +212,7 @@ class PeriodRulesTest extends DailyOrders {
     long begin = LocalDate.of(2027, 1, 1).toEpochDay() * DAY - 5 * HOUR - HOUR / 2;
     long end = LocalDate.of(2027, 4, 1).toEpochDay() * DAY - 5 * HOUR - HOUR / 2;
     LineCommand.ReserveRange command =
-        new LineCommand.ReserveRange(
+        TestCommands.reserveRange(
             invoices.name(), 1, new PeriodLabel("2026-27-Q4"), 1, 5, new TimeWindow(begin, end));
     assertEquals(1, n1.granted(RangeReserved.class, command).range().first());
     passUntil(end - 1);
@@ -221,7 +221,7 @@ class PeriodRulesTest extends DailyOrders {
     refused(RejectionReason.CLOCK_OUT_OF_BOUNDS, command);
     refused(
         RejectionReason.BAD_COMMAND,
-        new LineCommand.ReserveRange(
+        TestCommands.reserveRange(
             invoices.name(), 1, new PeriodLabel("2027-Q2"), 1, 5, new TimeWindow(end, end + DAY)));
   }
 
@@ -234,7 +234,7 @@ class PeriodRulesTest extends DailyOrders {
     passUntil(begin);
     refused(
         RejectionReason.SEQUENCE_EXHAUSTED,
-        new LineCommand.ReserveRange(yearly.name(), 1, new PeriodLabel("2100"), 1, 5, year));
+        TestCommands.reserveRange(yearly.name(), 1, new PeriodLabel("2100"), 1, 5, year));
   }
 
   @Nested
@@ -279,7 +279,7 @@ class PeriodRulesTest extends DailyOrders {
                   .withYearStart(new YearStart(4, 1)))) {
         Outcome outcome =
             n1.propose(
-                new NamespaceCommand.PutNamespace(
+                TestCommands.putNamespace(
                     orders.name(), NamespaceRule.of(changed), Precondition.none()));
         assertTrue(outcome instanceof Outcome.Rejected, outcome::toString);
       }
@@ -290,7 +290,7 @@ class PeriodRulesTest extends DailyOrders {
       cluster.changeFeatureLevel(1);
       refused(
           RejectionReason.UNKNOWN_FEATURE,
-          new NamespaceCommand.PutNamespace(
+          TestCommands.putNamespace(
               new NamespaceName("new"),
               NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("{seq:8}", Reset.NONE, "UTC")),
               Precondition.none()));
@@ -321,7 +321,7 @@ class PeriodRulesTest extends DailyOrders {
       cluster.changeFeatureLevel(3);
       boolean valid = rule.faults().isEmpty();
       Command put =
-          new NamespaceCommand.PutNamespace(
+          TestCommands.putNamespace(
               new NamespaceName("new"), NamespaceRule.of(rule), Precondition.none());
       if (level > 3 || !valid) {
         refused(valid ? RejectionReason.UNKNOWN_FEATURE : RejectionReason.RULE_INVALID, put);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -54,7 +55,8 @@ final class FormTest {
                 timeBits,
                 workerBits,
                 sequenceBits,
-                FieldOrder.TIME_WORKER_SEQUENCE)));
+                FieldOrder.TIME_WORKER_SEQUENCE,
+                null)));
   }
 
   private static List<String> fields(NamespaceRule rule) {
@@ -62,7 +64,7 @@ final class FormTest {
   }
 
   private Outcome put(NamespaceRule rule) {
-    return n1.propose(new NamespaceCommand.PutNamespace(ORDERS, rule, Precondition.none()));
+    return n1.propose(TestCommands.putNamespace(ORDERS, rule, Precondition.none()));
   }
 
   @ParameterizedTest
@@ -218,7 +220,7 @@ final class FormTest {
     n1.put("orders", rule);
     cluster.passMillis(1L << 32);
     NamespaceRule described =
-        new NamespaceRule(rule.kind(), null, "has ended", new TreeMap<>(), rule.form());
+        new NamespaceRule(rule.kind(), null, "has ended", new TreeMap<>(), rule.form(), 0);
 
     assertEquals(described, n1.put("orders", described).rule());
   }
@@ -240,7 +242,7 @@ final class FormTest {
         RejectionReason.RULE_FROZEN,
         () ->
             n1.propose(
-                new NamespaceCommand.PutNamespace(
+                TestCommands.putNamespace(
                     NamespaceName.DEFAULT,
                     NamespaceRule.of(Kind.UUID7, new Form.Rendered(UuidRendering.BASE58)),
                     Precondition.none())));
@@ -303,8 +305,7 @@ final class FormTest {
                 "",
                 "",
                 1,
-                new NamespaceCommand.PutNamespace(
-                    ORDERS, NamespaceRule.of(kind), Precondition.none())))
+                TestCommands.putNamespace(ORDERS, NamespaceRule.of(kind), Precondition.none())))
         .outcome();
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
@@ -13,7 +14,6 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.value.FieldFault;
@@ -77,7 +77,7 @@ final class NamespaceRulesTest {
 
     @Test
     void aRetriedPutReturnsTheSameResult() {
-      Command put = new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
+      Command put = TestCommands.putNamespace(ORDERS, NamespaceRule.of(RULE), absent());
       Outcome first = n1.propose(7, put);
       assertEquals(first, n1.propose(7, put));
       assertEquals(1, stored().generation());
@@ -85,12 +85,11 @@ final class NamespaceRulesTest {
 
     @Test
     void theSameNonceOfAnotherProcessIsAnotherPut() {
-      n1.propose(7, new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), none()));
+      n1.propose(7, TestCommands.putNamespace(ORDERS, NamespaceRule.of(RULE), none()));
       Outcome other =
           cluster
               .start("n2")
-              .propose(
-                  7, new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent()));
+              .propose(7, TestCommands.putNamespace(ORDERS, NamespaceRule.of(RULE), absent()));
       TestCluster.assertRejected(RejectionReason.PRECONDITION_FAILED, other);
     }
 
@@ -108,7 +107,7 @@ final class NamespaceRulesTest {
               "",
               "",
               1,
-              new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(Kind.ULID), absent()));
+              TestCommands.putNamespace(ORDERS, NamespaceRule.of(Kind.ULID), absent()));
       TestCluster.assertRejected(RejectionReason.TENANT_NOT_FOUND, cluster.apply(theirs).outcome());
       cluster.store.writeOnly(
           tables ->
@@ -128,9 +127,7 @@ final class NamespaceRulesTest {
       Outcome outcome =
           cluster.assertRejectedWithoutTrace(
               RejectionReason.RULE_INVALID,
-              () ->
-                  n1.propose(
-                      new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(wrong), none())));
+              () -> n1.propose(TestCommands.putNamespace(ORDERS, NamespaceRule.of(wrong), none())));
       assertEquals(
           List.of("start", "step", "max", "range_size_min", "range_size_max"),
           assertInstanceOf(Outcome.Rejected.class, outcome).faults().stream()
@@ -142,10 +139,10 @@ final class NamespaceRulesTest {
     void aRuleThatContradictsItsKindIsRefused() {
       refused(
           RejectionReason.RULE_INVALID,
-          new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(Kind.SEQUENCE), none()));
+          TestCommands.putNamespace(ORDERS, NamespaceRule.of(Kind.SEQUENCE), none()));
       refused(
           RejectionReason.RULE_INVALID,
-          new NamespaceCommand.PutNamespace(
+          TestCommands.putNamespace(
               ORDERS, new NamespaceRule(Kind.ULID, RULE, "", new TreeMap<>()), none()));
     }
 
@@ -163,8 +160,7 @@ final class NamespaceRulesTest {
               new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of("", "x"))),
               new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of("x", long1))),
               new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(many)))) {
-        refused(
-            RejectionReason.RULE_INVALID, new NamespaceCommand.PutNamespace(ORDERS, rule, none()));
+        refused(RejectionReason.RULE_INVALID, TestCommands.putNamespace(ORDERS, rule, none()));
       }
     }
 
@@ -174,8 +170,7 @@ final class NamespaceRulesTest {
       cluster.fillUp();
       refused(
           RejectionReason.STATE_FULL,
-          new NamespaceCommand.PutNamespace(
-              new NamespaceName("more"), NamespaceRule.of(RULE), none()));
+          TestCommands.putNamespace(new NamespaceName("more"), NamespaceRule.of(RULE), none()));
       assertEquals(2, put(RULE.withMode(SequenceMode.MONOTONIC)).namespace().generation());
       n1.granted(
           NamespaceOutcome.NamespaceDeleted.class,
@@ -189,7 +184,7 @@ final class NamespaceRulesTest {
 
     @Test
     void absentMeansNoLiveNamespace() {
-      Command put = new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), absent());
+      Command put = TestCommands.putNamespace(ORDERS, NamespaceRule.of(RULE), absent());
       n1.granted(NamespaceOutcome.NamespacePut.class, put);
       refused(RejectionReason.PRECONDITION_FAILED, put);
       n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
@@ -199,8 +194,7 @@ final class NamespaceRulesTest {
     @Test
     void presentMeansALiveNamespace() {
       Command put =
-          new NamespaceCommand.PutNamespace(
-              ORDERS, NamespaceRule.of(RULE), new Precondition.Present());
+          TestCommands.putNamespace(ORDERS, NamespaceRule.of(RULE), new Precondition.Present());
       refused(RejectionReason.PRECONDITION_FAILED, put);
       put(RULE.withMode(SequenceMode.MONOTONIC));
       n1.granted(NamespaceOutcome.NamespacePut.class, put);
@@ -213,15 +207,13 @@ final class NamespaceRulesTest {
       Precondition first = new Precondition.AtGeneration(1);
       NamespaceRule changed = NamespaceRule.of(RULE.withMode(SequenceMode.MONOTONIC));
       refused(
-          RejectionReason.PRECONDITION_FAILED,
-          new NamespaceCommand.PutNamespace(ORDERS, changed, first));
+          RejectionReason.PRECONDITION_FAILED, TestCommands.putNamespace(ORDERS, changed, first));
       put(RULE);
       n1.granted(
-          NamespaceOutcome.NamespacePut.class,
-          new NamespaceCommand.PutNamespace(ORDERS, changed, first));
+          NamespaceOutcome.NamespacePut.class, TestCommands.putNamespace(ORDERS, changed, first));
       refused(
           RejectionReason.PRECONDITION_FAILED,
-          new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(RULE), first));
+          TestCommands.putNamespace(ORDERS, NamespaceRule.of(RULE), first));
       refused(
           RejectionReason.PRECONDITION_FAILED, new NamespaceCommand.DeleteNamespace(ORDERS, first));
       n1.granted(
@@ -252,7 +244,7 @@ final class NamespaceRulesTest {
     @Test
     void aRaisedMarkFreezesTheRuleToo() {
       put(RULE);
-      n1.propose(new LineCommand.RaiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50));
+      n1.propose(TestCommands.raiseHighWaterMark(ORDERS, PeriodLabel.NONE, 50));
       assertFrozen("start", NamespaceRule.of(rule(2, 1)));
     }
 
@@ -282,7 +274,7 @@ final class NamespaceRulesTest {
       Outcome outcome =
           cluster.assertRejectedWithoutTrace(
               RejectionReason.RULE_FROZEN,
-              () -> n1.propose(new NamespaceCommand.PutNamespace(ORDERS, rule, none())));
+              () -> n1.propose(TestCommands.putNamespace(ORDERS, rule, none())));
       assertEquals(
           List.of(field),
           assertInstanceOf(Outcome.Rejected.class, outcome).faults().stream()
@@ -329,7 +321,7 @@ final class NamespaceRulesTest {
       n1.propose(new NamespaceCommand.DeleteNamespace(ORDERS, none()));
       refused(
           RejectionReason.RULE_FROZEN,
-          new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(rule(2, 1)), absent()));
+          TestCommands.putNamespace(ORDERS, NamespaceRule.of(rule(2, 1)), absent()));
     }
 
     @Test
@@ -379,7 +371,7 @@ final class NamespaceRulesTest {
   private NamespaceOutcome.NamespacePut put(SequenceRule rule) {
     return n1.granted(
         NamespaceOutcome.NamespacePut.class,
-        new NamespaceCommand.PutNamespace(ORDERS, NamespaceRule.of(rule), none()));
+        TestCommands.putNamespace(ORDERS, NamespaceRule.of(rule), none()));
   }
 
   private NamespaceRecord stored() {

@@ -1,9 +1,11 @@
 package io.tidemark.core.register;
 
+import static io.tidemark.core.TestRules.withRetention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
@@ -23,7 +25,6 @@ import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCluster.Line;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -121,8 +122,8 @@ final class RandomRegisterTest {
               gapless
                   .withTemplate("{series}/{seq:6}", Reset.NONE, "UTC")
                   .withNumbering(new Numbering(0, false, true))));
-      cluster.create(EXPIRING, NamespaceRule.of(gapless).withRetention(60_000));
-      cluster.create("payments", NamespaceRule.of(Kind.UUID7).withRetention(60_000));
+      cluster.create(EXPIRING, withRetention(NamespaceRule.of(gapless), 60_000));
+      cluster.create("payments", withRetention(NamespaceRule.of(Kind.UUID7), 60_000));
     }
 
     void run() {
@@ -209,7 +210,7 @@ final class RandomRegisterTest {
       String id = oneOf(List.copyOf(undecided.keySet()));
       Line line = Objects.requireNonNull(undecided.remove(id));
       if (random.nextInt(4) == 0) {
-        cluster.transaction(new TransactionCommand.VoidTransaction(id, ""));
+        cluster.transaction(TestCommands.voidTransaction(id, ""));
       } else if (cluster.propose(RegisterCluster.commit(line, id))
           instanceof TransactionOutcome.TransactionStored(TransactionRecord committed, boolean _)) {
         TransactionItem item = committed.items().getFirst();
@@ -251,7 +252,7 @@ final class RandomRegisterTest {
         assertEquals(known.value(), cluster.number(known.line(), known.ref()));
       } else if (!known.transaction().isEmpty()) {
         List<TransactionItem> items =
-            cluster.transaction(new TransactionCommand.Cancel(known.transaction(), "")).items();
+            cluster.transaction(TestCommands.cancelTransaction(known.transaction(), "")).items();
         assertEquals(
             List.of(known.value()), items.stream().map(item -> item.range().first()).toList());
       }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -21,7 +22,6 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
-import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -219,7 +219,7 @@ final class RegisterCluster {
   }
 
   static Command put(String name, NamespaceRule rule) {
-    return new NamespaceCommand.PutNamespace(new NamespaceName(name), rule, Precondition.none());
+    return TestCommands.putNamespace(new NamespaceName(name), rule, Precondition.none());
   }
 
   void create(String name, NamespaceRule rule) {
@@ -256,7 +256,7 @@ final class RegisterCluster {
   }
 
   static Command open(Line line, String id, boolean early) {
-    return new TransactionCommand.Reserve(
+    return TestCommands.openTransaction(
         id,
         List.of(new TransactionCommand.Wanted(line.name(), 1, early, line.place())),
         "",

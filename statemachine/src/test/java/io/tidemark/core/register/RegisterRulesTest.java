@@ -1,11 +1,13 @@
 package io.tidemark.core.register;
 
+import static io.tidemark.core.TestRules.withRetention;
 import static io.tidemark.core.register.RegisterCluster.DAY;
 import static io.tidemark.core.register.RegisterCluster.GAPLESS;
 import static io.tidemark.core.register.RegisterCluster.gapless;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
@@ -18,7 +20,6 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.register.RegisterCluster.Line;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
@@ -61,7 +62,7 @@ final class RegisterRulesTest {
   @Test
   void theEarlyNumberOfAVoidedTransactionCannotBeImported() {
     cluster.transaction(RegisterCluster.open(INVOICES, "t", true));
-    cluster.transaction(new TransactionCommand.VoidTransaction("t", ""));
+    cluster.transaction(TestCommands.voidTransaction("t", ""));
 
     cluster.refused(
         RejectionReason.IMPORT_CONFLICT,
@@ -120,7 +121,7 @@ final class RegisterRulesTest {
 
   @Test
   void expiryFreesARefButNotItsNumber() {
-    cluster.create("invoices", gapless("INV-{seq:4}").withRetention(DAY));
+    cluster.create("invoices", withRetention(gapless("INV-{seq:4}"), DAY));
     cluster.number(INVOICES, "a");
 
     cluster.pass(DAY);
@@ -162,13 +163,13 @@ final class RegisterRulesTest {
 
   @Test
   void aTransactionWithoutItemsCanBeDecidedAfterARestore() {
-    cluster.transaction(new TransactionCommand.Reserve("t", List.of(), "", 50_000));
+    cluster.transaction(TestCommands.openTransaction("t", List.of(), "", 50_000));
     cluster.backUp();
     cluster.restore(0, List.of());
 
     assertEquals(
         TransactionState.VOIDED,
-        cluster.transaction(new TransactionCommand.VoidTransaction("t", "")).state());
+        cluster.transaction(TestCommands.voidTransaction("t", "")).state());
   }
 
   @Test
@@ -245,7 +246,7 @@ final class RegisterRulesTest {
   @Test
   void aTransactionThatACallerCancelledTakesOnlyCancelledRows() {
     cluster.imported("invoices", INVOICES.row(1, "", "t"));
-    cluster.transaction(new TransactionCommand.Cancel("t", "returned"));
+    cluster.transaction(TestCommands.cancelTransaction("t", "returned"));
     cluster.imported("invoices", cancelled(2, "t"));
 
     cluster.refused(
@@ -271,7 +272,7 @@ final class RegisterRulesTest {
     cluster.imported("invoices", cancelled(1, "t"));
     assertEquals(TransactionState.COMMITTED, reopened("t").state());
 
-    cluster.transaction(new TransactionCommand.Cancel("t", ""));
+    cluster.transaction(TestCommands.cancelTransaction("t", ""));
     cluster.refused(
         RejectionReason.IMPORT_CONFLICT, cluster.importing("invoices", List.of(cancelled(2, "t"))));
   }

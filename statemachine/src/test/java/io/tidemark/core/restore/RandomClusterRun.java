@@ -1,6 +1,7 @@
 package io.tidemark.core.restore;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -34,7 +35,6 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
 import io.tidemark.core.window.WorkerClass;
@@ -181,7 +181,7 @@ final class RandomClusterRun {
         apply(
             node,
             IncarnationNumber.NONE,
-            new IncarnationCommand.RegisterIncarnation(
+            TestCommands.registerIncarnation(
                 "process-" + random.nextLong(), ClusterSecret.of(new byte[ClusterSecret.BYTES])));
     if (outcome
         instanceof IncarnationOutcome.IncarnationRegistered(IncarnationNumber number, long epoch)) {
@@ -210,11 +210,11 @@ final class RandomClusterRun {
   private void claim(NodeName node) {
     WorkerClass workerClass = oneOf(CLASSES);
     long end = nowMillis + random.nextLong(70_000);
-    if (propose(node, new WindowCommand.ClaimWorker(workerClass, end))
+    if (propose(node, TestCommands.claimWorker(workerClass, end))
         instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window)) {
       allocations.window(worker, window, current(node));
       Command extend =
-          new WindowCommand.ExtendWindow(
+          TestCommands.extendWindow(
               new WindowOwner.Worker(worker), window.endMillis(), end + random.nextLong(20_000));
       if (propose(node, extend) instanceof WindowOutcome.WindowExtended(TimeWindow next)) {
         allocations.window(worker, next, current(node));
@@ -233,7 +233,7 @@ final class RandomClusterRun {
       return;
     }
     LineCommand.ReserveRange command =
-        new LineCommand.ReserveRange(
+        TestCommands.reserveRange(
             name,
             namespace.generation(),
             line.label(),

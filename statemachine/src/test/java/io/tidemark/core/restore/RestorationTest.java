@@ -11,11 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.incarnation.IncarnationCommand;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.LineStarts;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -53,7 +52,7 @@ class RestorationTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new IncarnationCommand.RegisterIncarnation("with-a-secret", secret)));
+            TestCommands.registerIncarnation("with-a-secret", secret)));
     return cluster.start("n1");
   }
 
@@ -180,7 +179,7 @@ class RestorationTest {
     TestCluster.assertRejected(
         RejectionReason.SEQUENCE_EXHAUSTED,
         next.propose(
-            new LineCommand.ReserveRange(late.name(), late.generation(), PeriodLabel.NONE, 1, 10)));
+            TestCommands.reserveRange(late.name(), late.generation(), PeriodLabel.NONE, 1, 10)));
     NamespaceRecord declared = put(declareNeverIssued(next, "vouchers", VOUCHERS));
     assertEquals(late.generation() + 1, declared.generation());
     assertEquals(new IdRange(1, 11, 1), next.reserve(declared, 10));
@@ -219,7 +218,7 @@ class RestorationTest {
     NamespaceRecord kept =
         put(
             third.propose(
-                new NamespaceCommand.PutNamespace(
+                TestCommands.putNamespace(
                     new NamespaceName("vouchers"), VOUCHERS, Precondition.none())));
     assertFalse(kept.neverIssued());
     assertEquals(201, third.reserve(kept, 1).first());
@@ -251,7 +250,7 @@ class RestorationTest {
       TestCluster.assertRejected(
           RejectionReason.RULE_FROZEN,
           next.propose(
-              new NamespaceCommand.PutNamespace(
+              TestCommands.putNamespace(
                   namespace.name(), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none())));
     }
     assertEquals(1_001, next.reserve(unused, 3).first());

@@ -11,6 +11,7 @@ import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
 import io.tidemark.access.SecretHash;
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
@@ -26,7 +27,6 @@ import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -84,7 +84,7 @@ final class TenantRulesTest {
     return propose(
         Principal.ANONYMOUS,
         tenant,
-        new NamespaceCommand.PutNamespace(
+        TestCommands.putNamespace(
             new NamespaceName(namespace),
             NamespaceRule.of(SequenceRule.DEFAULT),
             Precondition.none()));
@@ -156,7 +156,7 @@ final class TenantRulesTest {
         propose(
             Principal.ANONYMOUS,
             ACME,
-            new LineCommand.ReserveRange(
+            TestCommands.reserveRange(
                 new NamespaceName("orders"), 1, PeriodLabel.NONE, 1, 1, TimeWindow.EMPTY)));
     propose(
         Principal.ANONYMOUS,
@@ -197,8 +197,7 @@ final class TenantRulesTest {
     limit(0, 0);
     NamespaceName name = new NamespaceName("payments");
     byRoot(
-        ACME,
-        new NamespaceCommand.PutNamespace(name, NamespaceRule.of(Kind.UUID7), Precondition.none()));
+        ACME, TestCommands.putNamespace(name, NamespaceRule.of(Kind.UUID7), Precondition.none()));
     byRoot(ACME, new IdempotentCommand.BindId("order-17", name, "an-id"));
     byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
 
@@ -208,7 +207,7 @@ final class TenantRulesTest {
   @Test
   void aRecreatedTenantInheritsNoCommittedTransactions() {
     limit(0, 0);
-    byRoot(ACME, new TransactionCommand.Reserve("a", List.of(), "", 60_000));
+    byRoot(ACME, TestCommands.openTransaction("a", List.of(), "", 60_000));
     byRoot(ACME, new TransactionCommand.Commit("a", List.of()));
 
     assertNameStaysTaken();
@@ -247,7 +246,7 @@ final class TenantRulesTest {
                         List.of(new Compensation(url, "{}")))))
             .transaction()
             .saga();
-    byRoot(ACME, new TransactionCommand.VoidTransaction("a", ""));
+    byRoot(ACME, TestCommands.voidTransaction("a", ""));
     byRoot(ACME, new NamespaceCommand.DeleteNamespace(name, Precondition.none()));
     AccessCommand deletion = new AccessCommand.DeleteTenant(ACME);
 

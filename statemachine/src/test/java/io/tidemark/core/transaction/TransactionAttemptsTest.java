@@ -12,6 +12,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -51,7 +52,7 @@ final class TransactionAttemptsTest {
   private static Command open(String... namespaces) {
     List<Wanted> wanted =
         Stream.of(namespaces).map(n -> new Wanted(new NamespaceName(n), 1, true, PLACE)).toList();
-    return new TransactionCommand.Reserve("a", wanted, "", TTL);
+    return TestCommands.openTransaction("a", wanted, "", TTL);
   }
 
   private static IssueScope scope(String... patterns) {
@@ -66,7 +67,8 @@ final class TransactionAttemptsTest {
     return List.of(
         new Commit("a", List.of(PLACE), attempt),
         new VoidTransaction("a", "", attempt, IssueScope.ALL),
-        new CompensationCommand.Register("a", new Compensation("https://a.example", ""), attempt));
+        new CompensationCommand.Register(
+            "a", new Compensation("https://a.example", ""), attempt, List.of()));
   }
 
   private TransactionRecord granted(Command command) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
@@ -14,9 +15,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.GapRecord;
-import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
@@ -64,7 +63,7 @@ final class TransactionRulesTest {
   }
 
   private static Command reserve(String id, Wanted... wanted) {
-    return new TransactionCommand.Reserve(id, List.of(wanted), "order " + id, 15 * MINUTE);
+    return TestCommands.openTransaction(id, List.of(wanted), "order " + id, 15 * MINUTE);
   }
 
   private static Command commit(String id, int items) {
@@ -107,8 +106,7 @@ final class TransactionRulesTest {
         storedAfter(n2, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false))));
     assertEquals(Map.of(), gaps());
     assertRejected(
-        RejectionReason.TRANSACTION_ENDED,
-        n1.propose(new TransactionCommand.VoidTransaction("a", "")));
+        RejectionReason.TRANSACTION_ENDED, n1.propose(TestCommands.voidTransaction("a", "")));
     assertRejected(
         RejectionReason.KEY_REUSED, n1.propose(reserve("a", wanted(invoices, 2, false))));
   }
@@ -118,10 +116,10 @@ final class TransactionRulesTest {
     storedAfter(n1, reserve("a", wanted(invoices, 2, true)));
     storedAfter(n1, reserve("b", wanted(invoices, 1, true)));
     assertEquals(Map.of(1L, GapRecord.Cause.OPEN, 3L, GapRecord.Cause.OPEN), gaps());
-    storedAfter(n1, new TransactionCommand.VoidTransaction("a", "typed twice"));
+    storedAfter(n1, TestCommands.voidTransaction("a", "typed twice"));
     storedAfter(n1, commit("b", 1));
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
-    storedAfter(n1, new TransactionCommand.Cancel("b", "sent back"));
+    storedAfter(n1, TestCommands.cancelTransaction("b", "sent back"));
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED, 3L, GapRecord.Cause.CANCELLED), gaps());
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(commit("a", 1)));
     assertRejected(RejectionReason.TRANSACTION_ENDED, n1.propose(commit("b", 1)));
@@ -137,7 +135,7 @@ final class TransactionRulesTest {
     assertEquals(TransactionState.COMMITTED, storedAfter(n1, commit("b", 1)).state());
     assertRejected(
         RejectionReason.TRANSACTION_ENDED,
-        n1.propose(new TransactionCommand.Cancel("a", "not committed")));
+        n1.propose(TestCommands.cancelTransaction("a", "not committed")));
     cluster.passMillis(MINUTE);
     assertEquals(Map.of(1L, GapRecord.Cause.EXPIRED), gaps());
     assertRejected(RejectionReason.TRANSACTION_ENDED, n2.propose(commit("a", 1)));
@@ -172,7 +170,7 @@ final class TransactionRulesTest {
     expire("a");
     assertEquals(
         TransactionState.VOIDED,
-        storedAfter(n1, new TransactionCommand.VoidTransaction("a", "late")).state());
+        storedAfter(n1, TestCommands.voidTransaction("a", "late")).state());
     assertEquals(
         TransactionState.VOIDED, storedAfter(n2, reserve("a", wanted(invoices, 1, true))).state());
     assertEquals(Map.of(1L, GapRecord.Cause.VOIDED), gaps());
@@ -197,9 +195,8 @@ final class TransactionRulesTest {
     for (Command breaking :
         List.of(
             new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()),
-            new NamespaceCommand.PutNamespace(
-                few.name(), NamespaceRule.of(rule(4)), Precondition.none()),
-            new LineCommand.RaiseHighWaterMark(few.name(), PeriodLabel.NONE, 4))) {
+            TestCommands.putNamespace(few.name(), NamespaceRule.of(rule(4)), Precondition.none()),
+            TestCommands.raiseHighWaterMark(few.name(), PeriodLabel.NONE, 4))) {
       cluster.assertRejectedWithoutTrace(
           RejectionReason.NUMBERS_PROMISED, () -> n1.propose(breaking));
     }
@@ -212,8 +209,7 @@ final class TransactionRulesTest {
 
   @Test
   void aTransactionVoidedBeforeItWasOpenedCannotBeOpened() {
-    TransactionRecord barred =
-        storedAfter(n1, new TransactionCommand.VoidTransaction("late", "timed out"));
+    TransactionRecord barred = storedAfter(n1, TestCommands.voidTransaction("late", "timed out"));
     assertEquals(List.of(), barred.items());
     assertRejected(
         RejectionReason.TRANSACTION_ENDED, n2.propose(reserve("late", wanted(invoices, 1, true))));
@@ -222,7 +218,7 @@ final class TransactionRulesTest {
 
   @Test
   void voidingAnUnopenedTransactionDoesNotBlockOtherCallers() {
-    storedAfter(n1, new TransactionCommand.VoidTransaction("a", "not mine"));
+    storedAfter(n1, TestCommands.voidTransaction("a", "not mine"));
     Envelope byAnother =
         new Envelope(
             n1.node(),
@@ -280,7 +276,7 @@ final class TransactionRulesTest {
               .orElse("");
       assertEquals(value <= 3 ? "a" : "", found);
     }
-    storedAfter(n1, new TransactionCommand.VoidTransaction("a", ""));
+    storedAfter(n1, TestCommands.voidTransaction("a", ""));
     long days = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
     for (long minute = 0; minute <= days; minute++) {
       cluster.passMillis(MINUTE);
@@ -300,12 +296,12 @@ final class TransactionRulesTest {
             IncarnationNumber.NONE,
             cluster.nowMillis(),
             cluster.nextNonce(),
-            new IncarnationCommand.RegisterIncarnation(
+            TestCommands.registerIncarnation(
                 "with-a-secret", ClusterSecret.of(new byte[ClusterSecret.BYTES]))));
     storedAfter(n1, reserve("early", wanted(invoices, 2, true)));
     storedAfter(n1, reserve("late", wanted(invoices, 1, false)));
     storedAfter(
-        n1, new TransactionCommand.Reserve("over", List.of(wanted(invoices, 1, true)), "", MINUTE));
+        n1, TestCommands.openTransaction("over", List.of(wanted(invoices, 1, true)), "", MINUTE));
     cluster.passMillis(MINUTE);
     cluster.corrupt(
         new Restoration(RepeatedRestoreTest.NEW, 100, 10, cluster.nowMillis(), 1_000)::applyTo);
@@ -325,7 +321,7 @@ final class TransactionRulesTest {
             .state());
     assertEquals(
         new IdRange(104, 105, 1), storedAfter(after, commit("late", 1)).items().getFirst().range());
-    storedAfter(after, new TransactionCommand.VoidTransaction("early", "printed by nobody"));
+    storedAfter(after, TestCommands.voidTransaction("early", "printed by nobody"));
     assertTrue(gaps().containsValue(GapRecord.Cause.VOIDED));
   }
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -34,12 +34,12 @@ class ClusterSecretTest {
                 IncarnationNumber.NONE,
                 cluster.nowMillis(),
                 cluster.nextNonce(),
-                new IncarnationCommand.RegisterIncarnation("process of " + node, offer)))
+                TestCommands.registerIncarnation("process of " + node, offer)))
         .outcome();
   }
 
   private NamespaceCommand.PutNamespace opaque() {
-    return new NamespaceCommand.PutNamespace(
+    return TestCommands.putNamespace(
         new NamespaceName("vouchers"),
         NamespaceRule.of(SequenceRule.DEFAULT.withTemplate("{opaque:10}", Reset.NONE, "UTC")),
         Precondition.none());
@@ -76,7 +76,7 @@ class ClusterSecretTest {
   void theSecretNeverAppearsInLoggedText() {
     register("n1", ONE);
     assertFalse(cluster.cluster().toString().contains("0101"));
-    assertFalse(new IncarnationCommand.RegisterIncarnation("p", ONE).toString().contains("0101"));
+    assertFalse(TestCommands.registerIncarnation("p", ONE).toString().contains("0101"));
     IllegalArgumentException thrown =
         assertThrows(IllegalArgumentException.class, () -> new ClusterSecret("0101"));
     assertFalse(String.valueOf(thrown.getMessage()).contains("0101"));

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -96,7 +97,7 @@ final class WindowRulesTest {
       refused(
           n1,
           RejectionReason.NOT_OWNER,
-          new WindowCommand.ExtendWindow(
+          TestCommands.extendWindow(
               new WindowOwner.TimeLine(new IncarnationNumber(99)), 0, T + 30_000));
     }
 
@@ -105,12 +106,11 @@ final class WindowRulesTest {
       TestCluster young = new TestCluster();
       TestProcess process = young.start("n1");
       WindowCommand.ExtendWindow first =
-          new WindowCommand.ExtendWindow(
-              new WindowOwner.TimeLine(process.incarnation()), 0, T + 30_000);
+          TestCommands.extendWindow(new WindowOwner.TimeLine(process.incarnation()), 0, T + 30_000);
       assertRejected(RejectionReason.CLOCK_OUT_OF_BOUNDS, process.propose(first));
       assertRejected(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          process.propose(new WindowCommand.ClaimWorker(PAIR, T + 30_000)));
+          process.propose(TestCommands.claimWorker(PAIR, T + 30_000)));
       young.start("n2");
       assertInstanceOf(WindowOutcome.WindowExtended.class, process.propose(first));
     }
@@ -125,7 +125,7 @@ final class WindowRulesTest {
     }
 
     private WindowCommand.ExtendWindow extend(long expectedEnd, long newEnd) {
-      return new WindowCommand.ExtendWindow(
+      return TestCommands.extendWindow(
           new WindowOwner.TimeLine(n1.incarnation()), expectedEnd, newEnd);
     }
   }
@@ -145,7 +145,7 @@ final class WindowRulesTest {
       WindowOutcome.WorkerClaimed other =
           n1.granted(
               WindowOutcome.WorkerClaimed.class,
-              new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, T + 30_000));
+              TestCommands.claimWorker(WorkerClass.DEFAULT, T + 30_000));
       assertEquals(new WorkerKey(WorkerClass.DEFAULT, 0), other.worker());
     }
 
@@ -161,7 +161,7 @@ final class WindowRulesTest {
       claim(n1, T + 30_000);
       claim(n2, T + 20_001);
       cluster.passMillis(20_000);
-      refused(n3, RejectionReason.NO_WORKER_FREE, new WindowCommand.ClaimWorker(PAIR, T + 60_000));
+      refused(n3, RejectionReason.NO_WORKER_FREE, TestCommands.claimWorker(PAIR, T + 60_000));
       cluster.passMillis(1);
       WindowOutcome.WorkerClaimed taken = claim(n3, T + 60_000);
       assertEquals(new WorkerKey(PAIR, 1), taken.worker());
@@ -186,8 +186,7 @@ final class WindowRulesTest {
     @Test
     void aWindowThatTheRoundingWouldEmptyIsRefused() {
       cluster.passMillis(500);
-      refused(
-          n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, new WindowCommand.ClaimWorker(PAIR, T + 1_000));
+      refused(n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, TestCommands.claimWorker(PAIR, T + 1_000));
       assertEquals(new TimeWindow(T + 1_000, T + 1_001), claim(n1, T + 1_001).window());
     }
 
@@ -196,15 +195,11 @@ final class WindowRulesTest {
       refused(
           n1,
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          new WindowCommand.ClaimWorker(PAIR, T + WINDOW_AHEAD_MILLIS_MAX + 1));
+          TestCommands.claimWorker(PAIR, T + WINDOW_AHEAD_MILLIS_MAX + 1));
       refused(
-          n1,
-          RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          new WindowCommand.ClaimWorker(PAIR, Long.MAX_VALUE));
+          n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, TestCommands.claimWorker(PAIR, Long.MAX_VALUE));
       refused(
-          n1,
-          RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          new WindowCommand.ClaimWorker(PAIR, Long.MIN_VALUE));
+          n1, RejectionReason.CLOCK_OUT_OF_BOUNDS, TestCommands.claimWorker(PAIR, Long.MIN_VALUE));
     }
 
     @Test
@@ -232,9 +227,7 @@ final class WindowRulesTest {
       assertEquals(new WorkerKey(PAIR, 0), taken.worker());
       refused(n1, RejectionReason.NOT_OWNER, extend(0, T + 10_000, T + 60_000));
       refused(
-          n1,
-          RejectionReason.NOT_OWNER,
-          new WindowCommand.ReleaseWorker(taken.worker(), T + 10_000));
+          n1, RejectionReason.NOT_OWNER, TestCommands.releaseWorker(taken.worker(), T + 10_000));
     }
 
     @Test
@@ -243,9 +236,7 @@ final class WindowRulesTest {
       WorkerKey old = claim(n2, T + 10_000).worker();
       TestProcess restarted = cluster.start("n2");
       refused(
-          restarted,
-          RejectionReason.NO_WORKER_FREE,
-          new WindowCommand.ClaimWorker(PAIR, T + 20_000));
+          restarted, RejectionReason.NO_WORKER_FREE, TestCommands.claimWorker(PAIR, T + 20_000));
       cluster.passMillis(31_000);
       WindowOutcome.WorkerClaimed again = claim(restarted, T + 60_000);
       assertEquals(old, again.worker());
@@ -259,8 +250,7 @@ final class WindowRulesTest {
         TestProcess process = cluster.start("n" + (1 + i % 3));
         WorkerClass one = new WorkerClass(1_000, 1);
         Outcome outcome =
-            process.propose(
-                new WindowCommand.ClaimWorker(one, cluster.nowMillis() + 777 + 13L * i));
+            process.propose(TestCommands.claimWorker(one, cluster.nowMillis() + 777 + 13L * i));
         if (outcome instanceof WindowOutcome.WorkerClaimed(WorkerKey worker, TimeWindow window)
             && worker.number() == 0) {
           assertTrue(window.startMillis() >= lastEnd, window + " after " + lastEnd);
@@ -281,8 +271,7 @@ final class WindowRulesTest {
       WorkerKey worker = claim(n1, T + 50_000).worker();
       claim(n2, T + 60_000);
       cluster.passMillis(3_000);
-      n1.granted(
-          WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, T + 2_500));
+      n1.granted(WindowOutcome.WorkerReleased.class, TestCommands.releaseWorker(worker, T + 2_500));
       WindowOutcome.WorkerClaimed taken = claim(n3, T + 60_000);
       assertEquals(worker, taken.worker());
       assertEquals(T + 3_000, taken.window().startMillis());
@@ -292,9 +281,8 @@ final class WindowRulesTest {
     void aNumberThatWasUsedAheadOfTimeStaysTakenUntilThen() {
       WorkerKey worker = claim(n1, T + 50_000).worker();
       claim(n2, T + 60_000);
-      n1.granted(
-          WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, T + 4_001));
-      refused(n3, RejectionReason.NO_WORKER_FREE, new WindowCommand.ClaimWorker(PAIR, T + 60_000));
+      n1.granted(WindowOutcome.WorkerReleased.class, TestCommands.releaseWorker(worker, T + 4_001));
+      refused(n3, RejectionReason.NO_WORKER_FREE, TestCommands.claimWorker(PAIR, T + 60_000));
       cluster.passMillis(4_001);
       assertEquals(T + 5_000, claim(n3, T + 60_000).window().startMillis());
     }
@@ -303,7 +291,7 @@ final class WindowRulesTest {
     void aReleaseNeverEndsBeforeTheLastWindowBegan() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
       n1.propose(extend(0, T + 10_000, T + 20_000));
-      n1.granted(WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, 0));
+      n1.granted(WindowOutcome.WorkerReleased.class, TestCommands.releaseWorker(worker, 0));
       WorkerRecord released =
           cluster.find(view -> view.table(WorkerRecord.TABLE).get(worker)).orElseThrow();
       assertEquals(new TimeWindow(T + 10_000, T + 10_000), released.window());
@@ -313,39 +301,36 @@ final class WindowRulesTest {
     @Test
     void anEndOutsideTheWindowIsRefused() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
-      refused(n1, RejectionReason.BAD_COMMAND, new WindowCommand.ReleaseWorker(worker, T + 10_001));
-      refused(n1, RejectionReason.BAD_COMMAND, new WindowCommand.ReleaseWorker(worker, -1));
+      refused(n1, RejectionReason.BAD_COMMAND, TestCommands.releaseWorker(worker, T + 10_001));
+      refused(n1, RejectionReason.BAD_COMMAND, TestCommands.releaseWorker(worker, -1));
       n1.granted(
-          WindowOutcome.WorkerReleased.class, new WindowCommand.ReleaseWorker(worker, T + 10_000));
+          WindowOutcome.WorkerReleased.class, TestCommands.releaseWorker(worker, T + 10_000));
     }
 
     @Test
     void anUnclaimedNumberOrThatOfAnotherHolderIsRefused() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
-      refused(n2, RejectionReason.NOT_OWNER, new WindowCommand.ReleaseWorker(worker, T));
-      refused(
-          n1,
-          RejectionReason.NOT_OWNER,
-          new WindowCommand.ReleaseWorker(new WorkerKey(PAIR, 1), T));
+      refused(n2, RejectionReason.NOT_OWNER, TestCommands.releaseWorker(worker, T));
+      refused(n1, RejectionReason.NOT_OWNER, TestCommands.releaseWorker(new WorkerKey(PAIR, 1), T));
     }
 
     @Test
     void afterAReleaseTheOldHolderCanNotExtend() {
       WorkerKey worker = claim(n1, T + 10_000).worker();
-      n1.propose(new WindowCommand.ReleaseWorker(worker, T));
+      n1.propose(TestCommands.releaseWorker(worker, T));
       refused(n1, RejectionReason.NOT_OWNER, extend(0, T + 10_000, T + 20_000));
       refused(n1, RejectionReason.NOT_OWNER, extend(0, T, T + 20_000));
     }
   }
 
   private static WindowCommand.ExtendWindow extend(int worker, long expectedEnd, long newEnd) {
-    return new WindowCommand.ExtendWindow(
+    return TestCommands.extendWindow(
         new WindowOwner.Worker(new WorkerKey(PAIR, worker)), expectedEnd, newEnd);
   }
 
   private static WindowOutcome.WorkerClaimed claim(TestProcess process, long windowEnd) {
     return process.granted(
-        WindowOutcome.WorkerClaimed.class, new WindowCommand.ClaimWorker(PAIR, windowEnd));
+        WindowOutcome.WorkerClaimed.class, TestCommands.claimWorker(PAIR, windowEnd));
   }
 
   private static TimeWindow window(TestProcess process, WindowCommand.ExtendWindow command) {

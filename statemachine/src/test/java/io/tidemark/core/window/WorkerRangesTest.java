@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.TestCluster;
+import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -67,7 +68,7 @@ final class WorkerRangesTest {
     assertRefused(RejectionReason.NO_WORKER_FREE, n1.propose(claim(new WorkerRange(100, 200))));
     n1.granted(
         WorkerClaimed.class,
-        new WindowCommand.ClaimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000));
+        TestCommands.claimWorker(WorkerClass.DEFAULT, cluster.nowMillis() + 10_000));
     assertRefused(RejectionReason.BAD_COMMAND, n2.propose(claim(new WorkerRange(0, 1_024))));
   }
 

@@ -79,7 +79,8 @@ public record Member(
     @Nullable String preferredLeaderZone,
     @Nullable Boolean formsAlone) {
 
-  private static final Vitals NO_VITALS = new Vitals(false, 0, 0, -1, 0);
+  private static final Vitals NO_VITALS =
+      new Vitals(false, 0, 0, -1, 0, null, null, null, null, false);
 
   static Member of(MemberStatus member, Overview overview) {
     long commit = overview.members().stream().mapToLong(MemberStatus::commitIndex).max().orElse(-1);

@@ -66,7 +66,8 @@ public record Layout(
             requireNonNullElse(timeBits, base.timeBits()),
             requireNonNullElse(workerBits, base.workerBits()),
             requireNonNullElse(sequenceBits, base.sequenceBits()),
-            ApiNames.find(FieldOrder.class, order).orElse(base.order()));
+            ApiNames.find(FieldOrder.class, order).orElse(base.order()),
+            null);
     if (named.isPresent() && !rule.equals(needsEpoch ? base.since(rule.epochMillis()) : base)) {
       errors.addError(
           "layout.preset",

@@ -88,12 +88,12 @@ public record RuleRequest(
   /** Returns the rule for a kind, with defaults filled in. It is only valid without errors. */
   public NamespaceRule toRule(Kind ofKind, FieldErrors errors) {
     return new NamespaceRule(
-            ofKind,
-            ofKind == Kind.SEQUENCE ? sequence(errors) : null,
-            requireNonNullElse(description, ""),
-            labels == null ? new TreeMap<>() : new TreeMap<>(labels),
-            form(Form.standardOf(ofKind), errors))
-        .withRetention(millis("retention", retention, "keeps documents for ever", errors));
+        ofKind,
+        ofKind == Kind.SEQUENCE ? sequence(errors) : null,
+        requireNonNullElse(description, ""),
+        labels == null ? new TreeMap<>() : new TreeMap<>(labels),
+        form(Form.standardOf(ofKind), errors),
+        millis("retention", retention, "keeps documents for ever", errors));
   }
 
   private Form form(Form defaults, FieldErrors errors) {

@@ -8,6 +8,7 @@ import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
@@ -221,7 +222,9 @@ public final class MonotonicGenerator implements IdGenerator {
             span.label(),
             group.fewest(),
             group.count(),
-            span.proposed());
+            span.proposed(),
+            false,
+            DocumentDetails.NONE);
     return context
         .proposer()
         .propose(command, RequestContext.ofNode(namespace.tenant()))

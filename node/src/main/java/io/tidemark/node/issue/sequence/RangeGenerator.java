@@ -8,6 +8,7 @@ import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.issue.support.IdGenerator;
@@ -245,7 +246,9 @@ public final class RangeGenerator implements IdGenerator {
             line.label(),
             countMin,
             wanted,
-            line.span().proposed());
+            line.span().proposed(),
+            false,
+            DocumentDetails.NONE);
     return context
         .proposer()
         .propose(command, RequestContext.ofNode(namespace.tenant()))

@@ -22,11 +22,6 @@ public final class StampedGenerator implements IdGenerator {
   private final IssuingContext context;
   private final long endMillis;
 
-  /** Creates a generator for a kind in its standard form. */
-  StampedGenerator(Kind kind, TimeLine line, IssuingContext context) {
-    this(kind, Form.standardOf(kind), line, context);
-  }
-
   public StampedGenerator(Kind kind, Form form, TimeLine line, IssuingContext context) {
     this.kind = kind;
     this.line = line;

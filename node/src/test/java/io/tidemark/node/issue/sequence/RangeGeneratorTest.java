@@ -23,6 +23,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.service.IdRun;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
@@ -105,7 +106,7 @@ final class RangeGeneratorTest {
     assertEquals(
         LineOutcome.HighWaterMarkRaised.class,
         node.outcomeOf(
-                new LineCommand.RaiseHighWaterMark(
+                TestCommands.raiseHighWaterMark(
                     new NamespaceName("orders"), PeriodLabel.NONE, 1_000))
             .getClass());
     List<String> torn = ids(node.issue(generator, 30));

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.fault.Fault;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.window.WindowCommand;
@@ -45,7 +46,8 @@ final class TimeLineTest {
   private final TestingCluster cluster = new TestingCluster();
   private final TestingNode node = cluster.node(1);
   private final TimeLine line = new TimeLine(node.context, TestingClock.START_MILLIS);
-  private final StampedGenerator generator = new StampedGenerator(Kind.UUID7, line, node.context);
+  private final StampedGenerator generator =
+      new StampedGenerator(Kind.UUID7, Form.standardOf(Kind.UUID7), line, node.context);
 
   private static long millisOf(String uuid) {
     return Uuid7Layout.millis(UuidText.parse(uuid).orElseThrow());
@@ -134,7 +136,12 @@ final class TimeLineTest {
 
     TestingNode other = cluster.node(2);
     TimeLine otherLine = new TimeLine(other.context, TestingClock.START_MILLIS);
-    assertNotNull(id(other.issue(new StampedGenerator(Kind.UUID7, otherLine, other.context), 1)));
+    assertNotNull(
+        id(
+            other.issue(
+                new StampedGenerator(
+                    Kind.UUID7, Form.standardOf(Kind.UUID7), otherLine, other.context),
+                1)));
 
     node.clock.stepMillis(-HOUR);
     cluster.passMillis(1_000);
@@ -221,7 +228,8 @@ final class TimeLineTest {
             new WindowCommand.ExtendWindow(
                 new WindowOwner.TimeLine(node.context.incarnation()),
                 0,
-                TestingClock.START_MILLIS + 10_000),
+                TestingClock.START_MILLIS + 10_000,
+                null),
             RequestContext.ofNode());
     problem(node.issue(generator, 1));
     assertEquals(List.of(Fault.Cause.SUPERSEDED), node.faults.causes());
@@ -305,7 +313,8 @@ final class TimeLineTest {
 
   @Test
   void uuid7AndUlidNeverShareAStamp() {
-    StampedGenerator ulids = new StampedGenerator(Kind.ULID, line, node.context);
+    StampedGenerator ulids =
+        new StampedGenerator(Kind.ULID, Form.standardOf(Kind.ULID), line, node.context);
     Set<Long> stamps = new HashSet<>();
     List<String> rising = new ArrayList<>();
     for (int i = 0; i < 1_000; i++) {

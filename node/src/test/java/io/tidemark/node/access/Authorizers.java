@@ -1,0 +1,28 @@
+package io.tidemark.node.access;
+
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.quota.DailyQuota;
+import io.tidemark.node.service.request.Problem;
+import java.time.InstantSource;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates authorizers for tests in any package. */
+public final class Authorizers {
+
+  private Authorizers() {}
+
+  public static Authorizer ofMember(
+      AccessState state,
+      TokenState tokens,
+      Supplier<@Nullable Problem> read,
+      Freshness freshness,
+      Function<TenantId, DailyQuota.Shares> shares,
+      LongSupplier nanos,
+      InstantSource wall) {
+    return new Authorizer(
+        state, tokens, read, freshness, shares, LookupLimiter.MEMBER_PER_SECOND_MAX, nanos, wall);
+  }
+}
