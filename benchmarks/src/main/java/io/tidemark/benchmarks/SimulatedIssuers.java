@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.IssuerNode;
+import io.tidemark.node.config.ClientPorts;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.NodeLimits;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -46,16 +46,12 @@ public final class SimulatedIssuers {
       IssuerConfig config =
           new IssuerConfig(
               new NodeName("simulated-" + i),
-              unused,
+              ClientPorts.of(unused),
               unused,
               voters,
               "",
               NodeLimits.DEFAULT,
               PeerTls.OFF,
-              null,
-              new TreeSet<>(),
-              true,
-              null,
               null);
       issuers.add(
           new IssuerNode(

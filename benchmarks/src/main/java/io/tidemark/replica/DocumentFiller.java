@@ -184,7 +184,7 @@ public final class DocumentFiller {
             1,
             1,
             TimeWindow.EMPTY,
-            false,
+            /* late= */ false,
             DocumentDetails.NONE));
   }
 

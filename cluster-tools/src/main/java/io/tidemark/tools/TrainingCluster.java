@@ -2,13 +2,18 @@ package io.tidemark.tools;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.config.ClientPorts;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
 import io.tidemark.node.config.LoadedIssuerConfig;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfig.StartOptions;
 import io.tidemark.node.config.NodeConfigLoader;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.PeerTls;
+import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.config.Zones;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.server.Member;
 import io.tidemark.server.ServingMember;
@@ -66,20 +71,27 @@ final class TrainingCluster implements AutoCloseable {
         (name, raft) ->
             all.add(
                 new NodeConfig(
-                        name,
-                        directory.resolve(name.toString()),
-                        addresses.get(all.size()),
-                        raft,
-                        peers,
-                        null,
-                        NodeLimits.DEFAULT)
-                    .withMasterKeys(keys)));
+                    name,
+                    directory.resolve(name.toString()),
+                    ClientPorts.of(addresses.get(all.size())),
+                    raft,
+                    peers,
+                    StartOptions.DEFAULT,
+                    NodeLimits.DEFAULT,
+                    /* backup= */ null,
+                    PeerTls.OFF,
+                    UpgradeMode.AUTOMATIC,
+                    /* outboundCaFile= */ null,
+                    keys,
+                    Zones.NONE)));
     this.configs = all;
   }
 
   /** Returns the members' HTTP endpoints. */
   List<Endpoint> endpoints() {
-    return configs.stream().map(config -> Endpoint.parse(config.http().toString())).toList();
+    return configs.stream()
+        .map(config -> Endpoint.parse(config.ports().http().toString()))
+        .toList();
   }
 
   /**

@@ -33,7 +33,7 @@ public final class FakeServer {
       ServerSocket raft = new ServerSocket();
       raft.bind(
           new InetSocketAddress(InetAddress.ofLiteral(config.raft().host()), config.raft().port()));
-      FakeNode http = FakeNode.readyAt(config.http().host(), config.http().port());
+      FakeNode http = FakeNode.readyAt(config.ports().http().host(), config.ports().http().port());
       Files.createDirectories(config.dataDir());
       System.err.println("fake member " + config.name() + " runs");
       return () -> {

@@ -28,15 +28,7 @@ final class PlainRule {
 
   /** Returns the rule for a key that a command creates. */
   static NamespaceRule startingAt(long start) {
-    SequenceRule defaults = SequenceRule.DEFAULT;
-    return NamespaceRule.of(
-        new SequenceRule(
-            NEW_KEY_MODE,
-            start,
-            defaults.step(),
-            defaults.max(),
-            defaults.rangeSizeMin(),
-            defaults.rangeSizeMax()));
+    return NamespaceRule.of(SequenceRule.DEFAULT.withMode(NEW_KEY_MODE).withStart(start));
   }
 
   /** Returns why a namespace can't serve as a key, or null if it can. */

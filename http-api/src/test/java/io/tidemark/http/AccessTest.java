@@ -19,7 +19,10 @@ import io.tidemark.access.NamePattern;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Role;
 import io.tidemark.core.access.ApiKeyRecord;
-import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Secrets;
+import io.tidemark.core.access.ApiKeyRecord.Terms;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.peer.FakePeers;
@@ -307,19 +310,11 @@ final class AccessTest extends SharedServer {
         new ApiKeyRecord(
             id,
             ACME,
-            "",
-            grants(Role.CLUSTER_AUDITOR),
-            List.of(),
+            new Terms("", grants(Role.CLUSTER_AUDITOR), List.of(), 0),
+            new Secrets(key.hash(), null, 0),
+            new Lifetime(0, "", 0),
             0,
-            key.hash(),
-            null,
-            0,
-            0,
-            "",
-            0,
-            0,
-            0,
-            IncarnationNumber.NONE);
+            ProposalId.NONE);
     server
         .node
         .member()

@@ -12,6 +12,7 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.peer.FakePeers;
@@ -54,7 +55,8 @@ final class NamespacesTest extends SharedServer {
                  "still_holding":[{"node":"n3","until":"2026-12-18T12:01:00Z"}]}
                 """
                     .formatted(
-                        SequenceRule.DEFAULT.rangeSizeMin(), SequenceRule.DEFAULT.rangeSizeMax()));
+                        SequenceRule.DEFAULT.rangeSize().min(),
+                        SequenceRule.DEFAULT.rangeSize().max()));
     assertEquals(expected, created.json());
     Reply changed = server.put(ORDERS, "{\"kind\":\"sequence\",\"description\":\"invoices\"}");
     assertEquals(200, changed.status(), changed.body());
@@ -617,7 +619,7 @@ final class NamespacesTest extends SharedServer {
   @Test
   void aPatchIsReappliedAfterConcurrentChanges() throws Exception {
     server.put(ORDERS, SEQUENCE);
-    overtake(1, new SequenceRule(SequenceMode.RANGE, 1, 1, 777, 100, 200));
+    overtake(1, SequenceRule.plain(SequenceMode.RANGE, 1, 1, 777, new RangeSize(100, 200)));
     JsonNode changed = patch("{\"description\":\"mine\"}").json();
     assertEquals("777", changed.path("max").asText(), changed.toString());
     assertEquals("mine", changed.path("description").asText());

@@ -27,6 +27,8 @@ import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.TlsState;
@@ -175,43 +177,35 @@ final class ObservationTest extends SharedServer {
                     MemberStatus.Role.VOTER,
                     MemberStatus.State.UP,
                     "127.0.0.1:7400",
-                    "127.0.0.1:8080",
-                    "follower",
-                    new NodeName("n2"),
-                    7,
-                    100,
-                    98,
-                    "1.2.3",
+                    new ProcessStatus(
+                        "127.0.0.1:8080",
+                        "1.2.3",
+                        1_700_000_000_005L,
+                        new Vitals(
+                            true,
+                            300,
+                            1_000,
+                            16,
+                            4_096,
+                            new TlsState("prefer", 1_700_000_000_000L),
+                            new HistoryReport(List.of(), List.of("n3")),
+                            null,
+                            new Zones("a", "b"),
+                            false)),
+                    new RaftStatus("follower", new NodeName("n2"), 7, 100, 98),
                     true,
                     "",
-                    1_700_000_000_005L,
-                    new Vitals(
-                        true,
-                        300,
-                        1_000,
-                        16,
-                        4_096,
-                        new TlsState("prefer", 1_700_000_000_000L),
-                        new HistoryReport(List.of(), List.of("n3")),
-                        null,
-                        new Zones("a", "b"),
-                        false)),
+                    false),
                 new MemberStatus(
                     new NodeName("n3"),
                     MemberStatus.Role.LISTENER,
                     MemberStatus.State.DOWN,
                     "127.0.0.1:7402",
-                    null,
-                    null,
-                    null,
-                    -1,
-                    -1,
-                    -1,
-                    null,
+                    ProcessStatus.UNKNOWN,
+                    RaftStatus.UNKNOWN,
                     false,
                     "no answer",
-                    -1,
-                    null)),
+                    false)),
             Map.of(new NodeName("n1"), new IncarnationNumber(12)),
             Optional.of(
                 new PendingMember(
@@ -380,17 +374,11 @@ final class ObservationTest extends SharedServer {
             MemberStatus.Role.VOTER,
             MemberStatus.State.UP,
             "127.0.0.1:7400",
-            "127.0.0.1:8080",
-            "leader",
-            self,
-            7,
-            100,
-            100,
-            "1.2.3",
+            new ProcessStatus("127.0.0.1:8080", "1.2.3", 0, null),
+            new RaftStatus("leader", self, 7, 100, 100),
             true,
             "",
-            0,
-            null);
+            false);
     server.node.overview =
         new Overview(
             Optional.of("c-1"),

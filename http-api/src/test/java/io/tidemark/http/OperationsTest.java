@@ -21,6 +21,8 @@ import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
@@ -68,17 +70,11 @@ final class OperationsTest extends SharedServer {
         MemberStatus.Role.VOTER,
         state,
         "127.0.0.1:1",
-        null,
-        "follower",
-        FakePeers.N1,
-        1,
-        1,
-        1,
-        "1.2.3",
+        new ProcessStatus(null, "1.2.3", 0, vitals),
+        new RaftStatus("follower", FakePeers.N1, 1, 1, 1),
         true,
         "",
-        0,
-        vitals);
+        false);
   }
 
   /** Encrypts the cluster. Of its members, n1 is done and n2 is down. */

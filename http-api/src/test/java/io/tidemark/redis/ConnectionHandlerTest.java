@@ -18,6 +18,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.http.edge.BlockingExecutor;
@@ -187,7 +188,9 @@ final class ConnectionHandlerTest {
 
   @Test
   void theLastNumbersGoToTheEarliestCommands() {
-    node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 3, 1, 1)));
+    node.put(
+        "n",
+        NamespaceRule.of(SequenceRule.plain(SequenceMode.RANGE, 1, 1, 3, new RangeSize(1, 1))));
     assertResponses(":1\r\n", "INCR n");
 
     String none =
@@ -201,7 +204,9 @@ final class ConnectionHandlerTest {
     SequenceRule plain = SequenceRule.DEFAULT;
     node.put("uuids", NamespaceRule.of(Kind.UUID7));
     node.put("invoices", NamespaceRule.of(plain.withTemplate("R-{seq}", Reset.NONE, "UTC")));
-    node.put("tens", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 10, 999, 1, 1)));
+    node.put(
+        "tens",
+        NamespaceRule.of(SequenceRule.plain(SequenceMode.RANGE, 1, 10, 999, new RangeSize(1, 1))));
     node.put("gapless", NamespaceRule.of(plain.withMode(SequenceMode.GAPLESS)));
 
     for (String name : List.of("uuids", "invoices", "tens", "gapless")) {
@@ -213,7 +218,9 @@ final class ConnectionHandlerTest {
 
   @Test
   void anUnfrozenRuleIsCheckedEveryTime() {
-    node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 3, 1, 1)));
+    node.put(
+        "n",
+        NamespaceRule.of(SequenceRule.plain(SequenceMode.RANGE, 1, 1, 3, new RangeSize(1, 1))));
     assertRefused("ERR sequence_exhausted", "INCRBY n 5");
     int before = node.issued.size();
     node.delete("n");

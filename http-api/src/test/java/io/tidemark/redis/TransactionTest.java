@@ -9,6 +9,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.service.request.Problem;
@@ -164,7 +165,9 @@ final class TransactionTest {
 
   @Test
   void eitherAllIncrementsGetANumberOrNone() {
-    node.put("n", NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 1, 1, 1, 1, 1)));
+    node.put(
+        "n",
+        NamespaceRule.of(SequenceRule.plain(SequenceMode.RANGE, 1, 1, 1, new RangeSize(1, 1))));
     String none =
         "-ERR sequence_exhausted: namespace n has 1 values left up to its max 1, 2 were asked for";
     assertEquals(List.of(none, "+PONG", none).toString(), exec("INCR n; PING; INCR n"));

@@ -139,7 +139,7 @@ final class ChangeLog {
             sequence.start(),
             sequence.step(),
             sequence.max() == SequenceRule.VALUE_MAX ? "" : ", max " + sequence.max(),
-            sequence.reset().toString().toLowerCase(Locale.ROOT),
+            sequence.periods().reset().toString().toLowerCase(Locale.ROOT),
             template == null ? "" : ", template " + template);
   }
 }

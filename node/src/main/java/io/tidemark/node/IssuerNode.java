@@ -14,6 +14,7 @@ import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.StartupAuthorizer;
 import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.issuernode.CachedState;
@@ -47,7 +48,6 @@ import io.tidemark.node.tls.PeerTransport;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -124,7 +124,7 @@ public final class IssuerNode implements NodeServices {
             untilLeft,
             new SecureRandom().nextLong() >>> 2);
     this.lease = new IssuerLease(proposer, nanos);
-    this.watch = new VoterWatch(voters, log, state, config.limits().requestMillisMax());
+    this.watch = new VoterWatch(voters, log, state, config.limits().get(Limit.REQUEST_MILLIS_MAX));
   }
 
   /** Starts to register, retrying indefinitely, and then to serve. Never blocks. */
@@ -167,7 +167,7 @@ public final class IssuerNode implements NodeServices {
     long holdMillisMax =
         Math.min(
             IssuerRecord.HOLD_MILLIS_MAX,
-            Math.min(config.limits().holdMillisMax(), state.holdMillisMax()));
+            Math.min(config.limits().get(Limit.HOLD_MILLIS_MAX), state.holdMillisMax()));
     SequencePrinting printing =
         new SequencePrinting(
             config.name(),
@@ -195,7 +195,7 @@ public final class IssuerNode implements NodeServices {
             () -> LocalIssuing.FOR_VOTERS);
     state.notifyOfChanges(new Invalidation(generators, access.authorizer()));
     access.authorizer().renew();
-    access.warnIfOpen(config.http());
+    access.warnIfOpen(config.ports().http());
     access.start(scheduler, proposer);
     watch.reportStale(access::takeStaleTokenIssuers);
     watch.reportTraffic(issuance::traffic);
@@ -236,10 +236,12 @@ public final class IssuerNode implements NodeServices {
    */
   public boolean drain() {
     draining = true;
-    long millisMax = config.limits().requestMillisMax();
+    long millisMax = config.limits().get(Limit.REQUEST_MILLIS_MAX);
     // The last third of the time is for ending the lease and closing the ports.
     long forwardedMillisMax =
-        Math.min(config.limits().changeMillisMax(), config.limits().drainMillisMax() * 2 / 3);
+        Math.min(
+            config.limits().get(Limit.CHANGE_MILLIS_MAX),
+            config.limits().get(Limit.DRAIN_MILLIS_MAX) * 2 / 3);
     CompletableFuture<Boolean> forwarded =
         watch
             .drain()
@@ -316,21 +318,8 @@ public final class IssuerNode implements NodeServices {
   /** Only a voter knows the state of the cluster. */
   @Override
   public Overview overview() {
-    return new Overview(
-        Optional.empty(),
-        0,
-        Optional.ofNullable(log.leader()),
-        -1,
-        state.replicatedMillis(),
-        -1,
-        config.name(),
-        List.of(),
-        Map.of(),
-        Optional.empty(),
-        -1,
-        -1,
-        Optional.empty(),
-        List.of());
+    return Overview.withoutState(
+        config.name(), Optional.ofNullable(log.leader()), state.replicatedMillis(), List.of());
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StartupAuthorizer;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.encryption.MasterKeySource;
@@ -207,7 +208,7 @@ public final class Node implements NodeServices {
 
   /**
    * Shuts down gracefully: rejects new requests, returns unused ranges and transfers leadership.
-   * Bounded by the configuration's {@code drainMillisMax}.
+   * Bounded by the configuration's {@code drain_millis_max}.
    *
    * @return whether the requests in flight finished in time
    */
@@ -218,7 +219,7 @@ public final class Node implements NodeServices {
     try {
       Serving open = serving;
       if (open != null) {
-        done = open.drain(config.limits().requestMillisMax());
+        done = open.drain(config.limits().get(Limit.REQUEST_MILLIS_MAX));
       }
       RaftMember running = member;
       if (running != null) {

@@ -20,6 +20,7 @@ import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationComponents;
 import io.tidemark.node.compensation.CompensationService;
 import io.tidemark.node.compensation.DestinationService;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
@@ -184,7 +185,7 @@ public final class Serving implements IdIssuing {
         new Issuance(
             environment,
             limits,
-            limits.holdMillisMax(),
+            limits.get(Limit.HOLD_MILLIS_MAX),
             log,
             proposer,
             new KnownState(state),
@@ -193,7 +194,7 @@ public final class Serving implements IdIssuing {
     ClientCommands commands =
         new ClientCommands(
             proposer, leaderTracker, entry -> state.read(view -> Trial.apply(view, entry)));
-    this.disk = new DiskWatch(peers, state, limits.diskReserveBytes());
+    this.disk = new DiskWatch(peers, state, limits.get(Limit.DISK_RESERVE_BYTES));
     this.access =
         new AccessComponents(
             config,
@@ -251,7 +252,8 @@ public final class Serving implements IdIssuing {
         new LeaseService(commands, cluster, shares, clocks, nanos),
         new EventService(commands, cluster, access.tokens()::signCheckpoint, nanos),
         new SearchService(cluster, scans, decoding, printing),
-        new OperationsService(commands, log, peers, leaderTracker, nanos, limits.drainMillisMax()),
+        new OperationsService(
+            commands, log, peers, leaderTracker, nanos, limits.get(Limit.DRAIN_MILLIS_MAX)),
         new UpgradeService(commands, cluster, peers),
         new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
         new LimitService(commands, cluster),

@@ -12,13 +12,17 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.encryption.MasterKeySource;
@@ -86,14 +90,8 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     member = new InMemoryMember(state, this::nanos);
     HostPort unused = new HostPort("127.0.0.1", 1);
     NodeConfig config =
-        new NodeConfig(
-            self(),
-            directory,
-            unused,
-            unused,
-            new TreeMap<>(Map.of(self(), unused)),
-            null,
-            NodeLimits.DEFAULT);
+        NodeConfigs.of(
+            self(), directory, unused, unused, new TreeMap<>(Map.of(self(), unused)), null);
     AppliedWatch applied = new AppliedWatch();
     // The watch ignores the position.
     member.log.onApplied(
@@ -146,7 +144,13 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     close();
     Store state = member.log.store();
     state.writeOnly(
-        new Restoration(new UUID(0, 1).toString(), skippedValues, 0, now().toEpochMilli(), 0)
+        new Restoration(
+                new UUID(0, 1).toString(),
+                skippedValues,
+                0,
+                new Cutoff(now().toEpochMilli(), 0),
+                null,
+                NamespaceBounds.NONE)
             ::applyTo);
     return new InMemoryNode(state, advancedMillis.get() + Duration.ofHours(1).toMillis());
   }
@@ -156,7 +160,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     member.log.always(FakeLog.Fate.REFUSE);
     member.log.reads(() -> new ReplicatedLog.ReadPoint.Unreachable("no leader is known"));
     member.log.loseLeader();
-    advancedMillis.addAndGet(NodeLimits.DEFAULT.leaderlessMillisMax());
+    advancedMillis.addAndGet(NodeLimits.DEFAULT.get(Limit.LEADERLESS_MILLIS_MAX));
   }
 
   /** Commits a command that must succeed. It bypasses the services and the member's faults. */
@@ -206,21 +210,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
   /** Without Raft, this is the overview of a cluster that is not formed. */
   @Override
   public Overview overview() {
-    return new Overview(
-        Optional.empty(),
-        0,
-        Optional.empty(),
-        -1,
-        0,
-        -1,
-        self(),
-        List.of(),
-        Map.of(),
-        Optional.empty(),
-        -1,
-        -1,
-        Optional.empty(),
-        List.of());
+    return Overview.withoutState(self(), Optional.empty(), 0, List.of());
   }
 
   @Override

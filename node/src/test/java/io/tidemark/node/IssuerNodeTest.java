@@ -17,11 +17,15 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.config.ClientPorts;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
@@ -56,7 +60,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -99,14 +102,8 @@ final class IssuerNodeTest {
     HostPort raft = new HostPort("127.0.0.1", TestPorts.next());
     config =
         NodeConfigs.with(
-            new NodeConfig(
-                N1,
-                root.resolve("n1"),
-                HTTP,
-                raft,
-                new TreeMap<>(Map.of(N1, raft)),
-                null,
-                NodeLimits.DEFAULT),
+            NodeConfigs.of(
+                N1, root.resolve("n1"), HTTP, raft, new TreeMap<>(Map.of(N1, raft)), null),
             "peerTls",
             authority.issued(PeerTlsMode.REQUIRED, N1));
     issuerTls = authority.issuedForIssuers();
@@ -129,16 +126,12 @@ final class IssuerNodeTest {
         new IssuerNode(
             new IssuerConfig(
                 name,
-                HTTP,
+                ClientPorts.of(HTTP),
                 HTTP,
                 config.peers(),
                 "",
                 NodeLimits.DEFAULT,
                 issuerTls,
-                null,
-                new TreeSet<>(),
-                true,
-                null,
                 null),
             new SimpleMeterRegistry(),
             faults,
@@ -195,8 +188,14 @@ final class IssuerNodeTest {
     voter.drain();
     config = NodeConfigs.with(config, "dataDir", root.resolve("restored"));
     RestorePlan plan =
-        RestorePlan.byValues(
-            SnapshotFile.inspect(backup), config.peers(), 1_000_000, System.currentTimeMillis(), 0);
+        new RestorePlan(
+            SnapshotFile.inspect(backup),
+            config.peers(),
+            1_000_000,
+            RestorePlan.INCARNATIONS_MIN,
+            new Cutoff(System.currentTimeMillis(), 0),
+            null,
+            new NamespaceBounds(List.of(), List.of(), RestorePlan.EARLY_MILLIS_DEFAULT));
     RestoredDirectory.write(SnapshotSource.of(backup), plan, config.dataDir(), N1, null);
     startVoter();
   }
@@ -263,7 +262,8 @@ final class IssuerNodeTest {
     voter.drain();
     take(first, admin, random);
 
-    skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(NodeLimits.DEFAULT.holdMillisMax()));
+    skippedNanos.addAndGet(
+        TimeUnit.MILLISECONDS.toNanos(NodeLimits.DEFAULT.get(Limit.HOLD_MILLIS_MAX)));
     assertEquals(Problem.Code.NO_QUORUM, codeOf(issue(first, admin, random)));
     assertFalse(first.health().ready());
 

@@ -8,7 +8,7 @@ public interface Member {
 
   /**
    * Stops gracefully: rejects new requests, seals its reservations, transfers leadership and
-   * closes. Called once, and takes at most the configured {@code drainMillisMax}.
+   * closes. Called once, and takes at most the configured {@code drain_millis_max}.
    *
    * @return whether it finished in time
    */

@@ -2,6 +2,7 @@ package io.tidemark.server;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.AccessLog;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.outbound.OutboundTrust;
@@ -108,7 +109,7 @@ final class NodeProcess {
                 LogQueue.end();
                 runtime.halt(code);
               })
-          .run(name, limits.drainMillisMax(), start)
+          .run(name, limits.get(Limit.DRAIN_MILLIS_MAX), start)
           .code();
     } catch (StartRefusedException e) {
       LogQueue.end();

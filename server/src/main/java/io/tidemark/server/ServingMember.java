@@ -14,12 +14,13 @@ import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.IssuerNode;
 import io.tidemark.node.Node;
 import io.tidemark.node.NodeServices;
+import io.tidemark.node.config.ClientPorts;
 import io.tidemark.node.config.ConfigReport;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.IssuerConfig;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
-import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.process.Build;
 import io.tidemark.node.process.ElapsedTime;
@@ -28,7 +29,6 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.Map;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /** A node together with its HTTP and Redis servers. */
@@ -42,15 +42,8 @@ public final class ServingMember implements Member {
   private final @Nullable RedisServer redis;
   private final JvmGcMetrics gc;
 
-  /** Where and how a node serves its clients, and its settings for diagnostics. */
-  private record Ports(
-      HostPort http,
-      @Nullable HostPort redis,
-      @Nullable TlsFiles tls,
-      SortedSet<String> corsOrigins,
-      boolean console,
-      NodeLimits limits,
-      Map<String, String> values) {}
+  /** What members and issuers have in common; {@code values} is for diagnostics. */
+  private record Setup(ClientPorts ports, NodeLimits limits, Map<String, String> values) {}
 
   private ServingMember(
       Member node, HttpServer http, @Nullable RedisServer redis, JvmGcMetrics gc) {
@@ -68,17 +61,9 @@ public final class ServingMember implements Member {
     Node node =
         new Node(
             config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
-    Ports ports =
-        new Ports(
-            config.http(),
-            config.redis(),
-            config.tls(),
-            config.corsOrigins(),
-            config.console(),
-            config.limits(),
-            ConfigReport.values(config));
+
     return start(
-        ports,
+        new Setup(config.ports(), config.limits(), ConfigReport.values(config)),
         registry,
         node,
         () -> {
@@ -98,17 +83,9 @@ public final class ServingMember implements Member {
     IssuerNode node =
         new IssuerNode(
             config, registry, new ProcessHalt(), InstantSource.system(), ElapsedTime.ofMachine());
-    Ports ports =
-        new Ports(
-            config.http(),
-            config.redis(),
-            config.tls(),
-            config.corsOrigins(),
-            config.console(),
-            config.limits(),
-            values);
+
     return start(
-        ports,
+        new Setup(config.ports(), config.limits(), values),
         registry,
         node,
         () -> {
@@ -118,14 +95,14 @@ public final class ServingMember implements Member {
   }
 
   private static Member start(
-      Ports ports, PrometheusMeterRegistry registry, NodeServices node, MemberRun.Launch launch)
+      Setup setup, PrometheusMeterRegistry registry, NodeServices node, MemberRun.Launch launch)
       throws StartRefusedException, InterruptedException {
     JvmGcMetrics gc = bindProcess(registry);
-    HttpServer http = serve(ports, registry, node);
+    HttpServer http = serve(setup, registry, node);
     RedisServer redis = null;
     boolean started = false;
     try {
-      redis = serveRedis(ports, registry, node);
+      redis = serveRedis(setup, registry, node);
       Member running = launch.start();
       started = true;
       return new ServingMember(running, http, redis, gc);
@@ -151,7 +128,7 @@ public final class ServingMember implements Member {
     return inTime;
   }
 
-  private static HttpServer serve(Ports ports, PrometheusMeterRegistry registry, NodeServices node)
+  private static HttpServer serve(Setup setup, PrometheusMeterRegistry registry, NodeServices node)
       throws StartRefusedException {
     Build build = Build.current();
     HttpServer.Dependencies content =
@@ -159,18 +136,18 @@ public final class ServingMember implements Member {
             node,
             registry,
             new Release(build.version(), build.commit()),
-            new ProcessDiagnostics(ports.values()),
+            new ProcessDiagnostics(setup.values()),
             new SecureRandom(),
             InstantSource.system(),
             System::nanoTime,
-            new BlockingLimit(ports.limits().waitersMax()));
+            new BlockingLimit(setup.limits().getInt(Limit.WAITERS_MAX)));
     try {
       return HttpServer.start(
           content,
-          ports.http(),
-          ports.tls(),
-          new CorsPolicy(ports.corsOrigins()),
-          new ConsoleConfig(ports.console()));
+          setup.ports().http(),
+          setup.ports().tls(),
+          new CorsPolicy(setup.ports().corsOrigins()),
+          new ConsoleConfig(setup.ports().console()));
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);
@@ -178,9 +155,9 @@ public final class ServingMember implements Member {
   }
 
   private static @Nullable RedisServer serveRedis(
-      Ports ports, PrometheusMeterRegistry registry, NodeServices node)
+      Setup setup, PrometheusMeterRegistry registry, NodeServices node)
       throws StartRefusedException {
-    HostPort address = ports.redis();
+    HostPort address = setup.ports().redis();
     if (address == null) {
       return null;
     }
@@ -191,9 +168,9 @@ public final class ServingMember implements Member {
               registry,
               new SecureRandom(),
               System::nanoTime,
-              new BlockingLimit(ports.limits().waitersMax())),
+              new BlockingLimit(setup.limits().getInt(Limit.WAITERS_MAX))),
           address,
-          ports.tls());
+          setup.ports().tls());
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);

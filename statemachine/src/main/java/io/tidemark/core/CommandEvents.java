@@ -165,8 +165,10 @@ final class CommandEvents {
     return new EventText()
         .put(
             "grants",
-            key.grants().list().stream().map(CommandEvents::text).collect(Collectors.joining("; ")))
-        .put("ends", key.endMillis());
+            key.terms().grants().list().stream()
+                .map(CommandEvents::text)
+                .collect(Collectors.joining("; ")))
+        .put("ends", key.lifetime().endMillis());
   }
 
   private static String text(Grant grant) {

@@ -251,11 +251,11 @@ final class IdEvents {
   }
 
   private static EventText ids(TransactionItem item) {
-    IdRange range = item.range();
+    IdRange range = item.numbers().range();
     return item.isNumbered()
         ? values(
-            item.details().series(),
-            item.label(),
+            item.numbers().details().series(),
+            item.numbers().label(),
             range.first(),
             range.end() - range.step(),
             range.count())

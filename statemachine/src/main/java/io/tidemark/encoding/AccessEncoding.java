@@ -2,11 +2,12 @@ package io.tidemark.encoding;
 
 import static io.tidemark.encoding.Codec.TEXT;
 import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.inline;
 import static io.tidemark.encoding.Codec.tuple;
 import static io.tidemark.encoding.Codec.versioned;
-import static io.tidemark.encoding.ValueEncoding.INCARNATION;
 import static io.tidemark.encoding.ValueEncoding.KEY_ID;
 import static io.tidemark.encoding.ValueEncoding.PATTERN;
+import static io.tidemark.encoding.ValueEncoding.PROPOSAL;
 import static io.tidemark.encoding.ValueEncoding.TENANT;
 
 import io.tidemark.access.AccessKeyId;
@@ -32,6 +33,9 @@ import io.tidemark.core.access.AccessOutcome.TenantDeleted;
 import io.tidemark.core.access.AccessOutcome.TenantStored;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Secrets;
+import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
@@ -68,25 +72,42 @@ final class AccessEncoding {
                   f.number(AccessRecord::generation),
                   f.list(KEY_ID, AccessRecord::roots)));
 
+  private static final Codec<Terms> TERMS =
+      inline(
+          f ->
+              new Terms(
+                  f.text(Terms::description),
+                  f.field(GRANTS, Terms::grants),
+                  f.list(TEXT, Terms::networks),
+                  f.number(Terms::idsPerSecond)));
+
+  private static final Codec<Secrets> SECRETS =
+      inline(
+          f ->
+              new Secrets(
+                  f.field(SECRET, Secrets::current),
+                  f.nullable(SECRET, Secrets::former),
+                  f.number(Secrets::formerEndMillis)));
+
+  private static final Codec<Lifetime> LIFETIME =
+      inline(
+          f ->
+              new Lifetime(
+                  f.number(Lifetime::createdMillis),
+                  f.text(Lifetime::createdBy),
+                  f.number(Lifetime::endMillis)));
+
   private static final Codec<ApiKeyRecord> KEY_RECORD =
       versioned(
           f ->
               new ApiKeyRecord(
                   f.field(KEY_ID, ApiKeyRecord::id),
                   f.field(TENANT, ApiKeyRecord::tenant),
-                  f.text(ApiKeyRecord::description),
-                  f.field(GRANTS, ApiKeyRecord::grants),
-                  f.list(TEXT, ApiKeyRecord::networks),
-                  f.number(ApiKeyRecord::idsPerSecond),
-                  f.field(SECRET, ApiKeyRecord::secret),
-                  f.nullable(SECRET, ApiKeyRecord::former),
-                  f.number(ApiKeyRecord::formerEndMillis),
-                  f.number(ApiKeyRecord::createdMillis),
-                  f.text(ApiKeyRecord::createdBy),
-                  f.number(ApiKeyRecord::endMillis),
+                  f.field(TERMS, ApiKeyRecord::terms),
+                  f.field(SECRETS, ApiKeyRecord::secrets),
+                  f.field(LIFETIME, ApiKeyRecord::lifetime),
                   f.number(ApiKeyRecord::usedMillis),
-                  f.number(ApiKeyRecord::changeNonce),
-                  f.field(INCARNATION, ApiKeyRecord::changeIncarnation)));
+                  f.field(PROPOSAL, ApiKeyRecord::lastChange)));
 
   private static final Codec<TenantRecord> TENANT_RECORD =
       versioned(

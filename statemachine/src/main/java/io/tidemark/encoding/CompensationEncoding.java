@@ -24,6 +24,8 @@ import io.tidemark.core.compensation.CompensationOutcome.CompensationStored;
 import io.tidemark.core.compensation.CompensationOutcome.DestinationDeleted;
 import io.tidemark.core.compensation.CompensationOutcome.DestinationPut;
 import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationRecord.CallResult;
+import io.tidemark.core.compensation.CompensationRecord.CallSchedule;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.compensation.DestinationRecord;
 import io.tidemark.core.compensation.WebhookSecret;
@@ -47,6 +49,18 @@ final class CompensationEncoding {
                   f.text(CompensationKey::saga),
                   f.integer(CompensationKey::step)));
 
+  private static final Codec<CallSchedule> SCHEDULE =
+      inline(
+          f ->
+              new CallSchedule(
+                  f.integer(CallSchedule::attempts),
+                  f.integer(CallSchedule::attemptsBeforeRetry),
+                  f.flag(CallSchedule::underway),
+                  f.number(CallSchedule::dueMillis)));
+
+  private static final Codec<CallResult> RESULT =
+      inline(f -> new CallResult(f.integer(CallResult::status), f.text(CallResult::detail)));
+
   private static final Codec<CompensationRecord> COMPENSATION =
       versioned(
           f ->
@@ -54,12 +68,8 @@ final class CompensationEncoding {
                   f.text(CompensationRecord::transaction),
                   f.field(CALL, CompensationRecord::call),
                   f.field(EnumEncoding.COMPENSATION, CompensationRecord::state),
-                  f.integer(CompensationRecord::attempts),
-                  f.integer(CompensationRecord::attemptsBeforeRetry),
-                  f.flag(CompensationRecord::underway),
-                  f.number(CompensationRecord::dueMillis),
-                  f.integer(CompensationRecord::status),
-                  f.text(CompensationRecord::detail),
+                  f.field(SCHEDULE, CompensationRecord::schedule),
+                  f.field(RESULT, CompensationRecord::result),
                   f.number(CompensationRecord::changedMillis),
                   f.text(CompensationRecord::by)));
 

@@ -13,22 +13,28 @@ import static io.tidemark.encoding.ValueEncoding.CLUSTER_SECRET;
 import static io.tidemark.encoding.ValueEncoding.INCARNATION;
 import static io.tidemark.encoding.ValueEncoding.NAME;
 import static io.tidemark.encoding.ValueEncoding.NODE;
+import static io.tidemark.encoding.ValueEncoding.PROPOSAL;
 import static io.tidemark.encoding.ValueEncoding.TENANT;
 import static io.tidemark.encoding.ValueEncoding.TEXTS;
 import static io.tidemark.encoding.ValueEncoding.WINDOW;
 import static io.tidemark.encoding.ValueEncoding.WORKER_RANGE;
 
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
+import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WorkerRecord;
 import java.util.List;
@@ -47,23 +53,7 @@ public final class RecordEncoding {
    */
   private static final int CLUSTER_VERSION = 2;
 
-  static final Codec<NamespaceRecord> NAMESPACE_RECORD =
-      versioned(
-          f ->
-              new NamespaceRecord(
-                  f.field(TENANT, NamespaceRecord::tenant),
-                  f.field(NAME, NamespaceRecord::name),
-                  f.number(NamespaceRecord::number),
-                  f.number(NamespaceRecord::generation),
-                  f.field(RuleEncoding.RULE, NamespaceRecord::rule),
-                  f.flag(NamespaceRecord::reserved),
-                  f.flag(NamespaceRecord::deleted),
-                  f.number(NamespaceRecord::changeNonce),
-                  f.field(INCARNATION, NamespaceRecord::changeIncarnation),
-                  f.number(NamespaceRecord::changedMillis),
-                  f.optional(NUMBER, NamespaceRecord::closedMillis, 0L),
-                  f.optional(FLAG, NamespaceRecord::neverIssued, false),
-                  f.optional(TEXTS, NamespaceRecord::formerTemplates, List.of())));
+  static final Codec<NamespaceRecord> NAMESPACE_RECORD = versioned(RecordEncoding::namespace);
 
   static final Codec<LineRecord> LINE_RECORD =
       versioned(
@@ -138,6 +128,26 @@ public final class RecordEncoding {
    */
   public static ClusterRecord decodeCluster(byte[] bytes) {
     return CLUSTER.decode("a cluster record", bytes);
+  }
+
+  private static NamespaceRecord namespace(Fields<NamespaceRecord> f) {
+    TenantId tenant = f.field(TENANT, NamespaceRecord::tenant);
+    NamespaceName name = f.field(NAME, NamespaceRecord::name);
+    long number = f.number(NamespaceRecord::number);
+    long generation = f.number(NamespaceRecord::generation);
+    NamespaceRule rule = f.field(RuleEncoding.RULE, NamespaceRecord::rule);
+    boolean reserved = f.flag(row -> row.pastUse().reserved());
+    boolean deleted = f.flag(NamespaceRecord::deleted);
+    ProposalId lastChange = f.field(PROPOSAL, NamespaceRecord::lastChange);
+    long changedMillis = f.number(NamespaceRecord::changedMillis);
+    PastUse pastUse =
+        new PastUse(
+            reserved,
+            f.optional(NUMBER, row -> row.pastUse().closedMillis(), 0L),
+            f.optional(FLAG, row -> row.pastUse().neverIssued(), false),
+            f.optional(TEXTS, row -> row.pastUse().formerTemplates(), List.of()));
+    return new NamespaceRecord(
+        tenant, name, number, generation, rule, pastUse, deleted, lastChange, changedMillis);
   }
 
   private static ClusterRecord cluster(Fields<ClusterRecord> f) {

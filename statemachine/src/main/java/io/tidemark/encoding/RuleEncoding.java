@@ -15,6 +15,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
@@ -29,7 +30,7 @@ final class RuleEncoding {
     static final Printing PLAIN = new Printing(null, Reset.NONE, SequenceRule.ZONE_DEFAULT);
 
     static Printing of(SequenceRule rule) {
-      return new Printing(rule.template(), rule.reset(), rule.zone());
+      return new Printing(rule.template(), rule.periods().reset(), rule.periods().zone());
     }
   }
 
@@ -72,18 +73,20 @@ final class RuleEncoding {
 
   private static SequenceRule sequence(Fields<SequenceRule> f) {
     SequenceRule plain =
-        new SequenceRule(
+        SequenceRule.plain(
             f.field(EnumEncoding.MODE, SequenceRule::mode),
             f.number(SequenceRule::start),
             f.number(SequenceRule::step),
             f.number(SequenceRule::max),
-            f.number(SequenceRule::rangeSizeMin),
-            f.number(SequenceRule::rangeSizeMax));
+            new RangeSize(
+                f.number(rule -> rule.rangeSize().min()),
+                f.number(rule -> rule.rangeSize().max())));
     Printing printing = f.optional(PRINTING, Printing::of, Printing.PLAIN);
     return plain
         .withTemplate(printing.template(), printing.reset(), printing.zone())
-        .withYearStart(f.optional(YEAR_START, SequenceRule::yearStart, YearStart.JANUARY_1))
-        .withLate(f.optional(NUMBER, SequenceRule::lateMillis, 0L))
+        .withYearStart(
+            f.optional(YEAR_START, rule -> rule.periods().yearStart(), YearStart.JANUARY_1))
+        .withLate(f.optional(NUMBER, rule -> rule.periods().lateMillis(), 0L))
         .withNumbering(f.optional(NUMBERING, SequenceRule::numbering, Numbering.DEFAULT));
   }
 

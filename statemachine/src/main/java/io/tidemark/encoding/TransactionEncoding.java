@@ -33,10 +33,14 @@ import io.tidemark.core.transaction.TransactionCommand.VoidTransaction;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionOutcome.TransactionStored;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceKey;
@@ -67,6 +71,16 @@ final class TransactionEncoding {
                   f.flag(Wanted::early),
                   f.field(PLACE, Wanted::place)));
 
+  private static final Codec<Numbers> NUMBERS =
+      inline(
+          f ->
+              new Numbers(
+                  f.field(LABEL, Numbers::label),
+                  f.field(WINDOW, Numbers::period),
+                  f.field(ID_RANGE, Numbers::range),
+                  f.number(Numbers::epoch),
+                  f.optional(DETAILS, Numbers::details, DocumentDetails.NONE)));
+
   private static final Codec<TransactionItem> ITEM =
       array(
           f ->
@@ -75,11 +89,7 @@ final class TransactionEncoding {
                   f.number(TransactionItem::namespaceNumber),
                   f.integer(TransactionItem::count),
                   f.flag(TransactionItem::early),
-                  f.field(LABEL, TransactionItem::label),
-                  f.field(WINDOW, TransactionItem::period),
-                  f.field(ID_RANGE, TransactionItem::range),
-                  f.number(TransactionItem::epoch),
-                  f.optional(DETAILS, TransactionItem::details, DocumentDetails.NONE),
+                  f.field(NUMBERS, TransactionItem::numbers),
                   f.withPrevious(TEXTS, TransactionItem::ids, List.of()),
                   f.withPrevious(NUMBER, TransactionItem::serial, DocumentIndex.NO_SERIAL)));
 
@@ -186,22 +196,19 @@ final class TransactionEncoding {
     String id = f.text(TransactionRecord::id);
     TransactionState state = f.field(EnumEncoding.TRANSACTION, TransactionRecord::state);
     List<TransactionItem> items = f.list(ITEM, TransactionRecord::items);
-    return new TransactionRecord(
-        id,
-        state,
-        items,
-        f.text(TransactionRecord::ref),
-        f.number(TransactionRecord::openedMillis),
-        f.number(TransactionRecord::endMillis),
-        f.number(TransactionRecord::endedMillis),
-        f.text(TransactionRecord::reason),
-        f.text(TransactionRecord::by),
-        f.optional(TEXT, TransactionRecord::saga, ""),
-        f.optional(SCOPE.list(), TransactionRecord::voidScopes, List.of()),
-        f.optional(
-            EnumEncoding.ORIGIN,
-            TransactionRecord::origin,
-            TransactionRecord.Origin.impliedBy(items)),
-        f.ifPresent(COMMIT, TransactionRecord::commit));
+    String ref = f.text(row -> row.opening().ref());
+    long openedMillis = f.number(row -> row.opening().millis());
+    long endMillis = f.number(TransactionRecord::endMillis);
+    long endedMillis = f.number(row -> row.ending().millis());
+    String reason = f.text(row -> row.ending().reason());
+    String by = f.text(row -> row.ending().by());
+    String saga = f.optional(TEXT, TransactionRecord::saga, "");
+    List<IssueScope> scopes = f.optional(SCOPE.list(), TransactionRecord::voidScopes, List.of());
+    Origin origin =
+        f.optional(EnumEncoding.ORIGIN, row -> row.opening().origin(), Origin.impliedBy(items));
+    Opening opening = new Opening(ref, openedMillis, origin);
+    Ending ending =
+        new Ending(endedMillis, reason, by, f.ifPresent(COMMIT, row -> row.ending().commit()));
+    return new TransactionRecord(id, state, items, opening, endMillis, ending, saga, scopes);
   }
 }

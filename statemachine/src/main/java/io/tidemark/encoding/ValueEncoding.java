@@ -3,12 +3,14 @@ package io.tidemark.encoding;
 import static io.tidemark.encoding.Codec.NUMBER;
 import static io.tidemark.encoding.Codec.TEXT;
 import static io.tidemark.encoding.Codec.array;
+import static io.tidemark.encoding.Codec.inline;
 import static io.tidemark.encoding.Codec.sortedMap;
 import static io.tidemark.encoding.Codec.tuple;
 import static io.tidemark.encoding.Codec.versioned;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.NamePattern;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.value.ClusterSecret;
@@ -92,6 +94,12 @@ final class ValueEncoding {
 
   /** The record of a table that has only keys. */
   static final Codec<OneRow> NO_FIELDS = versioned(_ -> OneRow.KEY);
+
+  static final Codec<ProposalId> PROPOSAL =
+      inline(
+          f ->
+              new ProposalId(
+                  f.number(ProposalId::nonce), f.field(INCARNATION, ProposalId::incarnation)));
 
   private ValueEncoding() {}
 }

@@ -28,6 +28,7 @@ import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
@@ -36,6 +37,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
@@ -86,14 +88,13 @@ public final class RandomTraffic {
           SequenceRule.DEFAULT,
           SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC),
           SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS),
-          new SequenceRule(SequenceMode.RANGE, 7, 3, 5_000, 1, 100),
-          new SequenceRule(
+          SequenceRule.plain(SequenceMode.RANGE, 7, 3, 5_000, new RangeSize(1, 100)),
+          SequenceRule.plain(
               SequenceMode.RANGE,
               SequenceRule.VALUE_MAX - 1_000,
               999,
               SequenceRule.VALUE_MAX,
-              1,
-              10));
+              new RangeSize(1, 10)));
 
   private final Random random;
   private final Map<NodeName, IncarnationNumber> current = new HashMap<>();
@@ -183,7 +184,7 @@ public final class RandomTraffic {
               CompensationKey key,
               CompensationRecord known,
               boolean again) ->
-          compensations.put(key, known.attempts());
+          compensations.put(key, known.schedule().attempts());
       case CompensationOutcome ignored -> {}
       case WindowOutcome.WorkerReleased ignored -> {}
       case NamespaceOutcome.NamespaceDeleted ignored -> {}
@@ -359,7 +360,13 @@ public final class RandomTraffic {
     Map<String, String> labels = Map.of("label", "v" + random.nextInt(3));
     return random.nextInt(6) == 0
         ? NamespaceRule.of(oneOf(List.of(Kind.values())))
-        : new NamespaceRule(Kind.SEQUENCE, oneOf(SEQUENCES), "", new TreeMap<>(labels));
+        : new NamespaceRule(
+            Kind.SEQUENCE,
+            oneOf(SEQUENCES),
+            "",
+            new TreeMap<>(labels),
+            Form.standardOf(Kind.SEQUENCE),
+            0);
   }
 
   private Precondition nextPrecondition() {

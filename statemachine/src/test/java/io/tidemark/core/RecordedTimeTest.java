@@ -17,6 +17,7 @@ import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -81,7 +82,11 @@ final class RecordedTimeTest {
   @ValueSource(longs = {0, 30_000, HOUR, -HOUR})
   void anActionIsRecordedWithTheCorrectTimeRegardlessOfTheProposersClock(long error) {
     NamespaceRecord invoices =
-        cluster.start("n1").put("invoices", new SequenceRule(SequenceMode.GAPLESS, 1, 1, 99, 1, 9));
+        cluster
+            .start("n1")
+            .put(
+                "invoices",
+                SequenceRule.plain(SequenceMode.GAPLESS, 1, 1, 99, new RangeSize(1, 9)));
     Wanted early =
         new Wanted(invoices.name(), 1, true, new Place(PeriodLabel.NONE, TimeWindow.EMPTY));
     apply(
@@ -96,8 +101,8 @@ final class RecordedTimeTest {
         TestCommands.voidTransaction("t", ""));
 
     TransactionRecord voided = rows(cluster, TransactionRecord.TABLE).getFirst();
-    assertEquals(NOW, voided.openedMillis());
-    assertEquals(later, voided.endedMillis());
+    assertEquals(NOW, voided.opening().millis());
+    assertEquals(later, voided.ending().millis());
     assertEquals(later, lastEventMillis());
     assertEquals(later, rows(cluster, GapRecord.TABLE).getFirst().timeMillis());
   }

@@ -11,6 +11,9 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Secrets;
+import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
@@ -21,6 +24,7 @@ import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.access.TokenOutcome;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.ProposalId;
 import java.util.Arrays;
 import java.util.List;
 
@@ -43,19 +47,11 @@ final class AccessSamples {
       new ApiKeyRecord(
           KEY,
           Samples.TENANT,
-          "the shop",
-          GRANTS,
-          List.of("10.1.0.0/16", "2001:db8::1"),
-          50,
-          SECRET,
-          FORMER,
-          1_800_000_100_000L,
-          1_800_000_000_123L,
-          "key:aaaaaaaaaaaaaaaa",
-          1_807_776_000_123L,
+          new Terms("the shop", GRANTS, List.of("10.1.0.0/16", "2001:db8::1"), 50),
+          new Secrets(SECRET, FORMER, 1_800_000_100_000L),
+          new Lifetime(1_800_000_000_123L, "key:aaaaaaaaaaaaaaaa", 1_807_776_000_123L),
           1_800_003_600_000L,
-          -1_234_567_890_123L,
-          Samples.INCARNATION);
+          new ProposalId(-1_234_567_890_123L, Samples.INCARNATION));
 
   static final TenantRecord TENANT_RECORD =
       new TenantRecord(Samples.TENANT, LIMITS, 3, 1_800_000_000_456L, 20_833, 4_711);

@@ -5,6 +5,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -21,11 +22,14 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.PeriodRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
@@ -166,14 +170,10 @@ final class AnyValue {
         number(),
         number(),
         rule(),
+        new PastUse(random.nextBoolean(), number(), random.nextBoolean(), List.of()),
         random.nextBoolean(),
-        random.nextBoolean(),
-        number(),
-        incarnation(),
-        number(),
-        number(),
-        random.nextBoolean(),
-        List.of());
+        new ProposalId(number(), incarnation()),
+        number());
   }
 
   LineRecord lineRecord() {
@@ -263,15 +263,15 @@ final class AnyValue {
                 number(),
                 number(),
                 number(),
-                number(),
-                number(),
+                new RangeSize(number(), number()),
                 random.nextBoolean() ? null : text(),
-                oneOf(Reset.values()),
-                random.nextBoolean() ? SequenceRule.ZONE_DEFAULT : text(),
-                random.nextBoolean()
-                    ? YearStart.JANUARY_1
-                    : new YearStart(1 + random.nextInt(12), 1 + random.nextInt(28)),
-                random.nextBoolean() ? 0 : number(),
+                new PeriodRule(
+                    oneOf(Reset.values()),
+                    random.nextBoolean() ? SequenceRule.ZONE_DEFAULT : text(),
+                    random.nextBoolean()
+                        ? YearStart.JANUARY_1
+                        : new YearStart(1 + random.nextInt(12), 1 + random.nextInt(28)),
+                    random.nextBoolean() ? 0 : number()),
                 Numbering.DEFAULT),
         text(),
         labels,

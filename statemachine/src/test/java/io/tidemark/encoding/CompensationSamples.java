@@ -8,6 +8,8 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationOutcome;
 import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationRecord.CallResult;
+import io.tidemark.core.compensation.CompensationRecord.CallSchedule;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.compensation.DestinationRecord;
@@ -50,12 +52,8 @@ final class CompensationSamples {
         TransactionSamples.KEY.id(),
         CALL,
         state,
-        7,
-        3,
-        true,
-        1_800_000_007_000L,
-        503,
-        "zurückgeschickt",
+        new CallSchedule(7, 3, true, 1_800_000_007_000L),
+        new CallResult(503, "zurückgeschickt"),
         1_800_000_000_456L,
         "key:cxwk7qccmf3984eq");
   }

@@ -5,6 +5,7 @@ import static io.tidemark.core.TestRules.withRetention;
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.DocumentLink;
 import io.tidemark.core.document.IdKey;
@@ -22,6 +23,7 @@ import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
@@ -39,7 +41,10 @@ import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
@@ -176,7 +181,13 @@ final class RegisterSamples {
   static List<Extended<?>> extendedRecords() {
     TransactionItem item =
         new TransactionItem(
-            Samples.ORDERS, 12, 3, true, LABEL, PERIOD, RANGE, 5, DETAILS, List.of(ID), 41);
+            Samples.ORDERS,
+            12,
+            3,
+            true,
+            new Numbers(LABEL, PERIOD, RANGE, 5, DETAILS),
+            List.of(ID),
+            41);
     return List.of(
         new Extended<>(
             "with-former-templates",
@@ -187,14 +198,10 @@ final class RegisterSamples {
                 11,
                 4,
                 RULE,
-                true,
+                new PastUse(true, 0, false, List.of("{series}/{date:yyyy}/{seq:4}")),
                 false,
-                8,
-                Samples.INCARNATION,
-                9,
-                0,
-                false,
-                List.of("{series}/{date:yyyy}/{seq:4}"))),
+                new ProposalId(8, Samples.INCARNATION),
+                9)),
         new Extended<>(
             "with-last-day",
             TableEncoding.LINES,
@@ -227,20 +234,22 @@ final class RegisterSamples {
                 "t-1",
                 TransactionState.CANCELLED,
                 List.of(item),
-                "note",
-                6,
+                new Opening("note", 6, TransactionRecord.Origin.IMPORTED),
                 7,
-                9,
-                "returned",
-                "key:k1",
+                new Ending(9, "returned", "key:k1", new TransactionRecord.Commit(8, "key:k2")),
                 "",
-                List.of(),
-                TransactionRecord.Origin.IMPORTED,
-                new TransactionRecord.Commit(8, "key:k2"))),
+                List.of())),
         new Extended<>(
             "without-items",
             TransactionEncoding.TRANSACTIONS,
-            new TransactionRecord(ID, TransactionState.OPEN, List.of(), "", 6, 7, 0, "", "key:k1")
-                .withOrigin(TransactionRecord.Origin.OPENED)));
+            new TransactionRecord(
+                ID,
+                TransactionState.OPEN,
+                List.of(),
+                new Opening("", 6, TransactionRecord.Origin.OPENED),
+                7,
+                Ending.pending("key:k1"),
+                "",
+                List.of())));
   }
 }

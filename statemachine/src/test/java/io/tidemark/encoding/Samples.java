@@ -4,6 +4,7 @@ import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
@@ -19,10 +20,12 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.ClusterRecord;
@@ -67,18 +70,29 @@ final class Samples {
   static final WorkerKey WORKER = new WorkerKey(new WorkerClass(10, 8), 213);
 
   static final SequenceRule SEQUENCE =
-      new SequenceRule(SequenceMode.MONOTONIC, 1_000, 5, 999_999_999_999L, 20, 40_000);
+      SequenceRule.plain(
+          SequenceMode.MONOTONIC, 1_000, 5, 999_999_999_999L, new RangeSize(20, 40_000));
 
   static final NamespaceRule RULE =
       new NamespaceRule(
           Kind.SEQUENCE,
           SEQUENCE,
           "Bestellnummern für Köln",
-          new TreeMap<>(Map.of("team", "billing", "cost-center", "4711")));
+          new TreeMap<>(Map.of("team", "billing", "cost-center", "4711")),
+          Form.standardOf(Kind.SEQUENCE),
+          0);
 
   static final NamespaceRecord NAMESPACE =
       new NamespaceRecord(
-          TENANT, ORDERS, 12, 3, RULE, true, false, -55, INCARNATION, 1_800_000_000_123L);
+          TENANT,
+          ORDERS,
+          12,
+          3,
+          RULE,
+          new PastUse(true, 0, false, List.of()),
+          false,
+          new ProposalId(-55, INCARNATION),
+          1_800_000_000_123L);
 
   static final LineKey LINE = new LineKey(TENANT, 12, new PeriodLabel("2026-11-22"));
   static final LineRecord LINE_RECORD =
@@ -211,14 +225,10 @@ final class Samples {
           12,
           1,
           RULE,
+          new PastUse(false, 0, true, List.of()),
           false,
-          false,
-          -55,
-          INCARNATION,
-          1_800_000_000_123L,
-          0,
-          true,
-          List.of());
+          new ProposalId(-55, INCARNATION),
+          1_800_000_000_123L);
 
   private Samples() {}
 
@@ -258,7 +268,8 @@ final class Samples {
             ORDERS, NamespaceRule.of(Kind.SNOWFLAKE), new Precondition.None()),
         TestCommands.putNamespace(
             ORDERS,
-            NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 0, 1, Long.MAX_VALUE, 1, 2)),
+            NamespaceRule.of(
+                SequenceRule.plain(SequenceMode.RANGE, 0, 1, Long.MAX_VALUE, new RangeSize(1, 2))),
             new Precondition.None()),
         new NamespaceCommand.DeleteNamespace(ORDERS, new Precondition.AtGeneration(4)),
         new LineCommand.SealRange(12, new PeriodLabel("2026-11-22"), 1_000, 1_250),
@@ -354,14 +365,10 @@ final class Samples {
           12,
           4,
           TEMPLATED,
-          true,
+          new PastUse(true, 1_799_568_000_123L, false, List.of()),
           false,
-          -55,
-          INCARNATION,
-          1_800_000_000_123L,
-          1_799_568_000_123L,
-          false,
-          List.of());
+          new ProposalId(-55, INCARNATION),
+          1_800_000_000_123L);
 
   static Reply reply(Outcome outcome) {
     return new Reply(INCARNATION, -1_234_567_890_123L, 1_800_000_000_002L, outcome);

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.NamespaceKey;
@@ -80,8 +83,11 @@ final class TableEncodingTest {
     SortedMap<String, String> reversed = new TreeMap<>(Collections.reverseOrder());
     reversed.put("a", "1");
     reversed.put("b", "2");
-    NamespaceRule rule = new NamespaceRule(Kind.UUID7, null, "", reversed);
-    NamespaceRule same = new NamespaceRule(Kind.UUID7, null, "", new TreeMap<>(rule.labels()));
+    NamespaceRule rule =
+        new NamespaceRule(Kind.UUID7, null, "", reversed, Form.standardOf(Kind.UUID7), 0);
+    NamespaceRule same =
+        new NamespaceRule(
+            Kind.UUID7, null, "", new TreeMap<>(rule.labels()), Form.standardOf(Kind.UUID7), 0);
     assertEquals(rule, same);
     assertArrayEquals(
         TableEncoding.NAMESPACES.encode(withRule(rule)),
@@ -90,7 +96,15 @@ final class TableEncodingTest {
 
   private static NamespaceRecord withRule(NamespaceRule rule) {
     return new NamespaceRecord(
-        Samples.TENANT, Samples.ORDERS, 1, 1, rule, false, false, 0, Samples.INCARNATION, 0);
+        Samples.TENANT,
+        Samples.ORDERS,
+        1,
+        1,
+        rule,
+        PastUse.NONE,
+        false,
+        new ProposalId(0, Samples.INCARNATION),
+        0);
   }
 
   private static byte[] key(String tenant, String name) {

@@ -12,10 +12,14 @@ import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
@@ -40,11 +44,12 @@ final class TransactionSamples {
           12,
           3,
           true,
-          IdempotencySamples.LABEL,
-          Samples.DAY,
-          new IdRange(1_000, 1_015, 5),
-          2,
-          DocumentDetails.NONE,
+          new Numbers(
+              IdempotencySamples.LABEL,
+              Samples.DAY,
+              new IdRange(1_000, 1_015, 5),
+              2,
+              DocumentDetails.NONE),
           List.of(),
           DocumentIndex.NO_SERIAL);
   private static final TransactionItem UNNUMBERED =
@@ -53,11 +58,8 @@ final class TransactionSamples {
           12,
           4,
           false,
-          IdempotencySamples.LABEL,
-          Samples.DAY,
-          TransactionItem.NONE,
-          0,
-          DocumentDetails.NONE,
+          new Numbers(
+              IdempotencySamples.LABEL, Samples.DAY, TransactionItem.NONE, 0, DocumentDetails.NONE),
           List.of(),
           DocumentIndex.NO_SERIAL);
 
@@ -69,13 +71,11 @@ final class TransactionSamples {
           KEY.id(),
           TransactionState.VOIDED,
           List.of(UNNUMBERED),
-          "",
-          1_800_000_000_123L,
+          new Opening("", 1_800_000_000_123L, Origin.OPENED),
           1_800_086_400_000L,
-          1_800_000_000_456L,
-          "",
-          "",
-          CompensationSamples.KEY.saga());
+          new Ending(1_800_000_000_456L, "", "", null),
+          CompensationSamples.KEY.saga(),
+          List.of());
 
   private static final long ATTEMPT = 1_800_000_000_123L;
   private static final IssueScope SCOPE =
@@ -87,16 +87,11 @@ final class TransactionSamples {
           KEY.id(),
           TransactionState.VOIDED,
           List.of(),
-          "",
-          1_800_000_000_123L,
+          new Opening("", 1_800_000_000_123L, TransactionRecord.Origin.EARLY_VOID),
           1_800_086_400_000L,
-          1_800_000_000_456L,
-          "timed out",
-          "key:cxwk7qccmf3984eq",
+          new Ending(1_800_000_000_456L, "timed out", "key:cxwk7qccmf3984eq", null),
           "",
-          List.of(SCOPE, new IssueScope(List.of(new NamePattern("parcels")))),
-          TransactionRecord.Origin.EARLY_VOID,
-          null);
+          List.of(SCOPE, new IssueScope(List.of(new NamePattern("parcels")))));
 
   private TransactionSamples() {}
 
@@ -122,12 +117,11 @@ final class TransactionSamples {
         KEY.id(),
         state,
         List.of(NUMBERED, UNNUMBERED),
-        "Bestellung 8812 / für",
-        1_800_000_000_123L,
+        new Opening("Bestellung 8812 / für", 1_800_000_000_123L, Origin.OPENED),
         1_800_086_400_000L,
-        1_800_000_000_456L,
-        "zurückgeschickt",
-        "key:cxwk7qccmf3984eq");
+        new Ending(1_800_000_000_456L, "zurückgeschickt", "key:cxwk7qccmf3984eq", null),
+        "",
+        List.of());
   }
 
   private static GapRecord gap(GapRecord.Cause cause) {

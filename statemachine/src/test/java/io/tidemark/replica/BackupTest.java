@@ -25,6 +25,8 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -94,7 +96,13 @@ class BackupTest {
   private static final long NOW_MILLIS = 1_800_000_000_000L;
   private static final int DOCUMENTS = 1_500;
   private static final Restoration RESTORATION =
-      new Restoration("restored", 500, 65_536, NOW_MILLIS + 60_000, 1_000);
+      new Restoration(
+          "restored",
+          500,
+          65_536,
+          new Cutoff(NOW_MILLIS + 60_000, 1_000),
+          null,
+          NamespaceBounds.NONE);
 
   private static final StoreFactory STORES = StoreFactory.hybrid(1 << 28);
 

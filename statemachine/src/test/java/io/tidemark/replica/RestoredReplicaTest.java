@@ -12,6 +12,8 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
@@ -44,7 +46,8 @@ class RestoredReplicaTest {
   private static final String NEW = TestCluster.GROUP_ID.getUuid().toString();
   private static final long TAKEN_MILLIS = 1_800_000_000_000L;
   private static final Restoration RESTORATION =
-      new Restoration(NEW, 500, 65_536, TAKEN_MILLIS + 60_000, 1_000);
+      new Restoration(
+          NEW, 500, 65_536, new Cutoff(TAKEN_MILLIS + 60_000, 1_000), null, NamespaceBounds.NONE);
 
   @TempDir Path home;
 

@@ -42,7 +42,7 @@ final class AccessLedger {
       case AccessOutcome.ApiKeyStored(ApiKeyRecord key) -> {
         if (byDisk) {
           live.values().stream()
-              .filter(root -> root.grants().isRoot() && !root.id().equals(key.id()))
+              .filter(root -> root.terms().grants().isRoot() && !root.id().equals(key.id()))
               .forEach(root -> ended.add(root.id()));
           live.keySet().removeAll(ended);
         }
@@ -70,13 +70,14 @@ final class AccessLedger {
     ApiKeyRecord known =
         outcome instanceof AccessOutcome.ApiKeyStored(ApiKeyRecord key) ? live.get(key.id()) : null;
     return known != null
-        && known.changeNonce() == envelope.nonce()
-        && known.changeIncarnation().equals(envelope.incarnation());
+        && known.lastChange().nonce() == envelope.nonce()
+        && known.lastChange().incarnation().equals(envelope.incarnation());
   }
 
   private void checkKey(Envelope envelope, long timeMillis) {
     ApiKeyRecord key = new Principal(envelope.principal()).key().map(live::get).orElse(null);
-    if (key == null || (key.endMillis() != 0 && key.endMillis() <= timeMillis)) {
+    if (key == null
+        || (key.lifetime().endMillis() != 0 && key.lifetime().endMillis() <= timeMillis)) {
       throw new InvariantViolation(
           Invariant.ENDED_KEY_CHANGES_NOTHING,
           "%s was granted to '%s', which is %s"
@@ -94,7 +95,7 @@ final class AccessLedger {
         .scanAll(
             (id, key) -> {
               counted.merge(key.tenant(), 1L, Long::sum);
-              if (key.grants().isRoot()) {
+              if (key.terms().grants().isRoot()) {
                 roots.add(id);
               }
               return keys.add(id);

@@ -5,7 +5,11 @@ import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.transaction.TransactionState;
+import java.util.List;
 
 /** A core that doesn't distinguish the attempts of a transaction. */
 final class BrokenAttempts {
@@ -33,12 +37,10 @@ final class BrokenAttempts {
         row.id(),
         row.state(),
         row.items(),
-        row.ref(),
-        millis,
+        new Opening(row.opening().ref(), millis, Origin.impliedBy(row.items())),
         row.endMillis(),
-        row.endedMillis(),
-        row.reason(),
-        row.by(),
-        row.saga());
+        new Ending(row.ending().millis(), row.ending().reason(), row.ending().by(), null),
+        row.saga(),
+        List.of());
   }
 }

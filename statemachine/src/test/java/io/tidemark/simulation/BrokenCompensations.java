@@ -5,6 +5,7 @@ import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationRecord;
+import io.tidemark.core.compensation.CompensationRecord.CallSchedule;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.state.OneRow;
@@ -30,7 +31,7 @@ final class BrokenCompensations {
             CompensationKey key =
                 new CompensationKey(envelope.tenant(), begin.saga(), begin.step());
             CompensationRecord called = tables.table(CompensationRecord.TABLE).get(key);
-            if (called != null && called.underway()) {
+            if (called != null && called.schedule().underway()) {
               replace(tables, key, called, CompensationState.DONE, 0);
             }
           }
@@ -46,7 +47,7 @@ final class BrokenCompensations {
             CompensationKey key =
                 new CompensationKey(envelope.tenant(), begin.saga(), begin.step());
             CompensationRecord called = tables.table(CompensationRecord.TABLE).get(key);
-            if (called != null && called.underway()) {
+            if (called != null && called.schedule().underway()) {
               replace(tables, key, called, CompensationState.PENDING, 1);
             }
           }
@@ -98,16 +99,18 @@ final class BrokenCompensations {
                 before.transaction(),
                 before.call(),
                 as,
-                before.attempts(),
-                before.attemptsBeforeRetry(),
-                false,
-                dueMillis,
-                before.status(),
-                before.detail(),
+                new CallSchedule(
+                    before.schedule().attempts(),
+                    before.schedule().attemptsBeforeRetry(),
+                    false,
+                    dueMillis),
+                before.result(),
                 before.changedMillis(),
                 before.by()));
     if (before.state() == CompensationState.PENDING) {
-      tables.table(CompensationTurn.TABLE).delete(new CompensationTurn(before.dueMillis(), key));
+      tables
+          .table(CompensationTurn.TABLE)
+          .delete(new CompensationTurn(before.schedule().dueMillis(), key));
     }
     if (as == CompensationState.PENDING) {
       tables.table(CompensationTurn.TABLE).put(new CompensationTurn(dueMillis, key), OneRow.KEY);

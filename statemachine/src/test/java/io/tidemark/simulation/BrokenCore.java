@@ -24,6 +24,7 @@ import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
@@ -37,6 +38,9 @@ import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
@@ -243,13 +247,12 @@ final class BrokenCore {
             open.id(),
             open.state(),
             open.items(),
-            open.ref(),
-            open.openedMillis(),
+            new Opening(
+                open.opening().ref(), open.opening().millis(), Origin.impliedBy(open.items())),
             0,
-            open.endedMillis(),
-            open.reason(),
-            open.by(),
-            open.saga());
+            new Ending(open.ending().millis(), open.ending().reason(), open.ending().by(), null),
+            open.saga(),
+            List.of());
     tables.table(TransactionRecord.TABLE).put(key, over);
     tables
         .table(TransactionDeadline.TABLE)
@@ -328,7 +331,7 @@ final class BrokenCore {
             NamespaceKey key = new NamespaceKey(envelope.tenant(), reserve.namespace());
             NamespaceRecord namespace = tables.table(NamespaceRecord.TABLE).get(key);
             SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-            if (namespace != null && rule != null && rule.reset() != Reset.NONE) {
+            if (namespace != null && rule != null && rule.periods().reset() != Reset.NONE) {
               rules.putIfAbsent(key, namespace.rule());
               NamespaceRule open = NamespaceRule.of(rule.withLate(SequenceRule.LATE_MILLIS_MAX));
               tables.table(NamespaceRecord.TABLE).put(key, withRule(namespace, open));
@@ -386,14 +389,14 @@ final class BrokenCore {
         namespace.number(),
         namespace.generation(),
         rule,
-        namespace.reserved(),
+        new PastUse(
+            namespace.pastUse().reserved(),
+            namespace.pastUse().closedMillis(),
+            namespace.pastUse().neverIssued(),
+            List.of()),
         namespace.deleted(),
-        namespace.changeNonce(),
-        namespace.changeIncarnation(),
-        namespace.changedMillis(),
-        namespace.closedMillis(),
-        namespace.neverIssued(),
-        List.of());
+        namespace.lastChange(),
+        namespace.changedMillis());
   }
 
   private static @Nullable LineKey lineOf(
@@ -487,7 +490,7 @@ final class BrokenCore {
 
   private static void resetIfMarkIsMissing(Tables tables, NamespaceRecord namespace) {
     LineKey line = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
-    if (tables.table(LineRecord.TABLE).get(line) != null || !namespace.reserved()) {
+    if (tables.table(LineRecord.TABLE).get(line) != null || !namespace.pastUse().reserved()) {
       return;
     }
     List<RangeKey> ranges = new ArrayList<>();
@@ -505,14 +508,14 @@ final class BrokenCore {
                 namespace.number(),
                 namespace.generation(),
                 namespace.rule(),
-                false,
+                new PastUse(
+                    false,
+                    namespace.pastUse().closedMillis(),
+                    namespace.pastUse().neverIssued(),
+                    List.of()),
                 namespace.deleted(),
-                namespace.changeNonce(),
-                namespace.changeIncarnation(),
-                namespace.changedMillis(),
-                namespace.closedMillis(),
-                namespace.neverIssued(),
-                List.of()));
+                namespace.lastChange(),
+                namespace.changedMillis()));
   }
 
   private static void endWindowsNow(Tables tables, IncarnationNumber claimant) {

@@ -169,7 +169,9 @@ final class CompensationLedger {
           throw lost(key, row == null ? "it is gone" : row.toString());
         }
         if (row.state() == CompensationState.DEAD
-            || after.table(CompensationTurn.TABLE).get(new CompensationTurn(row.dueMillis(), key))
+            || after
+                    .table(CompensationTurn.TABLE)
+                    .get(new CompensationTurn(row.schedule().dueMillis(), key))
                 != null) {
           next++;
         }

@@ -60,7 +60,7 @@ final class CompensationWorkload {
     for (CompensationKey key : due) {
       CompensationRecord known = replica.store().table(CompensationRecord.TABLE).get(key);
       if (known != null) {
-        begin(process, key, known.attempts() + 1);
+        begin(process, key, known.schedule().attempts() + 1);
       }
     }
     if (chance.percent(30)) {

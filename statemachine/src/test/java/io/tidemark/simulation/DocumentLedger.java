@@ -112,9 +112,9 @@ final class DocumentLedger {
     List<TransactionItem> known = before == null ? List.of() : before.record().items();
     for (int i = 0; i < now.items().size(); i++) {
       TransactionItem item = now.items().get(i);
-      LineKey line = new LineKey(envelope.tenant(), item.namespaceNumber(), item.label());
+      LineKey line = new LineKey(envelope.tenant(), item.namespaceNumber(), item.numbers().label());
       if (item.isNumbered() && (known.isEmpty() || !known.get(i).isNumbered())) {
-        lines.reserved(line, item.range(), envelope.incarnation());
+        lines.reserved(line, item.numbers().range(), envelope.incarnation());
       }
       if (before == null || before.record().state() != now.state()) {
         write(line, item, now.state());
@@ -135,7 +135,8 @@ final class DocumentLedger {
     boolean sameNumbers = true;
     for (int i = 0; i < before.items().size(); i++) {
       TransactionItem item = before.items().get(i);
-      sameNumbers &= !item.isNumbered() || item.range().equals(now.items().get(i).range());
+      sameNumbers &=
+          !item.isNumbered() || item.numbers().range().equals(now.items().get(i).numbers().range());
     }
     return sameNumbers
         && (before.state() == now.state()
@@ -158,9 +159,9 @@ final class DocumentLedger {
     TreeSet<Long> values = assigned.computeIfAbsent(line, absent -> new TreeSet<>());
     for (long i = 0; item.isNumbered() && i < item.count(); i++) {
       if (state == TransactionState.COMMITTED) {
-        values.add(item.range().valueAt(i));
+        values.add(item.numbers().range().valueAt(i));
       } else {
-        values.remove(item.range().valueAt(i));
+        values.remove(item.numbers().range().valueAt(i));
       }
     }
   }

@@ -11,6 +11,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -155,7 +156,7 @@ final class DocumentWorkload {
   }
 
   private static SequenceRule rule(int valueMax) {
-    return new SequenceRule(SequenceMode.GAPLESS, 1, 1, valueMax, 1, 100);
+    return SequenceRule.plain(SequenceMode.GAPLESS, 1, 1, valueMax, new RangeSize(1, 100));
   }
 
   private static Command put(NamespaceName name, SequenceRule rule) {

@@ -307,7 +307,8 @@ final class Ledger {
         ruleIs(put.namespace());
         register.ruleIs(put.namespace());
         SequenceRule sequence = put.namespace().rule().sequence();
-        lateMillis.put(put.namespace().number(), sequence == null ? 0L : sequence.lateMillis());
+        lateMillis.put(
+            put.namespace().number(), sequence == null ? 0L : sequence.periods().lateMillis());
         coverage.saw(Happening.NAMESPACE_CHANGED);
         if (put.created() && put.namespace().generation() > 1) {
           coverage.saw(Happening.NAMESPACE_RECREATED);

@@ -12,6 +12,8 @@ import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -90,10 +92,16 @@ final class LostCluster {
   SimulatedStore restored(Mutant mutant) {
     long skipped = mutant == Mutant.RESTORE_SKIPS_TOO_FEW ? Math.max(0, bound() - 1) : bound();
     Restoration restoration =
-        new Restoration(RESTORED_ID, 0, 0, TIME_MILLIS, 0)
-            .withNamespaceBounds(
+        new Restoration(
+            RESTORED_ID,
+            0,
+            0,
+            new Cutoff(TIME_MILLIS, 0),
+            null,
+            new NamespaceBounds(
                 List.of(new RestoreHistory.Bound(pattern(RegisterNamespace.CREDITS), skipped)),
-                List.of(pattern(RegisterNamespace.BILLS)));
+                List.of(pattern(RegisterNamespace.BILLS)),
+                0));
     SimulatedStore rows = backup.copy();
     rows.writeOnly(restoration::applyTo);
     return rows;

@@ -221,7 +221,7 @@ final class RangeGenerator {
 
   private LineCommand.ReserveRange reservation(NamespaceRecord namespace, long wanted) {
     SequenceRule rule = namespace.rule().sequence();
-    if (rule == null || rule.reset() == Reset.NONE) {
+    if (rule == null || rule.periods().reset() == Reset.NONE) {
       return TestCommands.reserveRange(
           namespace.name(), namespace.generation(), PeriodLabel.NONE, 1, wanted);
     }

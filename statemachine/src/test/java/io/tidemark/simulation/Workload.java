@@ -4,6 +4,7 @@ import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -11,6 +12,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -286,9 +288,11 @@ final class Workload {
     if (name.equals(INVOICES)) {
       rule = rule.withMode(SequenceMode.MONOTONIC);
     } else if (name.equals(PARCELS)) {
-      rule = new SequenceRule(SequenceMode.RANGE, 5, 7, SequenceRule.VALUE_MAX, 1, 100);
+      rule =
+          SequenceRule.plain(
+              SequenceMode.RANGE, 5, 7, SequenceRule.VALUE_MAX, new RangeSize(1, 100));
     } else if (name.equals(TICKETS)) {
-      rule = new SequenceRule(SequenceMode.RANGE, 0, 3, 1_000, 1, 100);
+      rule = SequenceRule.plain(SequenceMode.RANGE, 0, 3, 1_000, new RangeSize(1, 100));
     } else if (name.equals(HOURS)) {
       rule = rule.withTemplate("{date:yyyyMMddHH}-{seq:3}", Reset.HOURLY, "Europe/Berlin");
     }
@@ -303,12 +307,13 @@ final class Workload {
     if (name.equals(HOURS) && sequence != null) {
       sequence = sequence.withLate(chance.oneOf(LATE_MILLIS));
     }
-    return new NamespaceRule(rule.kind(), sequence, rule.description(), labels);
+    return new NamespaceRule(
+        rule.kind(), sequence, rule.description(), labels, Form.standardOf(rule.kind()), 0);
   }
 
   private void changeFrozen(IssuingProcess process, NamespaceName name) {
     NamespaceRecord namespace = process.namespace(name);
-    boolean frozen = namespace != null && namespace.reserved();
+    boolean frozen = namespace != null && namespace.pastUse().reserved();
     propose(process, put(frozen ? name : passing(), otherwise(name), Precondition.none()));
   }
 
@@ -317,8 +322,12 @@ final class Workload {
     return switch (chance.between(0, 2)) {
       case 0 -> NamespaceRule.of(Kind.ULID);
       case 1 ->
-          NamespaceRule.of(new SequenceRule(ruleMode(name), 2, 2, SequenceRule.VALUE_MAX, 1, 9));
-      default -> new NamespaceRule(Kind.SEQUENCE, null, "", new TreeMap<>());
+          NamespaceRule.of(
+              SequenceRule.plain(
+                  ruleMode(name), 2, 2, SequenceRule.VALUE_MAX, new RangeSize(1, 9)));
+      default ->
+          new NamespaceRule(
+              Kind.SEQUENCE, null, "", new TreeMap<>(), Form.standardOf(Kind.SEQUENCE), 0);
     };
   }
 

@@ -2,12 +2,15 @@ package io.tidemark.store;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.RangeRecord;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.ClusterRecord;
@@ -19,6 +22,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +79,13 @@ final class RowSizeTest {
       left -= length;
     }
     NamespaceRule rule =
-        new NamespaceRule(Kind.SEQUENCE, SequenceRule.DEFAULT, description, labels);
+        new NamespaceRule(
+            Kind.SEQUENCE,
+            SequenceRule.DEFAULT,
+            description,
+            labels,
+            Form.standardOf(Kind.SEQUENCE),
+            0);
     NamespaceName name = new NamespaceName("n".repeat(50) + number);
     NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, name);
     tables
@@ -88,10 +98,9 @@ final class RowSizeTest {
                 Long.MAX_VALUE - number,
                 Long.MAX_VALUE,
                 rule,
-                true,
+                new PastUse(true, 0, false, List.of()),
                 false,
-                Long.MAX_VALUE,
-                IncarnationNumber.NONE,
+                new ProposalId(Long.MAX_VALUE, IncarnationNumber.NONE),
                 Long.MAX_VALUE));
   }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.restore.RestoreForecast;
@@ -120,7 +121,7 @@ final class RestoreText {
               + " name:");
       lines.add("  tidemark namespace put NAME kind=sequence template=TEMPLATE --never-issued");
       lines.add("Periods that begin after %s start at their start.".formatted(plan.periodsFrom()));
-      if (plan.earlyMillisMax() > 0) {
+      if (plan.namespaces().earlyMillisMax() > 0) {
         lines.add(
             "In a namespace that the backup lacks or has unused, only those after %s do: it may have had 'early'."
                 .formatted(plan.newNamespacePeriodsFrom()));
@@ -158,7 +159,7 @@ final class RestoreText {
             peers,
             plan.valuesMax(),
             plan.incarnationsMax(),
-            plan.clockErrorMillisMax() / 1_000,
+            plan.cutoff().clockErrorMillisMax() / 1_000,
             plan.restoredAt(),
             namespaceOptions(),
             root == null ? "" : " --root-key-hash " + root.text());
@@ -166,13 +167,17 @@ final class RestoreText {
 
   /** Quotes the patterns, so that a shell does not expand them. */
   private String namespaceOptions() {
+    NamespaceBounds namespaces = plan.namespaces();
     StringBuilder options = new StringBuilder();
-    plan.bounds()
+    namespaces
+        .bounds()
         .forEach(
             bound -> options.append(" --raise-namespace '%s'".formatted(RestorePlan.text(bound))));
-    plan.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
-    if (plan.earlyMillisMax() != RestorePlan.EARLY_MILLIS_DEFAULT) {
-      options.append(" --early-at-most ").append(Duration.ofMillis(plan.earlyMillisMax()).toDays());
+    namespaces.holds().forEach(hold -> options.append(" --hold '%s'".formatted(hold)));
+    if (namespaces.earlyMillisMax() != RestorePlan.EARLY_MILLIS_DEFAULT) {
+      options
+          .append(" --early-at-most ")
+          .append(Duration.ofMillis(namespaces.earlyMillisMax()).toDays());
     }
     return options.toString();
   }

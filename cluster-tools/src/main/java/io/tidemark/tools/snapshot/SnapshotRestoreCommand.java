@@ -3,6 +3,8 @@ package io.tidemark.tools.snapshot;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.Tables;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MissingKeyException;
@@ -37,6 +39,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -217,9 +220,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
       ApiKeyText newRootKey = newRootKey(backup);
       RootKey root =
           newRootKey == null ? givenRootKey() : new RootKey(newRootKey.id(), newRootKey.hash());
-      RestorePlan open =
-          plan(backup, config, restoredMillis).withNamespaces(namespaces.bounds, namespaces.holds);
-      RestorePlan plan = root == null ? open : open.withRootKey(root);
+      RestorePlan plan = plan(backup, config, restoredMillis, root);
       String refusal = plan.restoration().refusal(plan.backup().cluster());
       if (refusal != null) {
         return fail(ExitCode.USAGE, refusal);
@@ -345,22 +346,24 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     };
   }
 
-  private RestorePlan plan(SnapshotContent backup, NodeConfig config, long restoredMillis) {
-    long clockErrorMillis = clockErrorSecondsMax * 1_000;
-    RestorePlan plan =
+  private RestorePlan plan(
+      SnapshotContent backup, NodeConfig config, long restoredMillis, @Nullable RootKey root) {
+    Cutoff cutoff = new Cutoff(restoredMillis, clockErrorSecondsMax * 1_000);
+    long ageSeconds = cutoff.ageSeconds(backup.cluster());
+    long earlyMillis =
+        earlyDaysMax == null
+            ? RestorePlan.EARLY_MILLIS_DEFAULT
+            : Duration.ofDays(earlyDaysMax).toMillis();
+    return new RestorePlan(
+        backup,
+        config.peers(),
         raiseBy != null
-            ? RestorePlan.byValues(
-                backup, config.peers(), raiseBy, restoredMillis, clockErrorMillis)
-            : RestorePlan.byRate(
-                backup,
-                config.peers(),
-                reservedPerSecondMax == null ? 0 : reservedPerSecondMax,
-                restoredMillis,
-                clockErrorMillis);
-    if (earlyDaysMax != null) {
-      plan = plan.withEarly(Duration.ofDays(earlyDaysMax).toMillis());
-    }
-    return incarnationsMax == null ? plan : plan.withIncarnations(incarnationsMax);
+            ? raiseBy
+            : RestorePlan.valuesAtRate(Objects.requireNonNull(reservedPerSecondMax), ageSeconds),
+        incarnationsMax != null ? incarnationsMax : RestorePlan.defaultIncarnations(ageSeconds),
+        cutoff,
+        root,
+        new NamespaceBounds(namespaces.bounds, namespaces.holds, earlyMillis));
   }
 
   private static UsageException usage(String line) {

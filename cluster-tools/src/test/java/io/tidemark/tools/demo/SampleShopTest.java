@@ -7,9 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.ClientPorts;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfig.StartOptions;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.PeerTls;
+import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.config.Zones;
 import io.tidemark.server.Member;
 import io.tidemark.server.ServingMember;
 import io.tidemark.tools.FreePorts;
@@ -43,11 +49,17 @@ final class SampleShopTest {
             new NodeConfig(
                 new NodeName("n1"),
                 node.dataDir(),
-                HostPort.parse(node.http()),
+                ClientPorts.of(HostPort.parse(node.http())),
                 HostPort.parse(node.raft()),
                 new TreeMap<>(Map.of(new NodeName("n1"), HostPort.parse(node.raft()))),
+                StartOptions.DEFAULT,
+                NodeLimits.DEFAULT,
                 null,
-                NodeLimits.DEFAULT));
+                PeerTls.OFF,
+                UpgradeMode.AUTOMATIC,
+                null,
+                MasterKeyConfig.NONE,
+                Zones.NONE));
     ShopWebhooks webhooks = new ShopWebhooks(port + 2);
     try (DemoSetup setup = new DemoSetup(List.of(node), true, webhooks)) {
       DemoApi anonymous = new DemoApi(List.of(node.endpoint()));

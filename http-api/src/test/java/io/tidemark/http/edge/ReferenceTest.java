@@ -41,7 +41,8 @@ final class ReferenceTest {
   void theReferenceStatesTheDefaultRangeSizes() throws IOException {
     String sizes =
         "`range_size_min`, `range_size_max` | `\"%d\"`, `\"%d\"` |"
-            .formatted(SequenceRule.DEFAULT.rangeSizeMin(), SequenceRule.DEFAULT.rangeSizeMax());
+            .formatted(
+                SequenceRule.DEFAULT.rangeSize().min(), SequenceRule.DEFAULT.rangeSize().max());
     assertTrue(Files.readString(NAMESPACES).contains(sizes), sizes);
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.node.access;
 
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.log.ClientCommands;
@@ -56,7 +57,7 @@ public final class AccessComponents {
       InstantSource wall) {
     QuorumRead quorum = new QuorumRead(log, leaderTracker);
     ClusterState cluster = new ClusterState(state, log, leaderTracker);
-    this.http = config.http();
+    this.http = config.ports().http();
     AccessState known = new StoredAccess(state, beginsClosed);
     TokenState tokenState = new StoredTokens(state);
     this.authorization =
@@ -74,7 +75,7 @@ public final class AccessComponents {
             authorizer,
             proof(config, random),
             random,
-            config.limits().holdMillisMax(),
+            config.limits().get(Limit.HOLD_MILLIS_MAX),
             wall);
     this.tokens = new TokenService(commands, known, tokenState, authorizer, random, wall);
     PublicKeyFetcher fetch = new PublicKeyFetcher(new OutboundTrust(config.outboundCaFile()));

@@ -164,7 +164,8 @@ public final class AccessControlService {
         .filter(stored -> stored.tenant().equals(context.tenant()))
         .ifPresent(
             stored ->
-                GrantCheck.requireAllowed(stored.tenant(), stored.grants(), state.featureLevel()));
+                GrantCheck.requireAllowed(
+                    stored.tenant(), stored.terms().grants(), state.featureLevel()));
     ApiKeyText key = ApiKeyGenerator.secretFor(id, random);
     return storeKey(context, key, new AccessCommand.RotateKey(id, key.hash(), overlap.toMillis()));
   }
@@ -265,9 +266,9 @@ public final class AccessControlService {
       ApiKeyRecord key, Permission permission, @Nullable String namespace, long nowMillis) {
     if (!key.isLive(nowMillis)) {
       return new Verdict(
-          false, null, "the key expired at " + Instant.ofEpochMilli(key.endMillis()));
+          false, null, "the key expired at " + Instant.ofEpochMilli(key.lifetime().endMillis()));
     }
-    Grant grant = key.grants().by(permission, namespace).orElse(null);
+    Grant grant = key.terms().grants().by(permission, namespace).orElse(null);
     return grant == null
         ? new Verdict(false, null, "no grant of the key has permission " + permission.word())
         : new Verdict(true, grant, "by its role " + grant);
@@ -298,7 +299,7 @@ public final class AccessControlService {
       ApiKeyRecord stored =
           state
               .findLocal(ApiKeyRecord.TABLE, key.id())
-              .filter(found -> found.secret().isSame(key.hash()))
+              .filter(found -> found.secrets().current().isSame(key.hash()))
               .orElseThrow(() -> e);
       return new Issued(key, stored, inForce(state.readLocal(view -> view.cluster().applied())));
     }

@@ -246,9 +246,11 @@ final class Authenticator {
     TenantRecord tenant = state.tenant(stored.tenant());
     IdQuota allowance = tenant == null ? IdQuota.UNLIMITED : allowances.of(stored, tenant);
     List<Network> networks =
-        stored.networks().stream().flatMap(network -> Network.parse(network).stream()).toList();
+        stored.terms().networks().stream()
+            .flatMap(network -> Network.parse(network).stream())
+            .toList();
     return new Cached(
-        caller(Principal.of(stored.id()), stored.tenant(), stored.grants(), allowance, now),
+        caller(Principal.of(stored.id()), stored.tenant(), stored.terms().grants(), allowance, now),
         networks,
         now.generation(),
         0);

@@ -63,9 +63,9 @@ final class TokenVerifier {
        * has that secret.
        */
       long endOf(ApiKeyRecord stored) {
-        SecretHash former = stored.former();
-        if (nameOf(stored.secret()).equals(secret)) {
-          return Math.min(endMillis, stored.endOf(stored.secret()));
+        SecretHash former = stored.secrets().former();
+        if (nameOf(stored.secrets().current()).equals(secret)) {
+          return Math.min(endMillis, stored.endOf(stored.secrets().current()));
         }
         return former != null && nameOf(former).equals(secret)
             ? Math.min(endMillis, stored.endOf(former))

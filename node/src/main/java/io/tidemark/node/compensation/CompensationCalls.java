@@ -129,7 +129,7 @@ public final class CompensationCalls {
         .read(this::due)
         .forEach(
             (key, known) -> {
-              threads.execute(() -> callAndRemove(key, known.attempts() + 1));
+              threads.execute(() -> callAndRemove(key, known.schedule().attempts() + 1));
               // Add it only once a thread exists to remove it, which happens after this method
               // returns.
               underway.put(key, hostOf(known));
@@ -309,8 +309,10 @@ public final class CompensationCalls {
             + " 'tidemark saga' to retry or dismiss it",
         key,
         known.transaction(),
-        known.attempts(),
-        known.detail().isEmpty() ? "status " + known.status() : known.detail());
+        known.schedule().attempts(),
+        known.result().detail().isEmpty()
+            ? "status " + known.result().status()
+            : known.result().detail());
   }
 
   /** Returns the calls in progress. For tests. */

@@ -233,12 +233,12 @@ public final class CompensationService {
         key.step(),
         phase(view, key, known),
         known.call(),
-        known.attempts(),
-        known.state() == CompensationState.PENDING && !known.underway()
-            ? Optional.of(Instant.ofEpochMilli(known.dueMillis()))
+        known.schedule().attempts(),
+        known.state() == CompensationState.PENDING && !known.schedule().underway()
+            ? Optional.of(Instant.ofEpochMilli(known.schedule().dueMillis()))
             : Optional.empty(),
-        known.status(),
-        known.detail(),
+        known.result().status(),
+        known.result().detail(),
         Instant.ofEpochMilli(known.changedMillis()),
         known.by(),
         replayed);

@@ -60,16 +60,12 @@ final class IssuerConfigCheck {
     IssuerConfig config =
         new IssuerConfig(
             requireNonNull(name),
-            requireNonNull(http),
+            new ClientPorts(requireNonNull(http), redis, tls, origins, requireNonNull(console)),
             requireNonNull(advertised),
             peers,
             zone,
             requireNonNull(limits),
             peerTls,
-            tls,
-            origins,
-            requireNonNull(console),
-            redis,
             outboundCaFile);
     return new LoadedIssuerConfig(config, given.warnings, values(config));
   }
@@ -147,9 +143,9 @@ final class IssuerConfigCheck {
       }
     }
     values.put(Settings.NAME.path(), config.name().value());
-    values.put(Settings.HTTP.path(), config.http().toString());
+    values.put(Settings.HTTP.path(), config.ports().http().toString());
     values.put(Settings.ADVERTISE.path(), config.advertisedHttp().toString());
-    values.put(Settings.CONSOLE.path(), String.valueOf(config.console()));
+    values.put(Settings.CONSOLE.path(), String.valueOf(config.ports().console()));
     return values;
   }
 }

@@ -2,32 +2,57 @@ package io.tidemark.node.config;
 
 import io.tidemark.core.window.WindowCommand;
 import java.util.Locale;
-import java.util.function.ToLongFunction;
 
 /**
- * The name, default and allowed range of each component of {@link NodeLimits}, in the same order.
- * The unit is in the name; a limit without a unit is a count.
+ * A timeout or size limit of a node, with its default and allowed range. The unit is in the name; a
+ * limit without a unit is a count.
  */
 public enum Limit {
+  /** How long a request for IDs may wait for a reservation, and a read for quorum confirmation. */
   REQUEST_MILLIS_MAX(2_000, 10, 600_000),
+  /** How long a namespace change may wait for its outcome. */
   CHANGE_MILLIS_MAX(7_000, 10, 600_000),
+  /** How long the node may know no leader before requests that need one fail immediately. */
   LEADERLESS_MILLIS_MAX(2_000, 100, 600_000),
+  /**
+   * How long a node may use its cached rules and a time window, measured from the start of its last
+   * successful contact with a majority.
+   */
   HOLD_MILLIS_MAX(60_000, 1_000, 86_400_000),
+  /** How much demand a holding covers, so that a leader failover stalls no client. */
   DEMAND_MILLIS(10_000, 100, 600_000),
+  /** How far ahead of the clock a time window is requested; below {@code 60_000}. */
   WINDOW_AHEAD_MILLIS(20_000, 1_000, WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 1),
+  /**
+   * How often an idle node reports its clock; its sum with {@link #WINDOW_AHEAD_MILLIS} is at most
+   * {@code 55_000}.
+   */
   CLOCK_REPORT_MILLIS(15_000, 100, 30_000),
+  /** How long a proposal may take before its outcome is considered unknown. */
   PROPOSAL_MILLIS_MAX(1_500, 10, 600_000),
+  /** How many commands go into one log entry. */
   ENTRY_COMMANDS_MAX(1_000, 1, 10_000),
+  /** How many entries may be in flight at once. */
   ENTRIES_IN_FLIGHT_MAX(4, 1, 64),
+  /** How many commands may wait for an entry. */
   QUEUED_COMMANDS_MAX(100_000, 1, 10_000_000),
+  /** How many requests may wait on the node at once. */
   WAITERS_MAX(20_000, 1, 1_000_000),
+  /** The shortest election timeout. */
   ELECTION_MILLIS_MIN(600, 100, 60_000),
+  /** The longest election timeout. */
   ELECTION_MILLIS_MAX(1_200, 100, 60_000),
+  /** The number of log entries that triggers a snapshot. */
   SNAPSHOT_ENTRIES(2_000, 100, 100_000_000),
+  /** The number of log bytes that triggers a snapshot. */
   SNAPSHOT_BYTES(32 << 20, 1 << 20, 1L << 40),
+  /** The most log entries that are retained before a snapshot. */
   LOG_KEPT_ENTRIES(20_000, 0, 100_000_000),
+  /** The size of a log segment, the unit in which the log is purged. */
   LOG_SEGMENT_BYTES(16 << 20, 1 << 14, 1 << 26),
+  /** How long a graceful shutdown may take. */
   DRAIN_MILLIS_MAX(9_000, 100, 600_000),
+  /** The free disk space below which history stops growing; -1 for automatic. */
   DISK_RESERVE_BYTES(-1, -1, 1L << 50);
 
   private final long defaultValue;
@@ -72,58 +97,7 @@ public enum Limit {
             .formatted(text, min, max, defaultValue, example));
   }
 
-  /** Returns this limit's value in the given limits. */
-  public long of(NodeLimits limits) {
-    return switch (this) {
-      case REQUEST_MILLIS_MAX -> limits.requestMillisMax();
-      case CHANGE_MILLIS_MAX -> limits.changeMillisMax();
-      case LEADERLESS_MILLIS_MAX -> limits.leaderlessMillisMax();
-      case HOLD_MILLIS_MAX -> limits.holdMillisMax();
-      case DEMAND_MILLIS -> limits.demandMillis();
-      case WINDOW_AHEAD_MILLIS -> limits.windowAheadMillis();
-      case CLOCK_REPORT_MILLIS -> limits.clockReportMillis();
-      case PROPOSAL_MILLIS_MAX -> limits.proposalMillisMax();
-      case ENTRY_COMMANDS_MAX -> limits.entryCommandsMax();
-      case ENTRIES_IN_FLIGHT_MAX -> limits.entriesInFlightMax();
-      case QUEUED_COMMANDS_MAX -> limits.queuedCommandsMax();
-      case WAITERS_MAX -> limits.waitersMax();
-      case ELECTION_MILLIS_MIN -> limits.electionMillisMin();
-      case ELECTION_MILLIS_MAX -> limits.electionMillisMax();
-      case SNAPSHOT_ENTRIES -> limits.snapshotEntries();
-      case SNAPSHOT_BYTES -> limits.snapshotBytes();
-      case LOG_KEPT_ENTRIES -> limits.logKeptEntries();
-      case LOG_SEGMENT_BYTES -> limits.logSegmentBytes();
-      case DRAIN_MILLIS_MAX -> limits.drainMillisMax();
-      case DISK_RESERVE_BYTES -> limits.diskReserveBytes();
-    };
-  }
-
   public long defaultValue() {
     return defaultValue;
-  }
-
-  /** Creates limits from a function, which must return a value within each limit's bounds. */
-  static NodeLimits limits(ToLongFunction<Limit> choice) {
-    return new NodeLimits(
-        choice.applyAsLong(REQUEST_MILLIS_MAX),
-        choice.applyAsLong(CHANGE_MILLIS_MAX),
-        choice.applyAsLong(LEADERLESS_MILLIS_MAX),
-        choice.applyAsLong(HOLD_MILLIS_MAX),
-        choice.applyAsLong(DEMAND_MILLIS),
-        choice.applyAsLong(WINDOW_AHEAD_MILLIS),
-        choice.applyAsLong(CLOCK_REPORT_MILLIS),
-        choice.applyAsLong(PROPOSAL_MILLIS_MAX),
-        Math.toIntExact(choice.applyAsLong(ENTRY_COMMANDS_MAX)),
-        Math.toIntExact(choice.applyAsLong(ENTRIES_IN_FLIGHT_MAX)),
-        Math.toIntExact(choice.applyAsLong(QUEUED_COMMANDS_MAX)),
-        Math.toIntExact(choice.applyAsLong(WAITERS_MAX)),
-        choice.applyAsLong(ELECTION_MILLIS_MIN),
-        choice.applyAsLong(ELECTION_MILLIS_MAX),
-        choice.applyAsLong(SNAPSHOT_ENTRIES),
-        choice.applyAsLong(SNAPSHOT_BYTES),
-        choice.applyAsLong(LOG_KEPT_ENTRIES),
-        Math.toIntExact(choice.applyAsLong(LOG_SEGMENT_BYTES)),
-        choice.applyAsLong(DRAIN_MILLIS_MAX),
-        choice.applyAsLong(DISK_RESERVE_BYTES));
   }
 }

@@ -29,10 +29,7 @@ final class LimitsCheck {
     requireOrder(values, Limit.ELECTION_MILLIS_MIN, Limit.ELECTION_MILLIS_MAX, false);
     requireOrder(values, Limit.DEMAND_MILLIS, Limit.HOLD_MILLIS_MAX, true);
     requireWindowsInTime(values);
-    if (values.size() < Limit.values().length) {
-      return null;
-    }
-    return Limit.limits(limit -> values.getOrDefault(limit, limit.defaultValue()));
+    return values.size() < Limit.values().length ? null : new NodeLimits(values);
   }
 
   private void requireOrder(

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.node.config.NodeConfig.StartOptions;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -58,25 +59,18 @@ final class NodeConfigCheck {
         new NodeConfig(
             requireNonNull(name),
             requireNonNull(dataDir),
-            requireNonNull(http),
+            new ClientPorts(requireNonNull(http), redis, tls, corsOrigins, requireNonNull(console)),
             requireNonNull(raft),
             peers,
-            join,
+            new StartOptions(
+                join, discovery, rootKeyFile, Optional.ofNullable(skipEntry), requireNonNull(move)),
             requireNonNull(limits),
             backup,
-            tls,
             peerTls,
-            corsOrigins,
-            requireNonNull(console),
-            Optional.ofNullable(skipEntry),
-            requireNonNull(move),
             requireNonNull(upgrade),
-            rootKeyFile,
-            redis,
             outboundCaFile,
             masterKeys,
-            zones,
-            discovery),
+            zones),
         given.warnings);
   }
 

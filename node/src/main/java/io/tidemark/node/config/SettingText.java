@@ -61,7 +61,8 @@ final class SettingText {
   /** Leaves out a node that is only among the peers because it advertises an address. */
   static String formatPeers(NodeConfig config) {
     return config.peers().entrySet().stream()
-        .filter(peer -> config.discovery().founder() || !peer.getKey().equals(config.name()))
+        .filter(
+            peer -> config.start().discovery().founder() || !peer.getKey().equals(config.name()))
         .map(peer -> peer.getKey() + "=" + peer.getValue())
         .collect(Collectors.joining(","));
   }

@@ -45,7 +45,7 @@ public final class Settings {
           .example("127.0.0.1:8080")
           .help("The HTTP listen address (default: 127.0.0.1:8080).")
           .alsoForIssuers()
-          .reportedAs(NodeConfig::http);
+          .reportedAs(config -> config.ports().http());
 
   static final Setting<HostPort> REDIS =
       define("redis", "HOST:PORT", HostPort::parse)
@@ -54,7 +54,7 @@ public final class Settings {
               "Also serve the Redis protocol at this address, for clients that use INCR"
                   + " (default: off). See docs/guides/redis.md.")
           .alsoForIssuers("Also serve the Redis protocol at this address (default: off).")
-          .reportedAs(NodeConfig::redis);
+          .reportedAs(config -> config.ports().redis());
 
   static final Setting<HostPort> RAFT =
       define("raft", "HOST:PORT", HostPort::parse)
@@ -95,7 +95,7 @@ public final class Settings {
                   + " to, or 'auto' to join theirs if they have one and form it otherwise (default:"
                   + " form a new cluster). With 'auto', a node that was removed waits to be added"
                   + " again.")
-          .reportedAs(NodeConfig::join);
+          .reportedAs(config -> config.start().join());
 
   static final Setting<Path> CLUSTER_ID_FILE =
       define("cluster_id_file", "FILE", SettingText::parsePath)
@@ -103,7 +103,7 @@ public final class Settings {
           .help(
               "If this file holds a cluster id, an empty node only joins that cluster and"
                   + " never forms a new one. Keep it outside the data directory.")
-          .reportedAs(config -> config.discovery().clusterIdFile());
+          .reportedAs(config -> config.start().discovery().clusterIdFile());
 
   static final Setting<Path> ROOT_KEY_FILE =
       define("root_key_file", "FILE", SettingText::parsePath)
@@ -113,7 +113,7 @@ public final class Settings {
               "Form a new cluster with this root key and with access control enforced. Use"
                   + " the same file on all nodes; 'tidemark access draw' generates it. Ignored once"
                   + " the data directory has data.")
-          .reportedAs(NodeConfig::rootKeyFile);
+          .reportedAs(config -> config.start().rootKeyFile());
 
   static final Setting<Path> ENCRYPTION_KEY_FILE =
       define("encryption_key_file", "FILE", SettingText::parsePath)
@@ -134,7 +134,8 @@ public final class Settings {
           .help(
               "Skip a log entry that fails on every node. Set it on all nodes. See"
                   + " docs/operations/disk-failures.md first.")
-          .reportedAs(config -> config.skipEntry().map(SettingText::formatPosition).orElse(""));
+          .reportedAs(
+              config -> config.start().skipEntry().map(SettingText::formatPosition).orElse(""));
 
   static final Setting<Move> MOVE =
       define("move", "node|cluster", Move::parse)
@@ -144,7 +145,7 @@ public final class Settings {
               "Keep the data directory although --peers has a new address for this node"
                   + " ('node', with 'tidemark member move') or for all nodes ('cluster'). Remove it"
                   + " afterwards.")
-          .reportedAs(NodeConfig::move);
+          .reportedAs(config -> config.start().move());
 
   static final Setting<UpgradeMode> UPGRADE =
       define("upgrade", "automatic|manual", UpgradeMode::parse)
@@ -178,7 +179,7 @@ public final class Settings {
                   + " or '*' for all (default: none).")
           .alsoForIssuers(
               "Allow browser requests from these origins, or '*' for all (default: none).")
-          .reportedAs(config -> String.join(",", config.corsOrigins()));
+          .reportedAs(config -> String.join(",", config.ports().corsOrigins()));
 
   static final Setting<Boolean> CONSOLE =
       define("console", "true|false", SettingText::parseBoolean)
@@ -186,7 +187,7 @@ public final class Settings {
           .example("true")
           .help("Serve the web console at /console (default: true).")
           .alsoForIssuers()
-          .reportedAs(NodeConfig::console);
+          .reportedAs(config -> config.ports().console());
 
   // A method reference to TlsFiles would link that class at every start, and the JVM would spend
   // half a second on verifying Bouncy Castle's signed jar.
@@ -198,14 +199,14 @@ public final class Settings {
               "Serve HTTPS with this PEM certificate, optionally followed by its chain"
                   + " (default: plain HTTP).")
           .alsoForIssuers()
-          .reportedAs(NodeConfig::tls, files -> files.certificate());
+          .reportedAs(config -> config.ports().tls(), files -> files.certificate());
 
   static final Setting<Path> TLS_KEY =
       define("tls.key", "FILE", SettingText::parsePath)
           .example("/etc/node.key")
           .help("The private key of the certificate, in PEM.")
           .alsoForIssuers()
-          .reportedAs(NodeConfig::tls, files -> files.key());
+          .reportedAs(config -> config.ports().tls(), files -> files.key());
 
   static final Setting<Path> OUTBOUND_CA_FILE =
       define("outbound_ca_file", "FILE", SettingText::parsePath)
@@ -287,7 +288,7 @@ public final class Settings {
           define(Setting.LIMITS + "." + limit.key(), "N", limit::parse)
               .byDefault(Long.toString(limit.defaultValue()))
               .alsoForIssuers()
-              .reportedAs(config -> limit.of(config.limits())));
+              .reportedAs(config -> config.limits().get(limit)));
     }
   }
 

@@ -78,9 +78,9 @@ record Ownership(View view, Caller caller, boolean stale) {
                     .anyMatch(
                         item ->
                             item.line(line.tenant()).equals(line)
-                                && item.range().first() <= value
-                                && value < item.range().end()
-                                && item.details().series().equals(series)))
+                                && item.numbers().range().first() <= value
+                                && value < item.numbers().range().end()
+                                && item.numbers().details().series().equals(series)))
         .map(row -> of(namespace.name(), row));
   }
 
@@ -102,13 +102,13 @@ record Ownership(View view, Caller caller, boolean stale) {
     OfTransaction state = stateOf(transaction);
     return new Owner(
         Optional.ofNullable(namespace),
-        namespace == null ? transaction.ref() : "",
+        namespace == null ? transaction.opening().ref() : "",
         Optional.of(state),
         state.state().name().toLowerCase(Locale.ROOT),
         "",
         "",
-        Instant.ofEpochMilli(transaction.openedMillis()),
-        PersonRecord.resolve(view, transaction.by()),
+        Instant.ofEpochMilli(transaction.opening().millis()),
+        PersonRecord.resolve(view, transaction.ending().by()),
         stale);
   }
 

@@ -74,7 +74,9 @@ final class TemplateDecoding {
   private static Template templateAt(NamespaceRecord namespace, int version) {
     SequenceRule rule = namespace.sequenceAt(version);
     SequenceRule printing =
-        rule.template() == null ? rule.withTemplate("{seq}", rule.reset(), rule.zone()) : rule;
+        rule.template() == null
+            ? rule.withTemplate("{seq}", rule.periods().reset(), rule.periods().zone())
+            : rule;
     return Objects.requireNonNull(printing.compiled());
   }
 

@@ -12,7 +12,6 @@ import io.tidemark.node.document.DocumentService.State;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -102,9 +101,9 @@ public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePri
     LocalDate day =
         LocalDate.ofInstant(
             Instant.ofEpochMilli(entry.issuedMillis()),
-            rule == null ? ZoneOffset.UTC : ZoneId.of(rule.zone()));
+            rule == null ? ZoneOffset.UTC : ZoneId.of(rule.periods().zone()));
     Optional<Period> period =
-        rule == null || rule.reset() == Reset.NONE
+        rule == null || !rule.resets()
             ? Optional.empty()
             : Period.parse(rule.recurrence(), entry.label().value());
     if (period.isEmpty()) {

@@ -7,7 +7,6 @@ import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import io.tidemark.template.Template;
 
 /** Checks the period and the series that a report selects, so that a typo isn't an empty report. */
@@ -34,7 +33,7 @@ public final class Selections {
   /** Refuses a period that the namespace can't have. */
   public static void requirePeriod(View view, NamespaceRecord namespace, String period) {
     SequenceRule rule = namespace.rule().sequence();
-    if (rule == null || rule.reset() == Reset.NONE) {
+    if (rule == null || !rule.resets()) {
       throw ProblemException.refused(
           Problem.Code.WRONG_KIND,
           "namespace %s has no periods; leave the period out".formatted(namespace.name()));

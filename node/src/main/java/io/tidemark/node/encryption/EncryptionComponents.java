@@ -2,6 +2,7 @@ package io.tidemark.node.encryption;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
@@ -49,7 +50,7 @@ public final class EncryptionComponents {
     this.keys = keys;
     this.status = status;
     this.advance = advance;
-    this.segmentBytes = config.limits().logSegmentBytes();
+    this.segmentBytes = config.limits().getInt(Limit.LOG_SEGMENT_BYTES);
     this.reporter =
         new LocalKeyReporter(keys, status, config.dataDir(), reportThread, reloadThread);
   }

@@ -12,6 +12,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.IssuerExchange;
 import io.tidemark.node.exchange.IssuerPoll;
@@ -75,10 +76,10 @@ public final class IssuerFeedService implements IssuerExchange {
     this.state = state;
     this.feed = feed;
     this.batches = new IssuerBatches(log, nanos);
-    this.updates = new IssuerUpdates(beginsClosed, config.limits().holdMillisMax());
+    this.updates = new IssuerUpdates(beginsClosed, config.limits().get(Limit.HOLD_MILLIS_MAX));
     this.acknowledgements = new Acknowledgements(nanos);
     this.traffic = new IssuerTraffic(nanos);
-    this.http = new HttpPort(config.httpAddress(), config.tls(), nanos);
+    this.http = new HttpPort(config.httpAddress(), config.ports().tls(), nanos);
     this.serving = serving;
   }
 

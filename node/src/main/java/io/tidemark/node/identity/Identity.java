@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId a random UUID in canonical form; also the Raft group id
  * @param node this node's name; also its Raft peer id
  * @param phase the progress of forming or joining
- * @param peers the members and their addresses, as of {@code membersIndex}
- * @param listeners the non-voting members
- * @param membersIndex the log index of that configuration; -1 for the initial peer list
  * @param incarnation the highest incarnation number that this node has registered, or the cluster's
  *     highest when this node joined; 0 if none
  * @param processNonce the random nonce of the last process that may have registered an incarnation,
@@ -31,16 +28,25 @@ public record Identity(
     String clusterId,
     NodeName node,
     Phase phase,
-    SortedMap<NodeName, HostPort> peers,
-    SortedSet<NodeName> listeners,
-    long membersIndex,
+    KnownMembers members,
     long incarnation,
     String processNonce,
     @Nullable RootKey rootKey) {
 
-  public Identity {
-    peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
-    listeners = Collections.unmodifiableSortedSet(new TreeSet<>(listeners));
+  /**
+   * The last configuration that this node has recorded.
+   *
+   * @param peers the members and their addresses
+   * @param listeners the non-voting members
+   * @param index the log index of the configuration; -1 for the initial peer list
+   */
+  public record KnownMembers(
+      SortedMap<NodeName, HostPort> peers, SortedSet<NodeName> listeners, long index) {
+
+    public KnownMembers {
+      peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
+      listeners = Collections.unmodifiableSortedSet(new TreeSet<>(listeners));
+    }
   }
 
   /** Returns the identity of a node that is about to form a cluster. */
@@ -49,8 +55,8 @@ public record Identity(
       NodeName node,
       SortedMap<NodeName, HostPort> peers,
       @Nullable RootKey rootKey) {
-    return new Identity(
-        clusterId, node, Phase.PREPARED, peers, new TreeSet<>(), -1, 0, "", rootKey);
+    KnownMembers founders = new KnownMembers(peers, new TreeSet<>(), -1);
+    return new Identity(clusterId, node, Phase.PREPARED, founders, 0, "", rootKey);
   }
 
   /**
@@ -66,63 +72,37 @@ public record Identity(
       SortedMap<NodeName, HostPort> members,
       Set<NodeName> listeners,
       long membersIndex) {
-    return new Identity(
-        clusterId,
-        node,
-        Phase.JOINING,
-        members,
-        new TreeSet<>(listeners),
-        membersIndex,
-        0,
-        "",
-        null);
+    KnownMembers known = new KnownMembers(members, new TreeSet<>(listeners), membersIndex);
+    return new Identity(clusterId, node, Phase.JOINING, known, 0, "", null);
   }
 
   /** Returns the identity of a node that was restored from a backup. */
   public static Identity restored(
       String clusterId, NodeName node, SortedMap<NodeName, HostPort> peers) {
-    return new Identity(clusterId, node, Phase.RESTORED, peers, new TreeSet<>(), -1, 0, "", null);
+    KnownMembers founders = new KnownMembers(peers, new TreeSet<>(), -1);
+    return new Identity(clusterId, node, Phase.RESTORED, founders, 0, "", null);
   }
 
   /** Returns this identity as a full member. The node's Raft storage must exist. */
   public Identity formed() {
-    return new Identity(
-        clusterId,
-        node,
-        Phase.FORMED,
-        peers,
-        listeners,
-        membersIndex,
-        incarnation,
-        processNonce,
-        rootKey);
+    return new Identity(clusterId, node, Phase.FORMED, members, incarnation, processNonce, rootKey);
   }
 
   /** Returns this identity with a later configuration. */
   public Identity withMembers(
       SortedMap<NodeName, HostPort> nextPeers, Set<NodeName> nextListeners, long nextIndex) {
-    return new Identity(
-        clusterId,
-        node,
-        phase,
-        nextPeers,
-        new TreeSet<>(nextListeners),
-        nextIndex,
-        incarnation,
-        processNonce,
-        rootKey);
+    KnownMembers next = new KnownMembers(nextPeers, new TreeSet<>(nextListeners), nextIndex);
+    return new Identity(clusterId, node, phase, next, incarnation, processNonce, rootKey);
   }
 
   /** Returns this identity with the nonce of a new process that is about to register. */
   public Identity withProcess(String nonce) {
-    return new Identity(
-        clusterId, node, phase, peers, listeners, membersIndex, incarnation, nonce, rootKey);
+    return new Identity(clusterId, node, phase, members, incarnation, nonce, rootKey);
   }
 
   /** Returns this identity with the incarnation number that the process has registered. */
   public Identity withIncarnation(long number) {
-    return new Identity(
-        clusterId, node, phase, peers, listeners, membersIndex, number, processNonce, rootKey);
+    return new Identity(clusterId, node, phase, members, number, processNonce, rootKey);
   }
 
   /** The progress of forming or joining a cluster. */

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.identity.Identity.KnownMembers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,8 +124,9 @@ final class IdentityFile {
       @JsonInclude(JsonInclude.Include.NON_EMPTY) String rootKey) {
 
     static Stored of(Identity identity) {
+      KnownMembers members = identity.members();
       Map<String, String> peers = new TreeMap<>();
-      identity.peers().forEach((name, address) -> peers.put(name.value(), address.toString()));
+      members.peers().forEach((name, address) -> peers.put(name.value(), address.toString()));
       RootKey root = identity.rootKey();
       return new Stored(
           root == null ? VERSION : VERSION_WITH_ROOT_KEY,
@@ -132,8 +134,8 @@ final class IdentityFile {
           identity.node().value(),
           identity.phase(),
           peers,
-          identity.listeners().stream().map(NodeName::value).toList(),
-          identity.membersIndex(),
+          members.listeners().stream().map(NodeName::value).toList(),
+          members.index(),
           identity.incarnation(),
           identity.processNonce(),
           root == null ? "" : root.text());
@@ -149,9 +151,10 @@ final class IdentityFile {
           UUID.fromString(clusterId).toString(),
           new NodeName(node),
           phase,
-          members,
-          listeners.stream().map(NodeName::new).collect(Collectors.toCollection(TreeSet::new)),
-          membersIndex,
+          new KnownMembers(
+              members,
+              listeners.stream().map(NodeName::new).collect(Collectors.toCollection(TreeSet::new)),
+              membersIndex),
           incarnation,
           processNonce,
           rootKey.isEmpty() ? null : RootKey.parse(rootKey));

@@ -170,7 +170,7 @@ final class RowReader {
     Template template = match.version().template();
     Period period = match.printed().period().orElse(null);
     LocalDateTime printed = match.printed().date().orElse(null);
-    boolean needsHour = rule.reset() == Reset.HOURLY || template.printsDocumentHour();
+    boolean needsHour = rule.periods().reset() == Reset.HOURLY || template.printsDocumentHour();
     if (text.isEmpty()) {
       return printed == null ? "" : format(printed, needsHour);
     }
@@ -202,7 +202,9 @@ final class RowReader {
   private Optional<DocumentDate> inZone(String time, boolean needsHour) {
     try {
       LocalDateTime local =
-          OffsetDateTime.parse(time).atZoneSameInstant(ZoneId.of(rule.zone())).toLocalDateTime();
+          OffsetDateTime.parse(time)
+              .atZoneSameInstant(ZoneId.of(rule.periods().zone()))
+              .toLocalDateTime();
       return DocumentDate.parse(format(local, needsHour));
     } catch (DateTimeException e) {
       return Optional.empty();

@@ -83,7 +83,7 @@ public final class DatedNumbers {
     if (rule == null) {
       return Result.failure(notASequence(namespace, series));
     }
-    if (date != null && rule.reset() == Reset.HOURLY && date.hour().isEmpty()) {
+    if (date != null && rule.periods().reset() == Reset.HOURLY && date.hour().isEmpty()) {
       return Result.failure(
           Problem.refused(
               Problem.Code.WRONG_KIND,
@@ -150,7 +150,7 @@ public final class DatedNumbers {
     PeriodSpan span = placement.span();
     long now = context.periodClock().replicatedMillis();
     boolean skipped = span.window().startMillis() == span.window().endMillis();
-    if (!skipped && rule.lateMillis() == 0 && span.window().endMillis() <= now) {
+    if (!skipped && rule.periods().lateMillis() == 0 && span.window().endMillis() <= now) {
       return Result.failure(
           Problem.refused(
               Problem.Code.PERIOD_NOT_OPEN,

@@ -3,9 +3,9 @@ package io.tidemark.node.issue;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import java.util.Optional;
@@ -33,7 +33,7 @@ public final class IssuingRules {
     // The callers of a deleted sequence expect numbers, and must not silently get UUIDs.
     boolean implicit =
         key.name().equals(NamespaceName.DEFAULT)
-            && (stored == null || !stored.reserved())
+            && (stored == null || !stored.pastUse().reserved())
             && TenantRecord.of(view, key.tenant()) != null;
     return implicit ? Optional.of(implicitDefault(key)) : Optional.empty();
   }
@@ -44,16 +44,7 @@ public final class IssuingRules {
   }
 
   private static NamespaceRecord implicitDefault(NamespaceKey key) {
-    return new NamespaceRecord(
-        key.tenant(),
-        key.name(),
-        0,
-        IMPLICIT_GENERATION,
-        NamespaceRule.of(Kind.UUID7),
-        false,
-        false,
-        0,
-        IncarnationNumber.NONE,
-        0);
+    return NamespaceRecord.of(
+        key, 0, IMPLICIT_GENERATION, NamespaceRule.of(Kind.UUID7), PastUse.NONE);
   }
 }

@@ -3,6 +3,7 @@ package io.tidemark.node.issue;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.QuorumRead;
@@ -54,7 +55,7 @@ public final class IssuingService implements IdIssuing {
     this.limits = limits;
     this.leaderTracker = leaderTracker;
     this.quorumRead = new QuorumRead(log, leaderTracker);
-    this.waiters = new Semaphore(limits.waitersMax());
+    this.waiters = new Semaphore(limits.getInt(Limit.WAITERS_MAX));
   }
 
   /** Starts accepting requests, once the process is registered. */
@@ -73,16 +74,17 @@ public final class IssuingService implements IdIssuing {
    * @return false on timeout
    */
   public boolean awaitIdle(long millis) throws InterruptedException {
-    boolean idle = waiters.tryAcquire(limits.waitersMax(), millis, TimeUnit.MILLISECONDS);
+    boolean idle =
+        waiters.tryAcquire(limits.getInt(Limit.WAITERS_MAX), millis, TimeUnit.MILLISECONDS);
     if (idle) {
-      waiters.release(limits.waitersMax());
+      waiters.release(limits.getInt(Limit.WAITERS_MAX));
     }
     return idle;
   }
 
   /** Returns how many requests are waiting. */
   int waiting() {
-    return limits.waitersMax() - waiters.availablePermits();
+    return limits.getInt(Limit.WAITERS_MAX) - waiters.availablePermits();
   }
 
   @Override
@@ -172,7 +174,7 @@ public final class IssuingService implements IdIssuing {
   private Problem overloaded() {
     return Problem.unavailable(
         Problem.Code.OVERLOADED,
-        "%d requests are already waiting on this node".formatted(limits.waitersMax()));
+        "%d requests are already waiting on this node".formatted(limits.getInt(Limit.WAITERS_MAX)));
   }
 
   private @Nullable Problem refusal() {

@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import java.util.function.LongSupplier;
 
@@ -26,17 +27,17 @@ public final class LeaderTracker {
   public boolean isLost() {
     long since = log.leaderlessSinceNanos();
     return since != Long.MAX_VALUE
-        && nanos.getAsLong() - since >= limits.leaderlessMillisMax() * NANOS_PER_MILLI;
+        && nanos.getAsLong() - since >= limits.get(Limit.LEADERLESS_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /** Returns the deadline of an ID request or read that starts now. */
   public long deadlineNanos() {
-    return nanos.getAsLong() + limits.requestMillisMax() * NANOS_PER_MILLI;
+    return nanos.getAsLong() + limits.get(Limit.REQUEST_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /** Returns the deadline of a change that starts now. */
   public long changeDeadlineNanos() {
-    return nanos.getAsLong() + limits.changeMillisMax() * NANOS_PER_MILLI;
+    return nanos.getAsLong() + limits.get(Limit.CHANGE_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /** Returns the milliseconds until a deadline; 0 or less once it has passed. */

@@ -19,6 +19,7 @@ import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
 import io.tidemark.node.service.request.RequestContext;
@@ -186,7 +187,7 @@ public final class Proposer {
       if (closed) {
         return refuse(pending, "the node is stopping");
       }
-      if (queue.size() >= limits.queuedCommandsMax()) {
+      if (queue.size() >= limits.getInt(Limit.QUEUED_COMMANDS_MAX)) {
         return refuse(pending, "%d commands are already queued".formatted(queue.size()));
       }
       queue.add(pending);
@@ -281,10 +282,10 @@ public final class Proposer {
 
   /** Returns whether the next batch may be sent. The caller must hold the lock. */
   private boolean maySend() {
-    return inFlight < limits.entriesInFlightMax()
+    return inFlight < limits.getInt(Limit.ENTRIES_IN_FLIGHT_MAX)
         && !queue.isEmpty()
         && (queue.size() >= (long) commandsInFlight * commandsInFlight
-            || queuedWeight >= limits.entryCommandsMax());
+            || queuedWeight >= limits.getInt(Limit.ENTRY_COMMANDS_MAX));
   }
 
   private List<Pending> takeBatch() {
@@ -292,7 +293,7 @@ public final class Proposer {
     int weight = 0;
     for (Pending next = queue.peek(); next != null; next = queue.peek()) {
       weight += weightOf(next.command);
-      if (!batch.isEmpty() && weight > limits.entryCommandsMax()) {
+      if (!batch.isEmpty() && weight > limits.getInt(Limit.ENTRY_COMMANDS_MAX)) {
         break;
       }
       batch.add(queue.remove());
@@ -304,7 +305,7 @@ public final class Proposer {
   private int weightOf(Command command) {
     int replyWeight =
         command instanceof TransactionCommand
-            ? Math.ceilDiv(limits.entryCommandsMax(), ENTRY_TRANSACTIONS_MAX)
+            ? Math.ceilDiv(limits.getInt(Limit.ENTRY_COMMANDS_MAX), ENTRY_TRANSACTIONS_MAX)
             : 1;
     return Math.max(requestWeightOf(command), replyWeight);
   }
@@ -362,7 +363,7 @@ public final class Proposer {
     try {
       Entry entry =
           new Entry(batch.stream().map(pending -> envelope(pending, as, nowMillis)).toList());
-      return Objects.requireNonNull(log.submit(entry, limits.proposalMillisMax()));
+      return Objects.requireNonNull(log.submit(entry, limits.get(Limit.PROPOSAL_MILLIS_MAX)));
     } catch (RuntimeException | Error e) {
       LOG.warn("the log failed to accept an entry of {} commands", batch.size(), e);
       return CompletableFuture.failedFuture(e);

@@ -32,7 +32,6 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.HashSet;
@@ -123,14 +122,14 @@ public final class MarkService {
   private PeriodSpan spanOf(
       @Nullable NamespaceRecord namespace, NamespaceName name, Optional<String> period) {
     SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
-    if (rule == null || (rule.reset() == Reset.NONE && period.isEmpty())) {
+    if (rule == null || (!rule.resets() && period.isEmpty())) {
       return PeriodSpan.ENDLESS;
     }
     Optional<Period> parsed = period.flatMap(label -> Period.parse(rule.recurrence(), label));
     Optional<PeriodCalendar> calendar = PeriodCalendar.of(rule);
     if (parsed.isEmpty() || calendar.isEmpty()) {
       String detail =
-          rule.reset() == Reset.NONE
+          !rule.resets()
               ? "is not for a namespace that never resets; leave it out"
               : "must be the label of the period to raise, such as %s"
                   .formatted(

@@ -55,8 +55,8 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
   public SortedMap<NodeName, Long> lagEntries() {
     SortedMap<NodeName, Long> lags = new TreeMap<>();
     for (MemberStatus status : survey.statuses(REQUEST_MILLIS_MAX).join()) {
-      if (status.state() == MemberStatus.State.UP && status.raftRole() != null) {
-        lags.put(status.name(), Math.max(0, division.commitIndex() - status.appliedIndex()));
+      if (status.state() == MemberStatus.State.UP && status.raft().role() != null) {
+        lags.put(status.name(), Math.max(0, division.commitIndex() - status.raft().appliedIndex()));
       }
     }
     return lags;

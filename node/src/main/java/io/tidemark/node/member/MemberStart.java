@@ -178,7 +178,10 @@ public final class MemberStart {
         .require(
             move == Move.CLUSTER
                 ? config.peers()
-                : directory.identity().map(Identity::peers).orElseGet(config::peers));
+                : directory
+                    .identity()
+                    .map(identity -> identity.members().peers())
+                    .orElseGet(config::peers));
     if (move == Move.NODE) {
       awaitReadmission(directory);
     } else if (move == Move.CLUSTER) {
@@ -212,7 +215,7 @@ public final class MemberStart {
             config.name(),
             identity.clusterId(),
             SkippedEntries.open(directory.replica()),
-            config.skipEntry(),
+            config.start().skipEntry(),
             files.snapshotIndex());
     skips.require();
     exchange.setSkips(skips.report());
@@ -222,7 +225,7 @@ public final class MemberStart {
     exchange.setSkips(skips.report());
     if (identity.phase() == Identity.Phase.JOINING) {
       Identity joining = directory.update(known -> membership.joining());
-      if (files.lastIndex(log) < joining.membersIndex()) {
+      if (files.lastIndex(log) < joining.members().index()) {
         discardStorage(files, directory, skips);
         log = files.readLog();
       }
@@ -276,11 +279,11 @@ public final class MemberStart {
    */
   private void requireNoDuplicate(Identity identity, StartExchange exchange, ExchangeClient client)
       throws StartRefusedException {
-    HostPort known = identity.peers().get(config.name());
+    HostPort known = identity.members().peers().get(config.name());
     if (known == null || known.equals(config.raft())) {
       return;
     }
-    ProbeRounds rounds = new ProbeRounds(config.name(), identity.peers(), client);
+    ProbeRounds rounds = new ProbeRounds(config.name(), identity.members().peers(), client);
     ProbeRounds.ProbeResult response = rounds.probeSelfAt(known);
     for (int i = 1;
         i < DUPLICATE_PROBES && response instanceof ProbeRounds.ProbeResult.Failed;

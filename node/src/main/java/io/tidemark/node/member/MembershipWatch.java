@@ -49,11 +49,11 @@ final class MembershipWatch {
     try {
       addressBook.catchUp(addresses(cluster.members()), cluster.members().index());
       Identity known = directory.identity().orElseThrow();
-      addressBook.retire(known.peers(), after(known, cluster).peers());
+      addressBook.retire(known.members().peers(), after(known, cluster).members().peers());
       Identity identity = directory.update(before -> after(before, cluster));
       Membership members = cluster.members();
       if (identity.phase() == Identity.Phase.FORMED
-          && members.index() > identity.membersIndex()
+          && members.index() > identity.members().index()
           && !members.contains(identity.node())) {
         halt(identity, members.index());
       }
@@ -72,7 +72,7 @@ final class MembershipWatch {
     boolean meant =
         identity.clusterId().equals(request.clusterId())
             && identity.node().value().equals(request.node())
-            && request.membersIndex() > identity.membersIndex();
+            && request.membersIndex() > identity.members().index();
     if (meant) {
       halt(identity, request.membersIndex());
     }
@@ -90,7 +90,7 @@ final class MembershipWatch {
 
   private Identity after(Identity before, ClusterRecord cluster) {
     Membership members = cluster.members();
-    if (members.index() <= before.membersIndex() || !members.contains(before.node())) {
+    if (members.index() <= before.members().index() || !members.contains(before.node())) {
       return before;
     }
     Identity moved =

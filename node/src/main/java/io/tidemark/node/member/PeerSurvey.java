@@ -21,6 +21,8 @@ import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.PendingMember;
@@ -367,17 +369,20 @@ final class PeerSurvey implements Peers {
         role,
         MemberStatus.State.UP,
         address.toString(),
-        response.httpAddress(),
-        response.raftRole(),
-        leader == null ? null : new NodeName(leader),
-        response.term(),
-        response.commitIndex(),
-        response.appliedIndex(),
-        response.version(),
+        new ProcessStatus(
+            response.httpAddress(),
+            response.version(),
+            response.clockMillis() - ageMillis,
+            response.vitals()),
+        new RaftStatus(
+            response.raftRole(),
+            leader == null ? null : new NodeName(leader),
+            response.term(),
+            response.commitIndex(),
+            response.appliedIndex()),
         response.trouble().isEmpty(),
         response.trouble(),
-        response.clockMillis() - ageMillis,
-        response.vitals());
+        /* awaitsRejoin= */ false);
   }
 
   private static MemberStatus down(
@@ -387,17 +392,10 @@ final class PeerSurvey implements Peers {
         role,
         MemberStatus.State.DOWN,
         address.toString(),
-        null,
-        null,
-        null,
-        -1,
-        -1,
-        -1,
-        null,
+        ProcessStatus.UNKNOWN,
+        RaftStatus.UNKNOWN,
         false,
         awaitsRejoin ? "its data directory is empty; run: tidemark member rejoin " + name : "",
-        -1,
-        null,
         awaitsRejoin);
   }
 

@@ -9,6 +9,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
@@ -153,7 +154,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.pending = new PendingSubmissions(setup.ports().nanoTicker());
     Submitter submitter = new Submitter(division, pending);
     this.route = new LogRoute(division, submitter, client, pending);
-    this.leadership = new Leadership(division, client, setup.config().limits().electionMillisMax());
+    this.leadership =
+        new Leadership(division, client, setup.config().limits().get(Limit.ELECTION_MILLIS_MAX));
     PeerSurvey survey =
         new PeerSurvey(
             division,
@@ -168,7 +170,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = new ReadPoints(rounds::round);
     this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
-    long electionMillisMax = setup.config().limits().electionMillisMax();
+    long electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
     this.majority = new MajorityWatch(division, electionMillisMax);
     this.connections =
         new ConnectionWatch(
@@ -272,7 +274,9 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         .peerIdentity()
         .setRaft(
             new RaftPeers(
-                server, RaftServers.groupIdOf(setup.identity()), setup.identity().membersIndex()));
+                server,
+                RaftServers.groupIdOf(setup.identity()),
+                setup.identity().members().index()));
     boolean started = false;
     try {
       start(server);

@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.exchange.ExchangeService;
 import io.tidemark.node.exchange.PeerExchange;
@@ -65,10 +66,12 @@ final class RaftServers {
 
   /** Adds jitter to the snapshot thresholds, so that members don't all write snapshots at once. */
   static SnapshotBounds snapshotBounds(NodeLimits limits, RandomGenerator random) {
+    long entries = limits.get(Limit.SNAPSHOT_ENTRIES);
+    long bytes = limits.get(Limit.SNAPSHOT_BYTES);
     return new SnapshotBounds(
-        limits.snapshotEntries() + random.nextLong(limits.snapshotEntries() / 4 + 1),
-        limits.snapshotBytes() + random.nextLong(limits.snapshotBytes() / 4 + 1),
-        limits.logKeptEntries(),
+        entries + random.nextLong(entries / 4 + 1),
+        bytes + random.nextLong(bytes / 4 + 1),
+        limits.get(Limit.LOG_KEPT_ENTRIES),
         KEPT_BYTES_MAX);
   }
 
@@ -81,9 +84,9 @@ final class RaftServers {
     RaftProperties properties =
         new RaftSettings(
                 setup.directory().raft(),
-                Math.toIntExact(limits.electionMillisMin()),
-                Math.toIntExact(limits.electionMillisMax()),
-                limits.logSegmentBytes())
+                limits.getInt(Limit.ELECTION_MILLIS_MIN),
+                limits.getInt(Limit.ELECTION_MILLIS_MAX),
+                limits.getInt(Limit.LOG_SEGMENT_BYTES))
             .toProperties();
     // Widens the range: nodes that start together would time out together and split the vote.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
@@ -104,19 +107,19 @@ final class RaftServers {
   private static RaftGroup groupOf(Identity identity, HostPort self) {
     RaftGroupId id = groupIdOf(identity);
     if (identity.phase() == Identity.Phase.JOINING) {
-      return identity.listeners().contains(identity.node())
+      return identity.members().listeners().contains(identity.node())
           ? RaftGroup.valueOf(id, peer(identity.node(), self, RaftPeerRole.LISTENER))
           : RaftGroup.valueOf(id);
     }
     return RaftGroup.valueOf(
         id,
-        identity.peers().entrySet().stream()
+        identity.members().peers().entrySet().stream()
             .map(
                 member ->
                     peer(
                         member.getKey(),
                         member.getValue(),
-                        identity.listeners().contains(member.getKey())
+                        identity.members().listeners().contains(member.getKey())
                             ? RaftPeerRole.LISTENER
                             : RaftPeerRole.FOLLOWER))
             .toList());

@@ -53,7 +53,7 @@ final class IssueTimes {
             && transaction.items().stream()
                 .noneMatch(item -> item.early() && item.namespace().equals(namespace.name()));
     return OptionalLong.of(
-        atCommit ? transaction.committed().millis() : transaction.openedMillis());
+        atCommit ? transaction.committed().millis() : transaction.opening().millis());
   }
 
   private @Nullable RefRecord recordOf(long value) {

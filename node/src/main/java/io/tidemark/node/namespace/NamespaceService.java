@@ -14,6 +14,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.support.SequencePrinting;
@@ -291,7 +292,7 @@ public final class NamespaceService {
         created,
         applied.stream().sorted().toList(),
         holding,
-        wall.millis() + (holding.isEmpty() ? 0 : limits.holdMillisMax()),
+        wall.millis() + (holding.isEmpty() ? 0 : limits.get(Limit.HOLD_MILLIS_MAX)),
         warnings);
   }
 

@@ -45,7 +45,7 @@ final class RuleWarnings {
       return List.of();
     }
     List<String> warnings = new ArrayList<>();
-    if (sequence.reset() != Reset.NONE && sequence.start() != SequenceRule.DEFAULT.start()) {
+    if (sequence.resets() && sequence.start() != SequenceRule.DEFAULT.start()) {
       warnings.add(
           "with reset, every period starts at %d, not only the current one; to go on after the last ID of another system, remove start first, because it can't change afterwards, and run: %s"
               .formatted(sequence.start(), continueCommand(name)));
@@ -79,7 +79,9 @@ final class RuleWarnings {
   private static Optional<PeriodLabel> unusedPastPeriod(
       View view, @Nullable NamespaceRecord stored, SequenceRule rule, long nowMillis) {
     long openSince =
-        Math.max(nowMillis - rule.lateMillis(), stored == null ? 0 : stored.closedMillis());
+        Math.max(
+            nowMillis - rule.periods().lateMillis(),
+            stored == null ? 0 : stored.pastUse().closedMillis());
     return PeriodCalendar.of(rule)
         .map(calendar -> calendar.at(openSince))
         .filter(oldest -> oldest.window().endMillis() <= nowMillis)
@@ -91,7 +93,7 @@ final class RuleWarnings {
     SequenceRule rule = stored.rule().sequence();
     if (rule != null && rule.hasSeriesLines()) {
       // The lines of a million series can't be searched, so go by the time of creation if known.
-      return stored.reserved()
+      return stored.pastUse().reserved()
           && (stored.generation() > 1 || stored.changedMillis() < period.window().endMillis());
     }
     LineKey last = new LineKey(stored.tenant(), stored.number(), period.label());
@@ -122,7 +124,7 @@ final class RuleWarnings {
             key -> key.tenant().equals(caller.tenant()),
             (key, other) -> {
               if (!key.name().equals(name)
-                  && (other.reserved() || !other.deleted())
+                  && (other.pastUse().reserved() || !other.deleted())
                   && caller.may(Permission.READ, key.name())
                   && overlaps(rule, template, other)) {
                 found.add(other);

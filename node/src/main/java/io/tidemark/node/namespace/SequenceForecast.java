@@ -7,6 +7,7 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
@@ -15,7 +16,6 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -29,7 +29,6 @@ import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import io.tidemark.template.Template;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -69,7 +68,7 @@ public final class SequenceForecast {
         new FieldFault(
             "zone",
             "'%s' is unknown to this node's time zone tables; write an IANA name, such as Europe/Berlin"
-                .formatted(sequence.zone()));
+                .formatted(sequence.periods().zone()));
     throw ProblemException.refused(
         Problem.Code.RULE_INVALID,
         "the rule of namespace %s is not valid: zone %s".formatted(name, fault.detail()),
@@ -153,21 +152,11 @@ public final class SequenceForecast {
 
     /** Returns the namespace as it would be with this rule. */
     NamespaceRecord appliedTo(@Nullable NamespaceRecord stored) {
-      boolean reserved = stored != null && stored.reserved();
-      return new NamespaceRecord(
-          key.tenant(),
-          key.name(),
-          stored == null ? Long.MAX_VALUE : stored.number(),
-          1,
-          rule,
-          reserved,
-          false,
-          0,
-          IncarnationNumber.NONE,
-          0,
-          0,
-          (stored != null && stored.neverIssued()) || (neverIssued && !reserved),
-          List.of());
+      boolean reserved = stored != null && stored.pastUse().reserved();
+      boolean vouched =
+          (stored != null && stored.pastUse().neverIssued()) || (neverIssued && !reserved);
+      long number = stored == null ? Long.MAX_VALUE : stored.number();
+      return NamespaceRecord.of(key, number, 1, rule, new PastUse(reserved, 0, vouched, List.of()));
     }
 
     /** Refuses a series or a date that doesn't suit the rule. */
@@ -220,10 +209,11 @@ public final class SequenceForecast {
     long now = nowMillis(view);
     LocalDateTime local =
         date == null
-            ? LocalDateTime.ofInstant(Instant.ofEpochMilli(now), ZoneId.of(sequence.zone()))
+            ? LocalDateTime.ofInstant(
+                Instant.ofEpochMilli(now), ZoneId.of(sequence.periods().zone()))
             : date.day().atTime(date.hour().orElse(0), 0);
     PeriodSpan span =
-        date == null || sequence.reset() == Reset.NONE
+        date == null || !sequence.resets()
             ? calendar.at(now)
             : calendar.spanOf(sequence.recurrence().periodOf(local.toLocalDate(), local.getHour()));
     DocumentDetails details =
@@ -315,7 +305,7 @@ public final class SequenceForecast {
     String remedy =
         !floor.exact()
             ? "widen the template so that it prints larger numbers"
-            : stored == null || !stored.reserved()
+            : stored == null || !stored.pastUse().reserved()
                 ? "if that cluster never had a namespace of this name, put the rule with"
                     + " \"never_issued\": true"
                 : "widen the template or raise max; to begin at the start, put a namespace whose"
@@ -324,9 +314,7 @@ public final class SequenceForecast {
         "%d values were passed over, because the cluster that this one was restored from may have issued them; %s%s"
             .formatted(
                 passed,
-                rule.reset() == Reset.NONE
-                    ? ""
-                    : "periods that it could not have opened begin at the start; ",
+                !rule.resets() ? "" : "periods that it could not have opened begin at the start; ",
                 remedy));
   }
 

@@ -68,6 +68,26 @@ public interface ClusterObservation {
       Optional<AccessMode> access,
       List<IssuerStatus> issuers) {
 
+    /** Returns the view of a node that has no replica to read. */
+    public static Overview withoutState(
+        NodeName self, Optional<NodeName> leader, long timeMillis, List<MemberStatus> members) {
+      return new Overview(
+          Optional.empty(),
+          0,
+          leader,
+          -1,
+          timeMillis,
+          -1,
+          self,
+          members,
+          Map.of(),
+          Optional.empty(),
+          -1,
+          -1,
+          Optional.empty(),
+          List.of());
+    }
+
     /**
      * Returns the median of the clocks that voters reported (the lower one for an even count), or
      * empty if no voter reported one.
@@ -76,7 +96,7 @@ public interface ClusterObservation {
       long[] clocks =
           members.stream()
               .filter(member -> member.role() == MemberStatus.Role.VOTER)
-              .mapToLong(MemberStatus::clockMillis)
+              .mapToLong(status -> status.process().clockMillis())
               .filter(clock -> clock > 0)
               .sorted()
               .toArray();

@@ -13,6 +13,8 @@ import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.IssuerStatus;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.process.Build;
@@ -35,21 +37,8 @@ public final class ClusterStatusService {
   public static Overview overview(
       NodeConfig config, @Nullable RaftMember member, String notReadyReason, long nowMillis) {
     if (member == null) {
-      return new Overview(
-          Optional.empty(),
-          0,
-          Optional.empty(),
-          -1,
-          0,
-          -1,
-          config.name(),
-          listed(config, notReadyReason, nowMillis),
-          Map.of(),
-          Optional.empty(),
-          -1,
-          -1,
-          Optional.empty(),
-          List.of());
+      return Overview.withoutState(
+          config.name(), Optional.empty(), 0, listed(config, notReadyReason, nowMillis));
     }
     try {
       return ofMember(config, member);
@@ -132,6 +121,9 @@ public final class ClusterStatusService {
   /** Returns the configured members, for use before Raft has started. */
   private static List<MemberStatus> listed(
       NodeConfig config, String notReadyReason, long nowMillis) {
+    ProcessStatus own =
+        new ProcessStatus(
+            config.httpAddress().toString(), Build.current().version(), nowMillis, null);
     List<MemberStatus> members = new ArrayList<>();
     for (Map.Entry<NodeName, HostPort> peer : config.peers().entrySet()) {
       boolean self = peer.getKey().equals(config.name());
@@ -141,17 +133,11 @@ public final class ClusterStatusService {
               MemberStatus.Role.VOTER,
               self ? MemberStatus.State.UP : MemberStatus.State.UNKNOWN,
               peer.getValue().toString(),
-              self ? config.httpAddress().toString() : null,
-              null,
-              null,
-              -1,
-              -1,
-              -1,
-              self ? Build.current().version() : null,
+              self ? own : ProcessStatus.UNKNOWN,
+              RaftStatus.UNKNOWN,
               false,
               self ? notReadyReason : "",
-              self ? nowMillis : -1,
-              null));
+              /* awaitsRejoin= */ false));
     }
     return members;
   }

@@ -1,6 +1,7 @@
 package io.tidemark.node.operate;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.peer.DrainControl;
@@ -77,7 +78,7 @@ public final class DrainService implements DrainControl {
       Peers peers,
       ScheduledExecutorService thread) {
     this.self = config.name();
-    this.requestMillisMax = config.limits().requestMillisMax();
+    this.requestMillisMax = config.limits().get(Limit.REQUEST_MILLIS_MAX);
     this.work = work;
     this.log = log;
     this.peers = peers;
@@ -175,7 +176,7 @@ public final class DrainService implements DrainControl {
     }
     Optional<NodeName> successor =
         successors().stream()
-            .max(Comparator.comparingLong(MemberStatus::commitIndex))
+            .max(Comparator.comparingLong(status -> status.raft().commitIndex()))
             .map(MemberStatus::name);
     if (successor.isEmpty()) {
       return "it is still the leader, because no other voter serves";

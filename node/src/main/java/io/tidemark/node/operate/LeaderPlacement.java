@@ -72,7 +72,7 @@ final class LeaderPlacement {
     Optional<NodeName> successor =
         voters.stream()
             .filter(voter -> now - eligibleSince.getOrDefault(voter.name(), now) >= STEADY_MILLIS)
-            .max(Comparator.comparingLong(MemberStatus::appliedIndex))
+            .max(Comparator.comparingLong(status -> status.raft().appliedIndex()))
             .map(MemberStatus::name);
     if (successor.isPresent()) {
       backOff(now);
@@ -94,7 +94,8 @@ final class LeaderPlacement {
       heldUntil = now + TRANSFERRED_MILLIS;
     }
     predecessor = null;
-    long commitIndex = voters.stream().mapToLong(MemberStatus::commitIndex).max().orElse(0);
+    long commitIndex =
+        voters.stream().mapToLong(status -> status.raft().commitIndex()).max().orElse(0);
     Set<NodeName> eligible =
         voters.stream()
             .filter(voter -> isEligible(voter, commitIndex))
@@ -107,8 +108,8 @@ final class LeaderPlacement {
   private boolean isEligible(MemberStatus voter, long commitIndex) {
     Zones zones = voter.zones();
     return serves(voter)
-        && self.equals(voter.leader())
-        && commitIndex - voter.appliedIndex() <= LAG_ENTRIES_MAX
+        && self.equals(voter.raft().leader())
+        && commitIndex - voter.raft().appliedIndex() <= LAG_ENTRIES_MAX
         && zones.own().equals(preferredZone)
         && (zones.preferredLeader().isEmpty() || zones.preferredLeader().equals(preferredZone));
   }

@@ -94,7 +94,7 @@ public final class UpgradeService {
     if (status.state() != MemberStatus.State.UP) {
       return null;
     }
-    Vitals vitals = status.vitals();
+    Vitals vitals = status.process().vitals();
     if (vitals != null && vitals.upgrade() != null) {
       return vitals.upgrade();
     }

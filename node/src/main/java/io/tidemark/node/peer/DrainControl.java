@@ -12,7 +12,7 @@ public interface DrainControl {
    * Drains the node: lets pending requests finish, burns reserved IDs and transfers leadership.
    *
    * @param force drain even if no other member is serving
-   * @return completes normally, within the node's {@code drainMillisMax}
+   * @return completes normally, within the node's {@code drain_millis_max}
    */
   CompletableFuture<DrainResult> drain(boolean force);
 

@@ -2,6 +2,7 @@ package io.tidemark.node.process;
 
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
@@ -81,13 +82,13 @@ public final class ClockReports {
   private boolean isDue() {
     long last = proposer.lastDecidedMillis();
     long now = wall.millis();
-    long begun = now - Math.floorMod(now, limits.clockReportMillis());
+    long begun = now - Math.floorMod(now, limits.get(Limit.CLOCK_REPORT_MILLIS));
     return (last < begun && now - begun >= graceMillis())
         || last > now
         || (requested && now - last >= REQUESTED_MILLIS_MIN);
   }
 
   private long graceMillis() {
-    return Math.min(GRACE_MILLIS, limits.clockReportMillis() / 2);
+    return Math.min(GRACE_MILLIS, limits.get(Limit.CLOCK_REPORT_MILLIS) / 2);
   }
 }

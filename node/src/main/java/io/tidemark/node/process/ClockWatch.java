@@ -56,7 +56,8 @@ public final class ClockWatch {
     Optional<MemberStatus> own =
         members.stream().filter(member -> member.name().equals(self)).findFirst();
     ClockOffset before = off;
-    ClockOffset now = own.flatMap(status -> off(status.clockMillis(), members)).orElse(null);
+    ClockOffset now =
+        own.flatMap(status -> off(status.process().clockMillis(), members)).orElse(null);
     off = now;
     if (now == null) {
       if (before != null) {
@@ -64,7 +65,7 @@ public final class ClockWatch {
       }
     } else if (before == null || nanos.getAsLong() - warnedNanos >= REPEAT_NANOS) {
       warnedNanos = nanos.getAsLong();
-      long here = own.orElseThrow().clockMillis();
+      long here = own.orElseThrow().process().clockMillis();
       LOG.warn(
           "the clock of this machine says {}, and is {} the other voters', which say {}; check its"
               + " time synchronisation",
@@ -83,8 +84,8 @@ public final class ClockWatch {
     List<ClockOffset> offsets =
         members.stream()
             .filter(member -> member.role() == MemberStatus.Role.VOTER)
-            .filter(member -> !member.name().equals(self) && member.clockMillis() > 0)
-            .map(member -> new ClockOffset(ownMillis - member.clockMillis()))
+            .filter(member -> !member.name().equals(self) && member.process().clockMillis() > 0)
+            .map(member -> new ClockOffset(ownMillis - member.process().clockMillis()))
             .sorted((one, other) -> Long.compare(one.millis(), other.millis()))
             .toList();
     long apart = offsets.stream().filter(ClockOffset::isOff).count();

@@ -128,7 +128,7 @@ public final class DiskWatch implements DiskGuard {
 
   /** Describes a member's lack of space, or returns null if it has enough or didn't report. */
   private @Nullable String shortage(MemberStatus member, long records) {
-    Vitals vitals = member.vitals();
+    Vitals vitals = member.process().vitals();
     if (vitals == null || vitals.diskTotalBytes() <= 0) {
       return null;
     }

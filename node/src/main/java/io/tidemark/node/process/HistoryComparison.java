@@ -139,6 +139,6 @@ public final class HistoryComparison {
 
   /** Returns nothing for a member that didn't respond, or runs an earlier version. */
   private static Optional<HistoryReport> reportOf(MemberStatus member) {
-    return Optional.ofNullable(member.vitals()).map(Vitals::history);
+    return Optional.ofNullable(member.process().vitals()).map(Vitals::history);
   }
 }

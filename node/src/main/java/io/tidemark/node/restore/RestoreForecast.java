@@ -77,7 +77,7 @@ public record RestoreForecast(
         continue;
       }
       long skipped = history.skippedBy(restore, tables, namespace);
-      if (plan.bounds().stream().anyMatch(bound -> bound.pattern().matches(key))) {
+      if (plan.namespaces().bounds().stream().anyMatch(bound -> bound.pattern().matches(key))) {
         raised.put(name, skipped);
       }
       SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
@@ -87,16 +87,17 @@ public record RestoreForecast(
             "the restore uses up %d of the %d values of each line of the gapless sequence %s; to continue it without a gap, restore with --hold %s, or give it a lower bound with --raise-namespace %s=N"
                 .formatted(Math.min(skipped, values), values, name, name, name));
       } else if (!namespace.isGapless()
-          && plan.holds().stream().anyMatch(hold -> hold.matches(key))) {
+          && plan.namespaces().holds().stream().anyMatch(hold -> hold.matches(key))) {
         warnings.add(
             "--hold matches %s, which is not gapless and can't be held; it is raised by %d values"
                 .formatted(name, skipped));
       }
     }
-    plan.bounds()
+    plan.namespaces()
+        .bounds()
         .forEach(
             bound -> warnIfUnmatched("--raise-namespace", bound.pattern(), sequences, warnings));
-    plan.holds().forEach(hold -> warnIfUnmatched("--hold", hold, sequences, warnings));
+    plan.namespaces().holds().forEach(hold -> warnIfUnmatched("--hold", hold, sequences, warnings));
     return new RestoreForecast(
         List.copyOf(held),
         Collections.unmodifiableMap(raised),

@@ -1,10 +1,14 @@
 package io.tidemark.node.restore;
 
+import static java.util.Comparator.comparing;
+
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.Sha256;
 import io.tidemark.node.config.HostPort;
@@ -14,8 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -30,24 +32,17 @@ import org.jspecify.annotations.Nullable;
  * @param peers all members of the new cluster
  * @param valuesMax see {@link Restoration}
  * @param incarnationsMax see {@link Restoration}
- * @param restoredMillis see {@link Restoration}
- * @param clockErrorMillisMax see {@link Restoration}
  * @param rootKey see {@link Restoration}
- * @param bounds the bounds of single namespaces; their order does not matter
- * @param holds the namespaces to put on hold; their order does not matter
- * @param earlyMillisMax see {@link Restoration}
+ * @param namespaces the order of its bounds and holds does not matter
  */
 public record RestorePlan(
     SnapshotContent backup,
     SortedMap<NodeName, HostPort> peers,
     long valuesMax,
     long incarnationsMax,
-    long restoredMillis,
-    long clockErrorMillisMax,
+    Cutoff cutoff,
     @Nullable RootKey rootKey,
-    List<RestoreHistory.Bound> bounds,
-    List<NamespacePattern> holds,
-    long earlyMillisMax) {
+    NamespaceBounds namespaces) {
 
   /** An upper bound on registrations per second; more than 7 nodes can start in that time. */
   public static final long INCARNATIONS_PER_SECOND_MAX = 10;
@@ -66,119 +61,26 @@ public record RestorePlan(
 
   public RestorePlan {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
-    bounds = bounds.stream().distinct().sorted(Comparator.comparing(RestorePlan::text)).toList();
-    holds =
-        holds.stream().distinct().sorted(Comparator.comparing(NamespacePattern::toString)).toList();
+    namespaces =
+        new NamespaceBounds(
+            namespaces.bounds().stream().distinct().sorted(comparing(RestorePlan::text)).toList(),
+            namespaces.holds().stream()
+                .distinct()
+                .sorted(comparing(NamespacePattern::toString))
+                .toList(),
+            namespaces.earlyMillisMax());
   }
 
-  /**
-   * Creates a plan that derives the values to skip from a rate and the backup's age.
-   *
-   * @param valuesPerSecondMax how many values of any one line can have been reserved in a second
-   */
-  public static RestorePlan byRate(
-      SnapshotContent backup,
-      SortedMap<NodeName, HostPort> peers,
-      long valuesPerSecondMax,
-      long restoredMillis,
-      long clockErrorMillisMax) {
-    long seconds = ageSeconds(backup, restoredMillis, clockErrorMillisMax);
-    boolean beyond =
-        valuesPerSecondMax > 0 && seconds > Long.MAX_VALUE / Math.max(1, valuesPerSecondMax);
-    return byValues(
-        backup,
-        peers,
-        beyond ? Long.MAX_VALUE : seconds * valuesPerSecondMax,
-        restoredMillis,
-        clockErrorMillisMax);
+  /** Returns how many values a line can have reserved at this rate since the backup. */
+  public static long valuesAtRate(long perSecondMax, long ageSeconds) {
+    boolean overflows = perSecondMax > 0 && ageSeconds > Long.MAX_VALUE / perSecondMax;
+    return overflows ? Long.MAX_VALUE : ageSeconds * perSecondMax;
   }
 
-  /**
-   * Creates a plan that skips a fixed number of values. The backup's age only bounds the number of
-   * incarnations.
-   */
-  public static RestorePlan byValues(
-      SnapshotContent backup,
-      SortedMap<NodeName, HostPort> peers,
-      long valuesMax,
-      long restoredMillis,
-      long clockErrorMillisMax) {
+  /** Returns the default bound on incarnations for a backup of this age. */
+  public static long defaultIncarnations(long ageSeconds) {
     // A sum, so that two successive restores of one backup never share a number.
-    long incarnations =
-        INCARNATIONS_MIN
-            + INCARNATIONS_PER_SECOND_MAX * ageSeconds(backup, restoredMillis, clockErrorMillisMax);
-    return new RestorePlan(
-        backup,
-        peers,
-        valuesMax,
-        incarnations,
-        restoredMillis,
-        clockErrorMillisMax,
-        null,
-        List.of(),
-        List.of(),
-        EARLY_MILLIS_DEFAULT);
-  }
-
-  /** Returns a copy with a different bound on incarnations. */
-  public RestorePlan withIncarnations(long max) {
-    return new RestorePlan(
-        backup,
-        peers,
-        valuesMax,
-        max,
-        restoredMillis,
-        clockErrorMillisMax,
-        rootKey,
-        bounds,
-        holds,
-        earlyMillisMax);
-  }
-
-  /** Returns a copy with a different bound on {@code early}. */
-  public RestorePlan withEarly(long millisMax) {
-    return new RestorePlan(
-        backup,
-        peers,
-        valuesMax,
-        incarnationsMax,
-        restoredMillis,
-        clockErrorMillisMax,
-        rootKey,
-        bounds,
-        holds,
-        millisMax);
-  }
-
-  /** Returns a copy for a cluster that starts with a root key. */
-  public RestorePlan withRootKey(RootKey root) {
-    return new RestorePlan(
-        backup,
-        peers,
-        valuesMax,
-        incarnationsMax,
-        restoredMillis,
-        clockErrorMillisMax,
-        root,
-        bounds,
-        holds,
-        earlyMillisMax);
-  }
-
-  /** Returns a copy with bounds and holds for single namespaces. */
-  public RestorePlan withNamespaces(
-      List<RestoreHistory.Bound> ownBounds, List<NamespacePattern> held) {
-    return new RestorePlan(
-        backup,
-        peers,
-        valuesMax,
-        incarnationsMax,
-        restoredMillis,
-        clockErrorMillisMax,
-        rootKey,
-        ownBounds,
-        held,
-        earlyMillisMax);
+    return INCARNATIONS_MIN + INCARNATIONS_PER_SECOND_MAX * ageSeconds;
   }
 
   /** Returns a bound as {@code PATTERN=N}. */
@@ -192,6 +94,7 @@ public record RestorePlan(
    */
   public String clusterId() {
     MessageDigest digest = Sha256.begin();
+    long earlyMillis = namespaces.earlyMillisMax();
     String text =
         "tidemark restore 3\n%s\n%s\n%d\n%d\n%d\n%d\n"
                 .formatted(
@@ -199,14 +102,16 @@ public record RestorePlan(
                     peers,
                     valuesMax,
                     incarnationsMax,
-                    restoredMillis,
-                    clockErrorMillisMax)
+                    cutoff.millis(),
+                    cutoff.clockErrorMillisMax())
             + (rootKey == null ? "" : rootKey.text() + "\n")
-            + (earlyMillisMax == 0 ? "" : "early " + earlyMillisMax + "\n")
-            + bounds.stream()
+            + (earlyMillis == 0 ? "" : "early " + earlyMillis + "\n")
+            + namespaces.bounds().stream()
                 .map(bound -> "bound " + text(bound) + "\n")
                 .collect(Collectors.joining())
-            + holds.stream().map(hold -> "hold " + hold + "\n").collect(Collectors.joining());
+            + namespaces.holds().stream()
+                .map(hold -> "hold " + hold + "\n")
+                .collect(Collectors.joining());
     ByteBuffer hash = ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
     long high = (hash.getLong() & ~0xF000L) | 0x8000L;
     long low = (hash.getLong() & ~(0b11L << 62)) | (0b10L << 62);
@@ -215,15 +120,12 @@ public record RestorePlan(
 
   /** Returns the transformation to apply to the backup's state. */
   public Restoration restoration() {
-    return new Restoration(
-            clusterId(), valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, rootKey)
-        .withNamespaceBounds(bounds, holds)
-        .withEarly(earlyMillisMax);
+    return new Restoration(clusterId(), valuesMax, incarnationsMax, cutoff, rootKey, namespaces);
   }
 
   /** Returns the time by which the old cluster had stopped. */
   public Instant restoredAt() {
-    return Instant.ofEpochMilli(restoredMillis);
+    return Instant.ofEpochMilli(cutoff.millis());
   }
 
   /** Returns the time from which the new cluster issues snowflakes. */
@@ -240,13 +142,6 @@ public record RestorePlan(
 
   /** Like {@link #periodsFrom}, for a namespace that the backup lacks. */
   public Instant newNamespacePeriodsFrom() {
-    return periodsFrom().plusMillis(earlyMillisMax);
-  }
-
-  private static long ageSeconds(
-      SnapshotContent backup, long restoredMillis, long clockErrorMillisMax) {
-    long age =
-        new Restoration("", 0, 0, restoredMillis, clockErrorMillisMax).ageMillis(backup.cluster());
-    return Math.ceilDiv(age, 1_000);
+    return periodsFrom().plusMillis(namespaces.earlyMillisMax());
   }
 }

@@ -95,7 +95,7 @@ final class EventSearch {
     String object = field("object", id);
     String compensation = field("transaction", id);
     addAll(
-        LongStream.of(row.openedMillis(), row.committed().millis(), row.endedMillis())
+        LongStream.of(row.opening().millis(), row.committed().millis(), row.ending().millis())
             .filter(millis -> millis > 0),
         event ->
             event.line().contains(compensation)

@@ -93,7 +93,7 @@ public final class SearchService {
               null,
               key -> key.tenant().equals(caller.tenant()),
               (_, row) -> {
-                if (forms.contains(row.ref())
+                if (forms.contains(row.opening().ref())
                     && isIn(row, namespace)
                     && mayRead(caller, row, Permission.READ)) {
                   matches.add(match(view, caller, row));

@@ -173,7 +173,7 @@ public final class GapService {
     long values = Math.max(sum.explained + sum.external, (mark - start) / subject.rule().step());
     boolean over =
         subject.label().equals(PeriodLabel.NONE)
-            || subject.span().window().endMillis() + subject.rule().lateMillis()
+            || subject.span().window().endMillis() + subject.rule().periods().lateMillis()
                 <= view.cluster().replicatedTimeMillis();
     return new Report(
         Optional.of(subject.label().value()).filter(label -> !label.isEmpty()),

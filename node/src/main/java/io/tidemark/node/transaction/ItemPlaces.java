@@ -67,10 +67,10 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
           known.isUndecided() && !item.isAssigned() ? namespace(context, item.namespace()) : null;
       Place place =
           namespace == null
-              ? new Place(item.label(), item.period())
+              ? new Place(item.numbers().label(), item.numbers().period())
               : namespace.rule().sequence() == null
                   ? generated(context, namespace, item.count())
-                  : ofSequence(namespace, null, item.details().series());
+                  : ofSequence(namespace, null, item.numbers().details().series());
       places.add(place);
     }
     return places;

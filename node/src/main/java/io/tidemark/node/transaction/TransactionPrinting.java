@@ -36,7 +36,7 @@ public final class TransactionPrinting {
                   view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
               return namespace != null
                   && namespace.isFrozen()
-                  && item.details().templateVersion() <= namespace.templateVersion();
+                  && item.numbers().details().templateVersion() <= namespace.templateVersion();
             });
   }
 
@@ -49,16 +49,16 @@ public final class TransactionPrinting {
         row.id(),
         row.attempt(),
         state,
-        row.ref(),
-        Instant.ofEpochMilli(row.openedMillis()),
+        row.opening().ref(),
+        Instant.ofEpochMilli(row.opening().millis()),
         state == TransactionState.OPEN
             ? Optional.of(Instant.ofEpochMilli(now + row.endMillis() - served))
             : Optional.empty(),
-        row.endedMillis() == 0
+        row.ending().millis() == 0
             ? Optional.empty()
-            : Optional.of(Instant.ofEpochMilli(row.endedMillis())),
-        row.reason(),
-        PersonRecord.resolve(view, row.by()),
+            : Optional.of(Instant.ofEpochMilli(row.ending().millis())),
+        row.ending().reason(),
+        PersonRecord.resolve(view, row.ending().by()),
         row.items().stream().map(item -> numbers(view, tenant, item)).toList(),
         replayed);
   }
@@ -67,15 +67,17 @@ public final class TransactionPrinting {
     NamespaceRecord namespace =
         view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
     boolean printed = item.isNumbered() && namespace != null;
+    TransactionItem.Numbers numbers = item.numbers();
     return new Numbers(
         item.namespace(),
         item.count(),
         item.early(),
-        Optional.of(item.label().value()).filter(label -> printed && !label.isEmpty()),
+        Optional.of(numbers.label().value()).filter(label -> printed && !label.isEmpty()),
         item.isNumbered() && namespace != null
-            ? printing.ids(namespace, item.label(), item.range(), item.epoch(), item.details())
+            ? printing.ids(
+                namespace, numbers.label(), numbers.range(), numbers.epoch(), numbers.details())
             : item.ids(),
-        Optional.of(item.details().series()).filter(series -> !series.isEmpty()),
-        Optional.of(item.details().date()).filter(date -> !date.isEmpty()));
+        Optional.of(numbers.details().series()).filter(series -> !series.isEmpty()),
+        Optional.of(numbers.details().date()).filter(date -> !date.isEmpty()));
   }
 }

@@ -215,7 +215,7 @@ public final class TransactionService {
         context,
         new TransactionCommand.Commit(known.id(), found, checked.attempt(), checked.scope()),
         known.items().stream()
-            .anyMatch(item -> !item.isAssigned() && !item.details().date().isEmpty()));
+            .anyMatch(item -> !item.isAssigned() && !item.numbers().details().date().isEmpty()));
   }
 
   /**

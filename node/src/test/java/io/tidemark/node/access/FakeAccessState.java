@@ -6,10 +6,14 @@ import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grants;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Secrets;
+import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -62,19 +66,11 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
     return new ApiKeyRecord(
         key.id(),
         tenant,
-        "",
-        grants,
-        networks,
+        new Terms("", grants, networks, 0),
+        new Secrets(key.hash(), null, 0),
+        new Lifetime(START_MILLIS, "", endMillis),
         0,
-        key.hash(),
-        null,
-        0,
-        START_MILLIS,
-        "",
-        endMillis,
-        0,
-        1,
-        IncarnationNumber.NONE);
+        new ProposalId(1, IncarnationNumber.NONE));
   }
 
   /** Rotates the key's secret. The previous one stays valid until the given time. */
@@ -82,19 +78,11 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
     return new ApiKeyRecord(
         key.id(),
         key.tenant(),
-        "",
-        key.grants(),
-        key.networks(),
+        new Terms("", key.terms().grants(), key.terms().networks(), 0),
+        new Secrets(next.hash(), key.secrets().current(), formerEndMillis),
+        new Lifetime(START_MILLIS, "", 0),
         0,
-        next.hash(),
-        key.secret(),
-        formerEndMillis,
-        START_MILLIS,
-        "",
-        0,
-        0,
-        2,
-        IncarnationNumber.NONE);
+        new ProposalId(2, IncarnationNumber.NONE));
   }
 
   void put(ApiKeyRecord key) {

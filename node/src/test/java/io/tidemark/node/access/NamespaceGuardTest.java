@@ -24,6 +24,7 @@ import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
@@ -217,7 +218,7 @@ final class NamespaceGuardTest {
   void aFailedLookupOfTheNamespacesFailsTheRequest() {
     RequestContext admin = caller(Role.ADMIN, "*");
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     int submitted = node.log.submitted().size();
     assertEquals(
         Problem.Code.NO_QUORUM,

@@ -208,7 +208,7 @@ final class CompensationCallsTest {
               view.table(CompensationRecord.TABLE)
                   .scanAll(
                       (key, record) -> {
-                        found[0] = record.dueMillis() - record.changedMillis();
+                        found[0] = record.schedule().dueMillis() - record.changedMillis();
                         return false;
                       });
               return found[0];

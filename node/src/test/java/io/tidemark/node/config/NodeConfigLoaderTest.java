@@ -12,10 +12,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +46,7 @@ final class NodeConfigLoaderTest {
 
     assertEquals(new NodeName("n1"), config.name());
     assertEquals(Path.of("/var/lib/tidemark"), config.dataDir());
-    assertEquals(HostPort.parse("127.0.0.1:8080"), config.http());
+    assertEquals(HostPort.parse("127.0.0.1:8080"), config.ports().http());
     assertEquals(HostPort.parse("h1:7400"), config.raft(), "where the peers look for it");
     assertEquals(HostPort.parse("h3:7400"), config.peers().get(new NodeName("n3")));
     assertEquals(NodeLimits.DEFAULT, config.limits());
@@ -56,9 +54,9 @@ final class NodeConfigLoaderTest {
 
   @Test
   void theConsoleIsOnUnlessItIsTurnedOff() throws IOException {
-    assertTrue(valid("", FLAGS, Map.of()).config().console());
-    assertFalse(valid("", FLAGS, Map.of("TIDEMARK_CONSOLE", "false")).config().console());
-    assertFalse(valid(file("console: false"), FLAGS, Map.of()).config().console());
+    assertTrue(valid("", FLAGS, Map.of()).config().ports().console());
+    assertFalse(valid("", FLAGS, Map.of("TIDEMARK_CONSOLE", "false")).config().ports().console());
+    assertFalse(valid(file("console: false"), FLAGS, Map.of()).config().ports().console());
     String error = refused("", FLAGS, Map.of("TIDEMARK_CONSOLE", "maybe")).getFirst();
     assertTrue(error.contains("'maybe' is neither true nor false"), error);
   }
@@ -70,17 +68,23 @@ final class NodeConfigLoaderTest {
     Map<String, String> flags = new HashMap<>(FLAGS);
     flags.put("cors_origins", text);
 
-    assertEquals(List.of(), List.copyOf(valid("", FLAGS, Map.of()).config().corsOrigins()));
-    assertEquals(both, List.copyOf(valid("", flags, Map.of()).config().corsOrigins()));
+    assertEquals(List.of(), List.copyOf(valid("", FLAGS, Map.of()).config().ports().corsOrigins()));
+    assertEquals(both, List.copyOf(valid("", flags, Map.of()).config().ports().corsOrigins()));
     assertEquals(
         both,
         List.copyOf(
-            valid("", FLAGS, Map.of("TIDEMARK_CORS_ORIGINS", text)).config().corsOrigins()));
+            valid("", FLAGS, Map.of("TIDEMARK_CORS_ORIGINS", text))
+                .config()
+                .ports()
+                .corsOrigins()));
     for (String value : List.of(text, "[" + text + "]", "\n  - " + text.replace(", ", "\n  - "))) {
       assertEquals(
           both,
           List.copyOf(
-              valid(file("cors_origins: " + value), FLAGS, Map.of()).config().corsOrigins()));
+              valid(file("cors_origins: " + value), FLAGS, Map.of())
+                  .config()
+                  .ports()
+                  .corsOrigins()));
     }
   }
 
@@ -129,11 +133,11 @@ final class NodeConfigLoaderTest {
                     "TIDEMARK_LIMITS_HOLD_MILLIS_MAX", "22000"))
             .config();
 
-    assertEquals(3, config.http().port(), "a flag wins");
-    assertEquals(33_000, config.limits().holdMillisMax(), "a flag wins");
+    assertEquals(3, config.ports().http().port(), "a flag wins");
+    assertEquals(33_000, config.limits().get(Limit.HOLD_MILLIS_MAX), "a flag wins");
     assertEquals(5, config.raft().port(), "a variable wins over the file");
     assertEquals(Path.of("/from/file"), config.dataDir());
-    assertEquals(5_000, config.limits().demandMillis());
+    assertEquals(5_000, config.limits().get(Limit.DEMAND_MILLIS));
   }
 
   @Test
@@ -358,9 +362,10 @@ final class NodeConfigLoaderTest {
 
   @Test
   void redisIsServedOnlyIfEnabledAndOnItsOwnPort() {
-    assertNull(valid("", FLAGS, Map.of()).config().redis());
+    assertNull(valid("", FLAGS, Map.of()).config().ports().redis());
     assertEquals(
-        HostPort.parse("h1:6379"), valid("", with("redis", "h1:6379"), Map.of()).config().redis());
+        HostPort.parse("h1:6379"),
+        valid("", with("redis", "h1:6379"), Map.of()).config().ports().redis());
     assertReported(refused("", with("redis", "h1:7400"), Map.of()), "redis", "collides with raft");
     assertReported(refused("", with("redis", "0.0.0.0:8080"), Map.of()), "redis", "with http");
   }
@@ -445,19 +450,12 @@ final class NodeConfigLoaderTest {
   }
 
   @Test
-  void limitSettingsMatchTheLimitsByNameAndOrderAndDefaultsAreInRange() {
-    assertEquals(
-        Arrays.stream(NodeLimits.class.getRecordComponents())
-            .map(
-                component ->
-                    component.getName().replaceAll("([A-Z])", "_$1").toLowerCase(Locale.ROOT))
-            .toList(),
-        Arrays.stream(Limit.values()).map(Limit::key).toList());
+  void defaultLimitsAreInRange() {
     for (Limit limit : Limit.values()) {
       long value = limit.defaultValue();
       assertTrue(value >= limit.min() && value <= limit.max(), limit::key);
+      assertEquals(value, NodeLimits.DEFAULT.get(limit), limit::key);
     }
-    assertEquals(NodeLimits.DEFAULT, Limit.limits(limit -> limit.of(NodeLimits.DEFAULT)));
   }
 
   private static LoadedConfig.Valid valid(

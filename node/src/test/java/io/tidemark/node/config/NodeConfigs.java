@@ -1,28 +1,56 @@
 package io.tidemark.node.config;
 
-import java.lang.reflect.RecordComponent;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.NodeConfig.StartOptions;
+import io.tidemark.node.random.Records;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
-/** Changes single settings of a configuration. */
+/** Creates configurations, and changes single settings. */
 public final class NodeConfigs {
 
   private NodeConfigs() {}
 
-  /** Returns a copy in which the named record component has another value. */
+  /** Returns a configuration whose other settings have their defaults. */
+  public static NodeConfig of(
+      NodeName name,
+      Path dataDir,
+      HostPort http,
+      HostPort raft,
+      SortedMap<NodeName, HostPort> peers,
+      @Nullable String join) {
+    return new NodeConfig(
+        name,
+        dataDir,
+        ClientPorts.of(http),
+        raft,
+        peers,
+        new StartOptions(join, Discovery.FOUNDER, null, Optional.empty(), Move.NONE),
+        NodeLimits.DEFAULT,
+        null,
+        PeerTls.OFF,
+        UpgradeMode.AUTOMATIC,
+        null,
+        MasterKeyConfig.NONE,
+        Zones.NONE);
+  }
+
+  /** Returns a copy in which a component, or one of its {@link StartOptions}, has another value. */
   public static NodeConfig with(NodeConfig config, String component, Object value) {
-    RecordComponent[] components = NodeConfig.class.getRecordComponents();
-    Object[] values = new Object[components.length];
-    try {
-      NodeConfig.class.getMethod(component); // Fails for a misspelled name.
-      for (int i = 0; i < values.length; i++) {
-        RecordComponent each = components[i];
-        values[i] = each.getName().equals(component) ? value : each.getAccessor().invoke(config);
-      }
-      Class<?>[] types =
-          Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-      return NodeConfig.class.getConstructor(types).newInstance(values);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalArgumentException("can't set " + component, e);
+    if (has(StartOptions.class, component)) {
+      return Records.with(NodeConfig.class, config, "start." + component, value);
     }
+    if (!has(NodeConfig.class, component)) {
+      throw new IllegalArgumentException("can't set " + component);
+    }
+    return Records.with(NodeConfig.class, config, component, value);
+  }
+
+  private static boolean has(Class<? extends Record> type, String component) {
+    return Arrays.stream(type.getRecordComponents())
+        .anyMatch(each -> each.getName().equals(component));
   }
 }

@@ -14,6 +14,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
@@ -25,6 +26,7 @@ import io.tidemark.layout.KsuidText;
 import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.decode.Reading.Origin;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingNode;
@@ -160,7 +162,8 @@ final class DecodingServiceTest {
 
   @Test
   void aSequenceValueIsTracedToItsRange() {
-    node.put("orders", new SequenceRule(SequenceMode.RANGE, 10, 10, 100_000, 5, 5));
+    node.put(
+        "orders", SequenceRule.plain(SequenceMode.RANGE, 10, 10, 100_000, new RangeSize(5, 5)));
     IdGenerator generator = generators.ofNamespace(key("orders"));
     for (int i = 0; i < 6; i++) {
       issued(generator);
@@ -244,14 +247,15 @@ final class DecodingServiceTest {
   void anUnrecordedIdIsDecodedWithoutItsRangeIfThereIsNoQuorum() {
     node.put("orders", SequenceRule.DEFAULT);
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertEquals(Optional.empty(), value("5").origin());
     assertEquals(0, node.log.readCount());
   }
 
   @Test
   void anIdReservedLongAgoIsDecodedWithoutAQuorum() {
-    node.put("orders", new SequenceRule(SequenceMode.RANGE, 10, 10, 100_000, 5, 5));
+    node.put(
+        "orders", SequenceRule.plain(SequenceMode.RANGE, 10, 10, 100_000, new RangeSize(5, 5)));
     issued(generators.ofNamespace(key("orders")));
     for (String id : List.of("10", "11", "5", "100010")) {
       assertEquals(id.equals("10"), value(id).origin().isPresent(), id);

@@ -20,6 +20,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.decode.Reading.Owner;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
@@ -133,7 +134,7 @@ final class OwnershipTest {
     node.put("books", NamespaceRule.of(Kind.UUID7));
     String id = issue(byRef("pay-1"));
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertTrue(owner(anywhere(id).getFirst()).stale());
   }
 

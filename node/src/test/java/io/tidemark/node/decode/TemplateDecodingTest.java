@@ -19,6 +19,7 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
@@ -182,7 +183,7 @@ class TemplateDecodingTest {
     assertTrue(preview.examples().getFirst().startsWith("ORD-20260101-00000001-"));
     assertEquals(
         Problem.Code.NAMESPACE_NOT_FOUND, problemOf(() -> preview(Optional.empty())).code());
-    SequenceRule few = new SequenceRule(DAILY.mode(), 1, 1, 3, 1, 1);
+    SequenceRule few = SequenceRule.plain(DAILY.mode(), 1, 1, 3, new RangeSize(1, 1));
     assertEquals(List.of("1", "2", "3"), preview(Optional.of(NamespaceRule.of(few))).examples());
   }
 
@@ -222,7 +223,7 @@ class TemplateDecodingTest {
 
   @Test
   void aNamespaceReportsItsRemainingCapacityAndForecastExhaustion() {
-    node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000, 10, 10));
+    node.put("orders", SequenceRule.plain(DAILY.mode(), 1, 1, 1_000, new RangeSize(10, 10)));
     LineStatus fresh = status();
     assertEquals(1_000, fresh.left());
     assertEquals(Optional.empty(), fresh.exhausted());
@@ -239,7 +240,7 @@ class TemplateDecodingTest {
 
   @Test
   void valuesThatWereNeverRequestedDoNotShortenTheForecast() {
-    node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 2_000, 10, 10));
+    node.put("orders", SequenceRule.plain(DAILY.mode(), 1, 1, 2_000, new RangeSize(10, 10)));
     issued(1);
     node.clock.stepMillis(10_000);
     issued(10);
@@ -253,7 +254,7 @@ class TemplateDecodingTest {
 
   @Test
   void theRateCoversOnlyTheLastMinutes() {
-    node.put("orders", new SequenceRule(DAILY.mode(), 1, 1, 1_000_000, 10, 10));
+    node.put("orders", SequenceRule.plain(DAILY.mode(), 1, 1, 1_000_000, new RangeSize(10, 10)));
     assertEquals(0, status().perSecond());
     for (int i = 0; i < 10; i++) {
       issued(10);

@@ -14,6 +14,7 @@ import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.encryption.EncryptionService.KeyKind;
 import io.tidemark.node.encryption.EncryptionService.Status;
@@ -217,7 +218,7 @@ final class EncryptionServiceTest {
     node.log()
         .always(
             () -> {
-              node.ticker().advanceMillis(NodeLimits.DEFAULT.changeMillisMax());
+              node.ticker().advanceMillis(NodeLimits.DEFAULT.get(Limit.CHANGE_MILLIS_MAX));
               return Fate.LOSE_ENTRY;
             });
     Problem problem = problemOf(() -> service().rotate(CONTEXT, KeyKind.DATA, replaces));

@@ -30,6 +30,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.exchange.IssuerPropose;
 import io.tidemark.node.log.FakeLog;
@@ -100,14 +101,8 @@ public final class FakeVoter {
         .join();
     HostPort address = new HostPort("127.0.0.1", 1);
     NodeConfig config =
-        new NodeConfig(
-            N1,
-            Path.of("unused"),
-            address,
-            address,
-            new TreeMap<>(Map.of(N1, address)),
-            null,
-            NodeLimits.DEFAULT);
+        NodeConfigs.of(
+            N1, Path.of("unused"), address, address, new TreeMap<>(Map.of(N1, address)), null);
     service =
         new IssuerFeedService(config, log, log.store()::read, feed, false, () -> true, ticker);
   }

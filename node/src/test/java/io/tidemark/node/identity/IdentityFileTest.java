@@ -69,7 +69,7 @@ final class IdentityFileTest {
   @Test
   void theRootKeyIsKeptThroughEveryStateChange() throws IOException {
     Identity formed = prepared(ROOT).formed().withProcess("nonce").withIncarnation(3);
-    file.write(formed.withMembers(peers, formed.listeners(), 7));
+    file.write(formed.withMembers(peers, formed.members().listeners(), 7));
     assertEquals(ROOT, file.read().orElseThrow().rootKey());
     assertTrue(text().contains("\"version\" : 2,"), text());
     assertFalse(text().contains("tmk_"), text());

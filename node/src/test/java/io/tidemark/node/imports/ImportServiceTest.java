@@ -20,6 +20,8 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -120,7 +122,14 @@ class ImportServiceTest {
         .writeOnly(
             tables -> {
               ClusterRecord running = tables.cluster();
-              new Restoration("restored", 0, 0, node.clock.millis(), 0).applyTo(tables);
+              new Restoration(
+                      "restored",
+                      0,
+                      0,
+                      new Cutoff(node.clock.millis(), 0),
+                      null,
+                      NamespaceBounds.NONE)
+                  .applyTo(tables);
               tables.putCluster(running); // So that the node stays registered.
             });
     Row row = new Row("7", "", "", ImportRow.State.UNSTATED, "t1");

@@ -19,6 +19,7 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.ReplicatedLog;
@@ -109,7 +110,7 @@ final class DocumentIssuingTest {
     node.log.next(FakeLog.Fate.LOSE_ENTRY);
     node.log.reads(
         () -> {
-          node.ticker.advanceMillis(node.limits.changeMillisMax());
+          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX));
           return new ReplicatedLog.ReadPoint.Unreachable("no quorum");
         });
 

@@ -18,9 +18,11 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.window.WindowCommand;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.sequence.Demand;
 import io.tidemark.node.issue.sequence.MonotonicGenerator;
 import io.tidemark.node.issue.sequence.RangeGenerator;
@@ -150,8 +152,8 @@ final class IdGeneratorsTest {
   void aRecentlyUsedKindIsKeptReadyInTheBackground(Kind kind) {
     IdGenerator generator = Objects.requireNonNull(generators.ofKind(kind));
     assertNotNull(id(node.issue(generator, 1)));
-    long step = node.limits.windowAheadMillis() / 4;
-    for (long passed = 0; passed < node.limits.holdMillisMax(); passed += step) {
+    long step = node.limits.get(Limit.WINDOW_AHEAD_MILLIS) / 4;
+    for (long passed = 0; passed < node.limits.get(Limit.HOLD_MILLIS_MAX); passed += step) {
       pass(step);
       generators.replenish();
     }
@@ -164,8 +166,8 @@ final class IdGeneratorsTest {
   void anIdleWindowIsLeftToExpire() {
     assertNotNull(id(node.issue(Objects.requireNonNull(generators.ofKind(Kind.SNOWFLAKE)), 1)));
     generators.replenish();
-    long step = node.limits.windowAheadMillis() / 4;
-    for (long passed = 0; passed <= node.limits.holdMillisMax(); passed += step) {
+    long step = node.limits.get(Limit.WINDOW_AHEAD_MILLIS) / 4;
+    for (long passed = 0; passed <= node.limits.get(Limit.HOLD_MILLIS_MAX); passed += step) {
       pass(step);
       generators.replenish();
     }
@@ -185,7 +187,7 @@ final class IdGeneratorsTest {
     IdGenerator snowflake = Objects.requireNonNull(generators.ofKind(Kind.SNOWFLAKE));
     assertNull(snowflake.tryIssue(1));
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     node.log.always(Fate.COMMIT);
 
     generators.replenish();
@@ -238,7 +240,7 @@ final class IdGeneratorsTest {
     IdGenerator before = busy("orders");
     long held = before.remaining();
     assertTrue(held > 0);
-    node.put("orders", new SequenceRule(SequenceMode.RANGE, 1, 1, 500, 100, 200));
+    node.put("orders", SequenceRule.plain(SequenceMode.RANGE, 1, 1, 500, new RangeSize(100, 200)));
     generators.ruleChanged(key("orders"), 2);
     assertTrue(before.isDropped());
     IdGenerator after = of("orders");
@@ -322,7 +324,7 @@ final class IdGeneratorsTest {
   void afterALongPartitionADeletedRuleIssuesNothing() {
     node.put("tokens", NamespaceRule.of(Kind.UUID4));
     IdGenerator before = of("tokens");
-    node.ticker.advanceMillis(2 * node.limits.holdMillisMax());
+    node.ticker.advanceMillis(2 * node.limits.get(Limit.HOLD_MILLIS_MAX));
     node.log.reads(
         () -> {
           generators.ruleChanged(key("tokens"), 2);

@@ -19,9 +19,11 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
@@ -71,28 +73,7 @@ final class IssuingServiceTest {
   private final IssuingService service = new IssuingService(limits(), node.leaderTracker, node.log);
 
   private static NodeLimits limits() {
-    NodeLimits defaults = NodeLimits.DEFAULT;
-    return new NodeLimits(
-        defaults.requestMillisMax(),
-        defaults.changeMillisMax(),
-        defaults.leaderlessMillisMax(),
-        defaults.holdMillisMax(),
-        defaults.demandMillis(),
-        defaults.windowAheadMillis(),
-        defaults.clockReportMillis(),
-        defaults.proposalMillisMax(),
-        defaults.entryCommandsMax(),
-        defaults.entriesInFlightMax(),
-        defaults.queuedCommandsMax(),
-        WAITERS_MAX,
-        defaults.electionMillisMin(),
-        defaults.electionMillisMax(),
-        defaults.snapshotEntries(),
-        defaults.snapshotBytes(),
-        defaults.logKeptEntries(),
-        defaults.logSegmentBytes(),
-        defaults.drainMillisMax(),
-        defaults.diskReserveBytes());
+    return new NodeLimits(Map.of(Limit.WAITERS_MAX, (long) WAITERS_MAX));
   }
 
   private static IssueRequest of(String namespace) {
@@ -179,7 +160,7 @@ final class IssuingServiceTest {
     assertEquals(4, node.log.readCount(), "as often as the deadline allows");
 
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertEquals(Problem.Code.NO_QUORUM, problem(issue(of("nobody"))).code());
     assertEquals(4, node.log.readCount());
   }
@@ -198,7 +179,7 @@ final class IssuingServiceTest {
     service.open(generators);
     node.put("orders", SequenceRule.DEFAULT);
     catchUp("orders");
-    node.put("orders", new SequenceRule(SequenceMode.RANGE, 1, 1, 400, 200, 300));
+    node.put("orders", SequenceRule.plain(SequenceMode.RANGE, 1, 1, 400, new RangeSize(200, 300)));
     readsCatchUp("orders");
     assertEquals("1", id(issue(of("orders"))));
     assertEquals(1, node.log.readCount());
@@ -283,7 +264,7 @@ final class IssuingServiceTest {
     node.log.next(Fate.HOLD);
     var issued = issueAsync("orders");
     await().until(() -> node.log.held() == 1);
-    node.ticker.advanceMillis(node.limits.requestMillisMax() - 1);
+    node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX) - 1);
     service.expireWaits();
     assertFalse(issued.isDone());
     node.ticker.advanceMillis(1);
@@ -383,7 +364,7 @@ final class IssuingServiceTest {
   void aNodeThatCannotCatchUpReportsAnUnknownOutcome(Idempotency name) {
     assertEquals("B-1", numberOf(name, nodeAhead()));
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     IssueRequest request = of("orders").withIdempotency(name);
     assertEquals(Problem.Effect.UNKNOWN, problem(issue(request)).effect());
   }

@@ -5,7 +5,9 @@ import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.layout.UuidRendering;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.issue.support.IssuingContext;
@@ -51,7 +53,8 @@ final class IssuingSpeed {
             base.applied(),
             base.shares(),
             base.disk(),
-            new Confirmation(deadline -> null, System::nanoTime, base.limits().holdMillisMax()),
+            new Confirmation(
+                deadline -> null, System::nanoTime, base.limits().get(Limit.HOLD_MILLIS_MAX)),
             System::nanoTime,
             InstantSource.system(),
             base.printing(),
@@ -64,8 +67,12 @@ final class IssuingSpeed {
     IdGenerators generators = new IdGenerators(real, node::live, TestingClock.START_MILLIS);
     node.put(
         "orders",
-        new SequenceRule(
-            SequenceRule.DEFAULT.mode(), 1, 1, SequenceRule.VALUE_MAX, 100, 10_000_000));
+        SequenceRule.plain(
+            SequenceRule.DEFAULT.mode(),
+            1,
+            1,
+            SequenceRule.VALUE_MAX,
+            new RangeSize(100, 10_000_000)));
     for (Kind kind : Kind.values()) {
       if (kind.isBuiltIn()) {
         measure(kind.name(), generators.ofKind(kind), threads);

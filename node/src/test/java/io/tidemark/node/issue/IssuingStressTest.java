@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.layout.Bits128;
 import io.tidemark.layout.Uuid7Layout;
@@ -159,7 +161,7 @@ final class IssuingStressTest {
   }
 
   private static SequenceRule rule(SequenceMode mode) {
-    return new SequenceRule(mode, 1, 1, SequenceRule.VALUE_MAX, 50, 5_000);
+    return SequenceRule.plain(mode, 1, 1, SequenceRule.VALUE_MAX, new RangeSize(50, 5_000));
   }
 
   private IdGenerators generatorsOf(TestingNode node) {
@@ -267,7 +269,12 @@ final class IssuingStressTest {
         .put(
             key.name().value(),
             new NamespaceRule(
-                Kind.SEQUENCE, rule(mode), "change " + change, Collections.emptySortedMap()));
+                Kind.SEQUENCE,
+                rule(mode),
+                "change " + change,
+                Collections.emptySortedMap(),
+                Form.standardOf(Kind.SEQUENCE),
+                0));
   }
 
   private void assertUnique(String kind, long[] numbers) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Tables;
 import io.tidemark.node.issue.period.PeriodCalendar;
@@ -57,7 +58,7 @@ class PeriodResetTest {
 
     Driven(SequenceMode mode, Reset reset, String zone) {
       SequenceRule rule =
-          new SequenceRule(mode, 1, 1, SequenceRule.VALUE_MAX, 5, 20)
+          SequenceRule.plain(mode, 1, 1, SequenceRule.VALUE_MAX, new RangeSize(5, 20))
               .withTemplate(template(reset), reset, zone);
       this.mode = mode;
       calendar = PeriodCalendar.of(rule).orElseThrow();
@@ -193,7 +194,7 @@ class PeriodResetTest {
   @Test
   void anExhaustedDayDoesNotPreventPreparingTheNext() {
     SequenceRule rule =
-        new SequenceRule(SequenceMode.RANGE, 1, 1, 20, 5, 20)
+        SequenceRule.plain(SequenceMode.RANGE, 1, 1, 20, new RangeSize(5, 20))
             .withTemplate(template(Reset.DAILY), Reset.DAILY, "UTC");
     TestingNode node = cluster.node(1);
     IdGenerator generator =
@@ -247,7 +248,7 @@ class PeriodResetTest {
   @Test
   void aDayExhaustedByOtherNodesDoesNotExhaustTheNext() {
     SequenceRule rule =
-        new SequenceRule(SequenceMode.RANGE, 1, 1, 40, 20, 20)
+        SequenceRule.plain(SequenceMode.RANGE, 1, 1, 40, new RangeSize(20, 20))
             .withTemplate(template(Reset.DAILY), Reset.DAILY, "UTC");
     NamespaceRecord namespace = cluster.node(1).put("orders", rule);
     PeriodCalendar calendar = PeriodCalendar.of(rule).orElseThrow();

@@ -3,6 +3,7 @@ package io.tidemark.node.issue;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
@@ -40,7 +41,7 @@ public final class TestingCluster {
     for (TestingNode node : nodes) {
       long now = node.clock.millis();
       long last = node.proposer.lastDecidedMillis();
-      long begun = now - now % node.limits.clockReportMillis();
+      long begun = now - now % node.limits.get(Limit.CLOCK_REPORT_MILLIS);
       if (!node.log.isReachable() || (last >= begun && last <= now)) {
         continue;
       }

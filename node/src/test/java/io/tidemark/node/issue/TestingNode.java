@@ -26,6 +26,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.InstanceField;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.AppliedState;
@@ -125,7 +126,8 @@ public final class TestingNode {
     }
     proposer.register(number);
     AppliedState applied = new StoredState(log);
-    Confirmation confirmation = new Confirmation(this::readUntil, ticker, limits.holdMillisMax());
+    Confirmation confirmation =
+        new Confirmation(this::readUntil, ticker, limits.get(Limit.HOLD_MILLIS_MAX));
     if (confirmation.await(leaderTracker.deadlineNanos()) != null) {
       throw new AssertionError("a starting node must reach a majority");
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.service.request.Problem;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ final class ClusterStateTest {
   @Test
   void onlyALinearizableReadNeedsAQuorum() {
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> state.read(View::cluster)).code());
     assertEquals(FeatureLevel.LATEST, state.readLocal(View::cluster).featureLevel());
     assertDoesNotThrow(this::requireRegister);

@@ -30,6 +30,7 @@ import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.service.request.RequestContext;
@@ -124,7 +125,7 @@ final class ProposerTest {
   private int stall(Command command) {
     log.always(Fate.HOLD);
     int commands = 0;
-    for (; log.held() < LIMITS.entriesInFlightMax(); commands++) {
+    for (; log.held() < LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX); commands++) {
       var _ = proposer.propose(command, RequestContext.ofNode());
       proposer.tick();
     }
@@ -198,14 +199,14 @@ final class ProposerTest {
   void anEntryHoldsABoundedNumberOfCommandsAndFewerWithText() {
     register("p");
     var _ = stall(CLOCK);
-    int more = LIMITS.entryCommandsMax() * 2 + 5;
+    int more = LIMITS.getInt(Limit.ENTRY_COMMANDS_MAX) * 2 + 5;
     for (int i = 0; i < more; i++) {
       var _ = proposer.propose(CLOCK, RequestContext.ofNode());
     }
     log.release(0);
-    assertEquals(LIMITS.entryCommandsMax(), entrySizes().getLast());
+    assertEquals(LIMITS.getInt(Limit.ENTRY_COMMANDS_MAX), entrySizes().getLast());
     log.releaseAll();
-    assertEquals(1 + LIMITS.entriesInFlightMax() + more, sum(entrySizes()));
+    assertEquals(1 + LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX) + more, sum(entrySizes()));
 
     Command put =
         TestCommands.putNamespace(
@@ -274,8 +275,8 @@ final class ProposerTest {
   @Test
   void commandsBeyondTheQueueLimitAreRefused() {
     register("p");
-    int taken = stall(CLOCK) + LIMITS.queuedCommandsMax();
-    for (int i = 0; i < LIMITS.queuedCommandsMax(); i++) {
+    int taken = stall(CLOCK) + LIMITS.getInt(Limit.QUEUED_COMMANDS_MAX);
+    for (int i = 0; i < LIMITS.getInt(Limit.QUEUED_COMMANDS_MAX); i++) {
       assertFalse(proposer.propose(CLOCK, RequestContext.ofNode()).isDone());
     }
     Proposal refused = proposer.propose(CLOCK, RequestContext.ofNode()).join();
@@ -293,7 +294,7 @@ final class ProposerTest {
         TestCommands.putNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
     List<CompletableFuture<Proposal>> waiting =
-        IntStream.range(0, LIMITS.queuedCommandsMax())
+        IntStream.range(0, LIMITS.getInt(Limit.QUEUED_COMMANDS_MAX))
             .mapToObj(i -> proposer.propose(put, RequestContext.ofNode()))
             .toList();
     log.always(Fate.REFUSE);
@@ -308,7 +309,7 @@ final class ProposerTest {
         () -> {
           throw new AssertionError("log failure");
         });
-    for (int i = 0; i <= LIMITS.entriesInFlightMax(); i++) {
+    for (int i = 0; i <= LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX); i++) {
       assertInstanceOf(
           Proposal.Unknown.class, proposer.propose(CLOCK, RequestContext.ofNode()).getNow(null));
     }

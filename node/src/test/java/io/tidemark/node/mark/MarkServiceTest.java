@@ -14,6 +14,7 @@ import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
@@ -100,7 +101,9 @@ final class MarkServiceTest {
   @Test
   void level6RefusesAnIdThatItWouldForget() {
     TestingNode older = TestingNode.atLevel(6);
-    older.put("invoices", new SequenceRule(SequenceMode.GAPLESS, 348, 1, 9_999, 100, 100));
+    older.put(
+        "invoices",
+        SequenceRule.plain(SequenceMode.GAPLESS, 348, 1, 9_999, new RangeSize(100, 100)));
     MarkService service = TestingMarks.of(older, new FakePeers());
     String detail = problemOf(() -> service.continueAfter(CONTEXT, NAME, "347", "")).detail();
     assertTrue(detail.contains("remove start"), detail);

@@ -25,7 +25,8 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.Limit;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.log.TestCommands;
@@ -221,18 +222,18 @@ class CheckpointCatchUpTest {
   private LocalNode configure(LocalNode node) {
     NodeLimits limits =
         new NodeLimits(
-            2_000, 7_000, 2_000, 60_000, 10_000, 20_000, 15_000, 1_500, 1_000, 4, 100_000, 20_000,
-            2_000, 3_000, 5, 32 << 20, 0, 8 << 10, 9_000, -1);
-    NodeConfig config = node.config;
-    node.config =
-        new NodeConfig(
-            config.name(),
-            config.dataDir(),
-            config.httpAddress(),
-            config.raft(),
-            config.peers(),
-            config.join(),
-            limits);
+            Map.of(
+                Limit.ELECTION_MILLIS_MIN,
+                2_000L,
+                Limit.ELECTION_MILLIS_MAX,
+                3_000L,
+                Limit.SNAPSHOT_ENTRIES,
+                5L,
+                Limit.LOG_KEPT_ENTRIES,
+                0L,
+                Limit.LOG_SEGMENT_BYTES,
+                8L << 10));
+    node.config = NodeConfigs.with(node.config, "limits", limits);
     node.stores = new LiveStores(1 << 28);
     node.events = events;
     return node;

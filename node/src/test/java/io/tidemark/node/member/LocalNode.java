@@ -14,7 +14,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
-import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.log.TestCommands;
@@ -78,14 +78,8 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
       throw new IllegalArgumentException("unknown " + name);
     }
     this.config =
-        new NodeConfig(
-            name,
-            dataDir,
-            new HostPort("127.0.0.1", 1),
-            raft,
-            new TreeMap<>(peers),
-            join,
-            NodeLimits.DEFAULT);
+        NodeConfigs.of(
+            name, dataDir, new HostPort("127.0.0.1", 1), raft, new TreeMap<>(peers), join);
   }
 
   /** Starts the node on a separate thread. */

@@ -13,9 +13,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.config.ApiKeyFile;
 import io.tidemark.node.config.HostPort;
-import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
-import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
 import io.tidemark.node.log.Submission;
@@ -287,14 +285,13 @@ class MemberStartTest {
     copy(original.config.dataDir(), root.resolve("clone"));
     LocalNode clone = new LocalNode(original.name, root.resolve("clone"), cluster.peers);
     clone.config =
-        new NodeConfig(
+        NodeConfigs.of(
             original.name,
             root.resolve("clone"),
-            original.config.http(),
+            original.config.ports().http(),
             new HostPort("127.0.0.1", TestPorts.next()),
             original.config.peers(),
-            null,
-            NodeLimits.DEFAULT);
+            null);
     StartRefusedException refusal = unchanged(clone);
     assertEquals(Kind.CONFLICT, refusal.kind());
     assertTrue(refusal.getMessage().contains("is already running at"), refusal.getMessage());

@@ -41,14 +41,14 @@ class MissedChangeMoveTest {
 
       // While this node was down, n3 moved and n4 was added.
       watch.onMembership(state(9, peers(7001, 7002, 7013, 7004)));
-      assertEquals(moved, directory.identity().orElseThrow().peers());
+      assertEquals(moved, directory.identity().orElseThrow().members().peers());
       assertEquals(
           "127.0.0.1:8004",
           AddressBook.open(directory.addresses()).current("n4", "127.0.0.1:7004"));
 
       SortedMap<NodeName, HostPort> later = peers(8001, 8002, 8003, 9004);
       watch.onMembership(state(20, later));
-      assertEquals(later, directory.identity().orElseThrow().peers());
+      assertEquals(later, directory.identity().orElseThrow().members().peers());
     }
   }
 

@@ -196,7 +196,7 @@ class MoveTest {
     cluster.close();
     SortedMap<NodeName, HostPort> moved = withNewAddresses(N1, N2, N3);
     try (DataDirectory directory = DataDirectory.open(root.resolve("n1"), N1)) {
-      long index = directory.identity().orElseThrow().membersIndex();
+      long index = directory.identity().orElseThrow().members().index();
       AddressBook.open(directory.addresses()).begin(cluster.peers, moved, index);
     }
     String back = refusal(node(N1, cluster.peers, Move.NONE));

@@ -111,7 +111,7 @@ class PeerTlsTest {
   }
 
   private static TlsState tls(MemberStatus member) {
-    Vitals vitals = member.vitals();
+    Vitals vitals = member.process().vitals();
     return vitals == null || vitals.tls() == null ? new TlsState(null, 0) : vitals.tls();
   }
 

@@ -144,9 +144,10 @@ class RaftMemberTest {
           status.state());
       assertEquals(MemberStatus.Role.VOTER, status.role());
       if (status.state() == MemberStatus.State.UP) {
-        assertEquals(leader.name, status.leader());
-        assertEquals(status.name().equals(leader.name) ? "leader" : "follower", status.raftRole());
-        assertEquals("127.0.0.1:1", status.httpAddress());
+        assertEquals(leader.name, status.raft().leader());
+        assertEquals(
+            status.name().equals(leader.name) ? "leader" : "follower", status.raft().role());
+        assertEquals("127.0.0.1:1", status.process().httpAddress());
       }
     }
   }

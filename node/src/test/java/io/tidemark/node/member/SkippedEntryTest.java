@@ -175,14 +175,7 @@ class SkippedEntryTest {
   }
 
   private static NodeConfig withoutSkip(LocalNode node) {
-    return new NodeConfig(
-        node.config.name(),
-        node.config.dataDir(),
-        node.config.http(),
-        node.config.raft(),
-        node.config.peers(),
-        node.config.join(),
-        node.config.limits());
+    return NodeConfigs.with(node.config, "skipEntry", Optional.empty());
   }
 
   private static CompletableFuture<Submission> put(LocalNode node, String name) {

@@ -26,6 +26,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.FieldFault;
@@ -35,6 +36,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.UuidRendering;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -154,7 +156,8 @@ final class NamespaceServiceTest {
     Change change = delete(Precondition.none());
     assertEquals(List.of(FakePeers.N1), change.inForceOn());
     assertEquals(List.of(FakePeers.N2, FakePeers.N3), change.stillHolding());
-    assertEquals(node.clock.millis() + node.limits.holdMillisMax(), change.heldUntilMillis());
+    assertEquals(
+        node.clock.millis() + node.limits.get(Limit.HOLD_MILLIS_MAX), change.heldUntilMillis());
   }
 
   @Test
@@ -177,7 +180,7 @@ final class NamespaceServiceTest {
   @Test
   void validationErrorsNameTheFields() {
     NamespaceRule contradicting =
-        NamespaceRule.of(new SequenceRule(SequenceMode.RANGE, 10, 0, 5, 1, 1));
+        NamespaceRule.of(SequenceRule.plain(SequenceMode.RANGE, 10, 0, 5, new RangeSize(1, 1)));
     Problem invalid = problemOf(() -> put(contradicting, Precondition.none()));
     assertEquals(Problem.Code.RULE_INVALID, invalid.code());
     assertEquals(List.of("step", "max"), invalid.faults().stream().map(FieldFault::field).toList());
@@ -285,7 +288,12 @@ final class NamespaceServiceTest {
 
   private static NamespaceRule described(String description) {
     return new NamespaceRule(
-        Kind.SEQUENCE, SequenceRule.DEFAULT, description, Collections.emptySortedMap());
+        Kind.SEQUENCE,
+        SequenceRule.DEFAULT,
+        description,
+        Collections.emptySortedMap(),
+        Form.standardOf(Kind.SEQUENCE),
+        0);
   }
 
   private NamespaceRecord stored() {
@@ -306,7 +314,7 @@ final class NamespaceServiceTest {
   void atTheDeadlineASubmittedChangeIsUnknownAndAnUnsentOneIsRefused() {
     node.log.always(
         () -> {
-          node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
+          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
           return Fate.LOSE_ENTRY;
         });
     Problem unknown = problemOf(() -> put(RULE, Precondition.none()));
@@ -316,7 +324,7 @@ final class NamespaceServiceTest {
 
     node.log.always(
         () -> {
-          node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
+          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
           return Fate.REFUSE;
         });
     Problem refused = problemOf(() -> put(RULE, Precondition.none()));
@@ -329,7 +337,7 @@ final class NamespaceServiceTest {
   void aChangeWaitsLongerForItsDecisionThanARequestForIds() {
     node.log.always(
         () -> {
-          node.ticker.advanceMillis(node.limits.requestMillisMax());
+          node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
           return noncesOf(NamespaceCommand.PutNamespace.class).size() < 3
               ? Fate.LOSE_ENTRY
               : Fate.COMMIT;
@@ -342,7 +350,7 @@ final class NamespaceServiceTest {
     node.log.next(Fate.LOSE_ENTRY);
     node.log.always(
         () -> {
-          node.ticker.advanceMillis(node.limits.changeMillisMax() / 3 + 1);
+          node.ticker.advanceMillis(node.limits.get(Limit.CHANGE_MILLIS_MAX) / 3 + 1);
           return Fate.REFUSE;
         });
     assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> put(RULE, Precondition.none())).effect());
@@ -351,7 +359,7 @@ final class NamespaceServiceTest {
   @Test
   void withoutALeaderAChangeIsRefusedBeforeItIsProposed() {
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     int submitted = node.log.submitted().size();
     Problem problem = problemOf(() -> put(RULE, Precondition.none()));
     assertEquals(Problem.Code.NO_QUORUM, problem.code());
@@ -498,8 +506,8 @@ final class NamespaceServiceTest {
     SequenceRule rule = yearly("{date:yyyy}-{seq:4}");
     assertEquals(List.of(), preview(NamespaceRule.of(rule), false).warnings());
     SequenceRule from348 =
-        new SequenceRule(rule.mode(), 348, 1, rule.max(), 1, 1)
-            .withTemplate(rule.template(), Reset.YEARLY, rule.zone());
+        SequenceRule.plain(rule.mode(), 348, 1, rule.max(), new RangeSize(1, 1))
+            .withTemplate(rule.template(), Reset.YEARLY, rule.periods().zone());
     String start = preview(NamespaceRule.of(from348), false).warnings().toString();
     assertTrue(
         start.contains("every period starts at 348") && start.contains("namespace continue orders"),
@@ -534,7 +542,8 @@ final class NamespaceServiceTest {
   void aPreviewPrintsTheSeriesAndTheDate() {
     NamespaceRule rule =
         NamespaceRule.of(
-            new SequenceRule(SequenceMode.GAPLESS, 1, 1, SequenceRule.VALUE_MAX, 1, 1)
+            SequenceRule.plain(
+                    SequenceMode.GAPLESS, 1, 1, SequenceRule.VALUE_MAX, new RangeSize(1, 1))
                 .withTemplate("{series}/{date:yyyy-MM}/{seq:3}", Reset.YEARLY, "UTC"));
     put(rule, Precondition.none());
     DocumentDate date = DocumentDate.parse("2031-04-05").orElseThrow();

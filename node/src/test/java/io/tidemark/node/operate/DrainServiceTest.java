@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
-import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.schedule.TestingScheduler;
 import io.tidemark.node.service.request.Problem;
 import java.nio.file.Path;
@@ -63,14 +65,8 @@ final class DrainServiceTest {
   private static NodeConfig config() {
     TreeMap<NodeName, HostPort> members = new TreeMap<>();
     members.put(FakePeers.N1, new HostPort("h", 1));
-    return new NodeConfig(
-        FakePeers.N1,
-        Path.of("unused"),
-        new HostPort("h", 2),
-        new HostPort("h", 1),
-        members,
-        null,
-        NodeLimits.DEFAULT);
+    return NodeConfigs.of(
+        FakePeers.N1, Path.of("unused"), new HostPort("h", 2), new HostPort("h", 1), members, null);
   }
 
   private static MemberStatus voter(NodeName name, long commitIndex, boolean ready) {
@@ -79,17 +75,11 @@ final class DrainServiceTest {
         MemberStatus.Role.VOTER,
         MemberStatus.State.UP,
         "h:1",
-        null,
-        null,
-        null,
-        -1,
-        commitIndex,
-        -1,
-        null,
+        ProcessStatus.UNKNOWN,
+        new RaftStatus(null, null, -1, commitIndex, -1),
         ready,
         ready ? "" : "draining",
-        -1,
-        null);
+        false);
   }
 
   @BeforeEach

@@ -11,6 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.Zones;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.Vitals;
 import java.util.List;
 import java.util.Optional;
@@ -146,17 +148,15 @@ final class LeaderPlacementTest {
         role,
         MemberStatus.State.UP,
         name + ":7400",
-        name + ":8080",
-        "follower",
-        SELF,
-        3,
-        COMMIT_INDEX - lag,
-        COMMIT_INDEX - lag,
-        "1",
+        new ProcessStatus(
+            name + ":8080",
+            "1",
+            1,
+            new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false)),
+        new RaftStatus("follower", SELF, 3, COMMIT_INDEX - lag, COMMIT_INDEX - lag),
         true,
         "",
-        1,
-        new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false));
+        false);
   }
 
   private static MemberStatus down(String name) {
@@ -165,16 +165,10 @@ final class LeaderPlacementTest {
         MemberStatus.Role.VOTER,
         MemberStatus.State.DOWN,
         name + ":7400",
-        null,
-        null,
-        null,
-        -1,
-        -1,
-        -1,
-        null,
+        ProcessStatus.UNKNOWN,
+        RaftStatus.UNKNOWN,
         false,
         "",
-        -1,
-        null);
+        false);
   }
 }

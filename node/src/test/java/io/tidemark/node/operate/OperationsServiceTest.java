@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -22,6 +23,8 @@ import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -58,7 +61,7 @@ final class OperationsServiceTest {
   private static MemberStatus member(
       NodeName name, MemberStatus.Role role, MemberStatus.State state) {
     return new MemberStatus(
-        name, role, state, "h:1", null, null, null, -1, -1, -1, null, true, "", -1, null);
+        name, role, state, "h:1", ProcessStatus.UNKNOWN, RaftStatus.UNKNOWN, true, "", false);
   }
 
   @Test
@@ -84,7 +87,7 @@ final class OperationsServiceTest {
   @Test
   void withoutALeaderNothingIsTried() {
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> commit()).code());
     assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> transfer(Optional.empty())).code());
     assertEquals(List.of(), peers.drainRequests);

@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -36,7 +37,7 @@ final class StateSurveyTest {
           node.ticker);
 
   private void sequence(String name, long mark) {
-    node.put(name, new SequenceRule(SequenceMode.RANGE, 1, 1, 100, 1, 1));
+    node.put(name, SequenceRule.plain(SequenceMode.RANGE, 1, 1, 100, new RangeSize(1, 1)));
     assertInstanceOf(
         LineOutcome.class,
         node.outcomeOf(

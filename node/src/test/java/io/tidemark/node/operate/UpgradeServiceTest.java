@@ -27,6 +27,8 @@ import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.UpgradeState;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.process.HeldLevel;
@@ -186,6 +188,14 @@ final class UpgradeServiceTest {
       @Nullable UpgradeState upgrade) {
     Vitals vitals = new Vitals(false, 0, 0, -1, 0, null, null, upgrade, null, false);
     return new MemberStatus(
-        name, role, reachable, "h:1", null, null, null, -1, -1, -1, null, true, "", -1, vitals);
+        name,
+        role,
+        reachable,
+        "h:1",
+        new ProcessStatus(null, null, -1, vitals),
+        RaftStatus.UNKNOWN,
+        true,
+        "",
+        false);
   }
 }

@@ -10,6 +10,7 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -43,7 +44,7 @@ final class ClockReportsTest {
       pass(SOON_MILLIS);
       assertEquals(before + interval, reports(), "not soon after the start of the interval");
       assertTrue(clock.millis() - proposer.lastDecidedMillis() <= SOON_MILLIS);
-      pass(LIMITS.clockReportMillis() - SOON_MILLIS);
+      pass(LIMITS.get(Limit.CLOCK_REPORT_MILLIS) - SOON_MILLIS);
     }
     assertEquals(before + 4, reports());
   }
@@ -63,7 +64,7 @@ final class ClockReportsTest {
     reporting();
     pass(1_000);
     int before = reports();
-    for (int i = 0; i < 2 * LIMITS.clockReportMillis() / 50; i++) {
+    for (int i = 0; i < 2 * LIMITS.get(Limit.CLOCK_REPORT_MILLIS) / 50; i++) {
       pass(50);
       var _ =
           proposer.propose(
@@ -159,7 +160,7 @@ final class ClockReportsTest {
 
   /** Advances the clock to the next multiple of the report interval. */
   private void passToAFullInterval() {
-    long interval = LIMITS.clockReportMillis();
+    long interval = LIMITS.get(Limit.CLOCK_REPORT_MILLIS);
     pass(interval - clock.millis() % interval);
   }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,17 +27,11 @@ final class ClockWatchTest {
         MemberStatus.Role.VOTER,
         millis < 0 ? MemberStatus.State.DOWN : MemberStatus.State.UP,
         "h:1",
-        null,
-        null,
-        null,
-        -1,
-        -1,
-        -1,
-        null,
+        new ProcessStatus(null, null, millis, null),
+        RaftStatus.UNKNOWN,
         true,
         "",
-        millis,
-        null);
+        false);
   }
 
   private String explained(long own, long second, long third) {

@@ -9,6 +9,8 @@ import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.store.MemoryStore;
@@ -47,19 +49,18 @@ final class DiskWatchTest {
         role,
         up ? MemberStatus.State.UP : MemberStatus.State.DOWN,
         "",
-        null,
-        null,
-        null,
-        1,
-        1,
-        1,
-        null,
+        new ProcessStatus(
+            null,
+            null,
+            1,
+            up
+                ? new Vitals(
+                    false, freeMib * MIB, totalMib * MIB, 0, 0, null, null, null, null, false)
+                : null),
+        new RaftStatus(null, null, 1, 1, 1),
         up,
         "",
-        1,
-        up
-            ? new Vitals(false, freeMib * MIB, totalMib * MIB, 0, 0, null, null, null, null, false)
-            : null);
+        false);
   }
 
   @Test

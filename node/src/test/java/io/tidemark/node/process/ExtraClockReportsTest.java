@@ -61,7 +61,7 @@ final class ExtraClockReportsTest {
     }
 
     await().until(() -> transaction().state() == TransactionState.EXPIRED);
-    assertEquals(START + 3_000, transaction().endedMillis());
+    assertEquals(START + 3_000, transaction().ending().millis());
     passAndCheck(5_000);
     assertEquals(before + 1, cluster.index());
   }

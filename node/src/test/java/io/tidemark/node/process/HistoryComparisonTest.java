@@ -9,6 +9,8 @@ import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.HistoryReport.Sample;
 import io.tidemark.node.peer.HistoryReport.Totals;
 import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.MemberStatus.ProcessStatus;
+import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.MemberStatus.Role;
 import io.tidemark.node.peer.Vitals;
 import java.util.ArrayList;
@@ -133,16 +135,10 @@ final class HistoryComparisonTest {
         role,
         MemberStatus.State.UP,
         "h:1",
-        null,
-        null,
-        null,
-        1,
-        1,
-        1,
-        "v",
+        new ProcessStatus(null, "v", 1, vitals),
+        new RaftStatus(null, null, 1, 1, 1),
         true,
         "",
-        1,
-        vitals);
+        false);
   }
 }

@@ -8,6 +8,8 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
@@ -89,7 +91,7 @@ final class Backups {
       throw e;
     }
     cluster.ledger.restore(backup.ledger());
-    cluster.clock.set(restoration.restoredMillis());
+    cluster.clock.set(restoration.cutoff().millis());
     cluster.replaceBy(store);
     return restoration;
   }
@@ -132,14 +134,12 @@ final class Backups {
       List<NamespacePattern> holds) {
     long epoch = cluster.log().read(View::cluster).epoch() + 1;
     return new Restoration(
-            new UUID(0, epoch).toString(),
-            values,
-            INCARNATIONS_MAX,
-            cluster.clock.latestMillis(),
-            0,
-            Cluster.ROOT)
-        .withNamespaceBounds(bounds, holds)
-        .withEarly(cluster.log().read(Backups::longestEarly));
+        new UUID(0, epoch).toString(),
+        values,
+        INCARNATIONS_MAX,
+        new Cutoff(cluster.clock.latestMillis(), 0),
+        Cluster.ROOT,
+        new NamespaceBounds(bounds, holds, cluster.log().read(Backups::longestEarly)));
   }
 
   private Path write(Cluster cluster, String name) {

@@ -118,7 +118,10 @@ final class NodeSteps {
       Restoration done = client.cluster().backups.restore(client.cluster(), ownBounds, holds);
       client.note(
           "  (raised by %d and %s, early at most %d ms)"
-              .formatted(done.valuesMax(), done.bounds(), done.earlyMillisMax()));
+              .formatted(
+                  done.valuesMax(),
+                  done.namespaces().bounds(),
+                  done.namespaces().earlyMillisMax()));
     };
   }
 

@@ -32,14 +32,15 @@ record Particulars(String series, Duration offset, boolean dated, boolean carele
 
   @Nullable DocumentDate dateIn(Cluster cluster, NamespaceKey key) {
     Optional<SequenceRule> rule = cluster.sequence(key);
-    boolean isUsed = rule.filter(of -> of.reset() != Reset.NONE || of.needsDate()).isPresent();
+    boolean isUsed =
+        rule.filter(of -> of.periods().reset() != Reset.NONE || of.needsDate()).isPresent();
     return dated && (isUsed || careless) ? date(cluster, rule.orElse(SequenceRule.DEFAULT)) : null;
   }
 
   /** Returns the period of the date, or null if the rule never resets. */
   @Nullable Period period(Cluster cluster, SequenceRule rule) {
     DocumentDate date = date(cluster, rule);
-    return rule.reset() == Reset.NONE
+    return rule.periods().reset() == Reset.NONE
         ? null
         : rule.recurrence().periodOf(date.day(), date.hour().orElse(0));
   }
@@ -65,10 +66,12 @@ record Particulars(String series, Duration offset, boolean dated, boolean carele
   }
 
   private DocumentDate date(Cluster cluster, SequenceRule rule) {
-    ZonedDateTime time = cluster.clock.instant().plus(offset).atZone(ZoneId.of(rule.zone()));
+    ZonedDateTime time =
+        cluster.clock.instant().plus(offset).atZone(ZoneId.of(rule.periods().zone()));
     Template template = rule.compiled();
     boolean needsHour =
-        rule.reset() == Reset.HOURLY || (template != null && template.printsDocumentHour());
+        rule.periods().reset() == Reset.HOURLY
+            || (template != null && template.printsDocumentHour());
     return new DocumentDate(
         time.toLocalDate(), needsHour ? OptionalInt.of(time.getHour()) : OptionalInt.empty());
   }

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes nested records by paths such as {@code sequence.numbering.earlyMillis}. */
-final class Records {
+public final class Records {
   private Records() {}
 
   /** Returns the paths of all fields that a type can have, through all its sealed subtypes. */
@@ -53,7 +53,8 @@ final class Records {
   }
 
   /** Returns a copy with another value, or an equal one if the record has no such field. */
-  static <R extends Record> R with(Class<R> type, R record, String path, @Nullable Object value) {
+  public static <R extends Record> R with(
+      Class<R> type, R record, String path, @Nullable Object value) {
     return type.cast(with(record, List.of(path.split("\\.", -1)), value));
   }
 

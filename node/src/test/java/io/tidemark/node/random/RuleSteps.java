@@ -26,7 +26,7 @@ final class RuleSteps {
   private static final long MINUTE = 60_000;
   private static final long DAY = 86_400_000;
   private static final String TEMPLATE = "sequence.template";
-  private static final String RESET = "sequence.reset";
+  private static final String RESET = "sequence.periods.reset";
   private static final String MODE = "sequence.mode";
 
   /** A field of a rule, and the values that it is given. The first is valid in most rules. */
@@ -45,10 +45,13 @@ final class RuleSteps {
   /** These are valid only with some templates and resets. */
   private static final List<Field> OPTIONS =
       List.of(
-          Field.of("sequence.zone", "UTC", "Pacific/Kiritimati", "America/St_Johns"),
+          Field.of("sequence.periods.zone", "UTC", "Pacific/Kiritimati", "America/St_Johns"),
           Field.of(
-              "sequence.yearStart", YearStart.JANUARY_1, new YearStart(1, 2), new YearStart(4, 6)),
-          Field.of("sequence.lateMillis", 0L, 2 * DAY, 400 * DAY),
+              "sequence.periods.yearStart",
+              YearStart.JANUARY_1,
+              new YearStart(1, 2),
+              new YearStart(4, 6)),
+          Field.of("sequence.periods.lateMillis", 0L, 2 * DAY, 400 * DAY),
           Field.of("sequence.numbering.earlyMillis", 0L, 2 * DAY, 40 * DAY),
           Field.of("sequence.numbering.chronological", false, true),
           Field.of("sequence.numbering.sharedCounter", false, true),
@@ -61,8 +64,8 @@ final class RuleSteps {
                   Field.of("sequence.start", 1L, 1L, 0L, 3L, 8L),
                   Field.of("sequence.step", 1L, 2L, 3L),
                   Field.of("sequence.max", SequenceRule.VALUE_MAX, 3L, 8L, 20L),
-                  Field.of("sequence.rangeSizeMin", 1L, 3L),
-                  Field.of("sequence.rangeSizeMax", 10_000_000L, 100L),
+                  Field.of("sequence.rangeSize.min", 1L, 3L),
+                  Field.of("sequence.rangeSize.max", 10_000_000L, 100L),
                   new Field(RESET, List.of(Reset.values()))))
           .toList();
 
@@ -247,7 +250,7 @@ final class RuleSteps {
         .forEach(
             (path, value) -> {
               if (!value.equals(defaults.get(path))) {
-                text.append(' ').append(path.substring(path.lastIndexOf('.') + 1));
+                text.append(' ').append(path.substring(path.indexOf('.') + 1));
                 text.append('=').append(value);
               }
             });

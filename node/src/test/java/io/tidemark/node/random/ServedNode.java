@@ -21,6 +21,7 @@ import io.tidemark.node.access.StoredTokens;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.compensation.CompensationService;
 import io.tidemark.node.compensation.DestinationService;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.document.DocumentService;
@@ -147,7 +148,7 @@ final class ServedNode {
             applied,
             shares,
             disk,
-            new Confirmation(read::confirm, nanos, LIMITS.holdMillisMax()),
+            new Confirmation(read::confirm, nanos, LIMITS.get(Limit.HOLD_MILLIS_MAX)),
             nanos,
             clock,
             printing,
@@ -201,7 +202,7 @@ final class ServedNode {
             authorizer,
             on.proof(),
             random,
-            LIMITS.holdMillisMax(),
+            LIMITS.get(Limit.HOLD_MILLIS_MAX),
             clock);
   }
 

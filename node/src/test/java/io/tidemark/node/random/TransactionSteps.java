@@ -187,7 +187,9 @@ final class TransactionSteps {
         int attempt =
             log.read(
                 view ->
-                    Objects.requireNonNull(view.table(CompensationRecord.TABLE).get(key)).attempts()
+                    Objects.requireNonNull(view.table(CompensationRecord.TABLE).get(key))
+                            .schedule()
+                            .attempts()
                         + 1);
         RequestContext context = RequestContext.ofNode(key.tenant());
         client.propose(context, new CompensationCommand.BeginCall(key.saga(), key.step(), attempt));

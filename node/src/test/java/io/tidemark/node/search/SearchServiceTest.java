@@ -27,6 +27,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.decode.Reading;
 import io.tidemark.node.document.DocumentService;
@@ -313,7 +314,7 @@ final class SearchServiceTest {
   @Test
   void aSearchNeedsAQuorum() {
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertTrue(problemOf(() -> search.find(SHOP, "a", Optional.empty())).retryable());
   }
 

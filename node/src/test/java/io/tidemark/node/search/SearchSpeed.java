@@ -3,6 +3,7 @@ package io.tidemark.node.search;
 import static io.tidemark.node.issue.TestingNode.get;
 import static io.tidemark.node.issue.TestingNode.later;
 
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RegisterEntry;
@@ -10,6 +11,7 @@ import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.event.EventText;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
@@ -18,7 +20,6 @@ import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -136,10 +137,9 @@ final class SearchSpeed {
               FIRST_NUMBER + i,
               1,
               rule,
-              true,
+              new PastUse(true, 0, false, List.of()),
               false,
-              0,
-              IncarnationNumber.NONE,
+              ProposalId.NONE,
               0);
       tables.table(NamespaceRecord.TABLE).put(namespace.key(), namespace);
     }

@@ -16,8 +16,12 @@ import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceName;
@@ -181,13 +185,18 @@ final class TransactionQueryTest {
             1,
             1,
             false,
-            PeriodLabel.NONE,
-            TimeWindow.EMPTY,
-            TransactionItem.NONE,
-            0,
-            DocumentDetails.NONE,
+            new Numbers(
+                PeriodLabel.NONE, TimeWindow.EMPTY, TransactionItem.NONE, 0, DocumentDetails.NONE),
             List.of(),
             DocumentIndex.NO_SERIAL);
-    return new TransactionRecord(id, TransactionState.OPEN, List.of(item), "", 1, 1_000, 0, "", "");
+    return new TransactionRecord(
+        id,
+        TransactionState.OPEN,
+        List.of(item),
+        new Opening("", 1, Origin.OPENED),
+        1_000,
+        Ending.pending(""),
+        "",
+        List.of());
   }
 }

@@ -6,15 +6,18 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.Permission;
 import io.tidemark.access.Principal;
 import io.tidemark.access.SecretHash;
+import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Secrets;
+import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.TenantId;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +47,7 @@ public final class AccessRules {
       Transition transition, Envelope envelope, AccessCommand.CreateKey command) {
     ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
     if (stored != null) {
-      return stored.isChangeOf(envelope)
+      return stored.lastChange().isRetriedBy(envelope)
           ? new AccessOutcome.ApiKeyStored(stored)
           : Rejected.of(
               RejectionReason.BAD_COMMAND, "key %s exists already".formatted(command.id()));
@@ -67,18 +70,12 @@ public final class AccessRules {
     if (!isWithinBounds(command)) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a field of the key is out of bounds");
     }
+    Terms terms =
+        new Terms(
+            command.description(), command.grants(), command.networks(), command.idsPerSecond());
     return store(
         transition,
-        record(
-            transition,
-            envelope,
-            command.id(),
-            command.secret(),
-            command.description(),
-            command.grants(),
-            command.networks(),
-            command.idsPerSecond(),
-            command.lifeMillis()));
+        record(transition, envelope, command.id(), command.secret(), terms, command.lifeMillis()));
   }
 
   public static Outcome rotate(
@@ -87,7 +84,7 @@ public final class AccessRules {
     if (stored == null) {
       return unknown(command.id());
     }
-    if (stored.isChangeOf(envelope)) {
+    if (stored.lastChange().isRetriedBy(envelope)) {
       return new AccessOutcome.ApiKeyStored(stored);
     }
     Grants own = grantsOf(transition, envelope);
@@ -95,12 +92,12 @@ public final class AccessRules {
     if (denied != null) {
       return denied;
     }
-    if (!own.cover(stored.grants())) {
+    if (!own.cover(stored.terms().grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED,
           "key %s has permissions that yours lacks".formatted(command.id()));
     }
-    Rejected misplaced = ClusterRoles.refusal(transition, stored.tenant(), stored.grants());
+    Rejected misplaced = ClusterRoles.refusal(transition, stored.tenant(), stored.terms().grants());
     if (misplaced != null) {
       return misplaced;
     }
@@ -129,7 +126,7 @@ public final class AccessRules {
     if (denied != null) {
       return denied;
     }
-    if (!own.cover(stored.grants())) {
+    if (!own.cover(stored.terms().grants())) {
       return Rejected.of(
           RejectionReason.NOT_ALLOWED,
           "key %s has permissions that yours lacks".formatted(command.id()));
@@ -163,7 +160,7 @@ public final class AccessRules {
   public static Outcome resetRoot(
       Transition transition, Envelope envelope, AccessCommand.ResetRootKey command) {
     ApiKeyRecord stored = transition.view().table(ApiKeyRecord.TABLE).get(command.id());
-    if (stored != null && stored.isChangeOf(envelope)) {
+    if (stored != null && stored.lastChange().isRetriedBy(envelope)) {
       return new AccessOutcome.ApiKeyStored(stored);
     }
     if (!new Principal(envelope.principal()).isDiskOf(envelope.proposer().value())) {
@@ -228,8 +225,8 @@ public final class AccessRules {
             .orElse(null);
     return key != null
             && key.isLive(transition.replicatedTimeMillis())
-            && (key.tenant().equals(envelope.tenant()) || key.grants().isRoot())
-        ? key.grants()
+            && (key.tenant().equals(envelope.tenant()) || key.terms().grants().isRoot())
+        ? key.terms().grants()
         : Grants.NONE;
   }
 
@@ -252,7 +249,7 @@ public final class AccessRules {
 
   private static ApiKeyRecord rootKey(
       Transition transition, Envelope envelope, AccessKeyId id, SecretHash secret) {
-    return record(transition, envelope, id, secret, "root", Grants.ROOT, List.of(), 0, 0);
+    return record(transition, envelope, id, secret, Terms.ROOT, 0);
   }
 
   private static ApiKeyRecord record(
@@ -260,27 +257,17 @@ public final class AccessRules {
       Envelope envelope,
       AccessKeyId id,
       SecretHash secret,
-      String description,
-      Grants grants,
-      List<String> networks,
-      long idsPerSecond,
+      Terms terms,
       long lifeMillis) {
+    long endMillis = lifeMillis == 0 ? 0 : transition.lifetimeStartMillis(envelope) + lifeMillis;
     return new ApiKeyRecord(
         id,
-        grants.isRoot() ? TenantId.DEFAULT : envelope.tenant(),
-        description,
-        grants,
-        networks,
-        idsPerSecond,
-        secret,
-        null,
+        terms.grants().isRoot() ? TenantId.DEFAULT : envelope.tenant(),
+        terms,
+        new Secrets(secret, null, 0),
+        new Lifetime(transition.replicatedTimeMillis(), envelope.principal(), endMillis),
         0,
-        transition.replicatedTimeMillis(),
-        envelope.principal(),
-        lifeMillis == 0 ? 0 : transition.lifetimeStartMillis(envelope) + lifeMillis,
-        0,
-        envelope.nonce(),
-        envelope.incarnation());
+        ProposalId.of(envelope));
   }
 
   private static Outcome store(Transition transition, ApiKeyRecord key) {
@@ -289,7 +276,7 @@ public final class AccessRules {
       return unknownTenant(key.tenant());
     }
     AccessRecord access = AccessRecord.of(transition.view());
-    boolean root = key.grants().isRoot();
+    boolean root = key.terms().grants().isRoot();
     // Root keys have their own limit, so that a full table can't prevent recovering access.
     boolean full =
         root
@@ -333,7 +320,8 @@ public final class AccessRules {
 
   /** Returns whether some root key never expires. */
   private static boolean hasPermanentRoot(Transition transition, AccessRecord access) {
-    return access.roots().stream().anyMatch(id -> rootOf(transition, id).endMillis() == 0);
+    return access.roots().stream()
+        .anyMatch(id -> rootOf(transition, id).lifetime().endMillis() == 0);
   }
 
   private static ApiKeyRecord rootOf(Transition transition, AccessKeyId id) {

@@ -1,5 +1,8 @@
 package io.tidemark.core.compensation;
 
+import static io.tidemark.core.compensation.CompensationState.PENDING;
+import static io.tidemark.core.compensation.CompensationState.WAITING;
+
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
@@ -11,13 +14,6 @@ import java.util.function.BiPredicate;
  * A compensation and its delivery state.
  *
  * @param transaction the transaction whose step it undoes
- * @param attempts how many calls were started
- * @param attemptsBeforeRetry how many of them preceded a manual retry, and so don't count toward
- *     the limit
- * @param underway whether a response may still arrive, to the last call or to one of the next step
- * @param dueMillis when the next call may start, in replicated time; 0 unless it is pending
- * @param status the HTTP status of the last response; 0 if there was none
- * @param detail why the last call failed or the compensation was dismissed; may be empty
  * @param changedMillis the replicated time of the last change
  * @param by the principal that retried or dismissed it; may be empty
  */
@@ -25,14 +21,36 @@ public record CompensationRecord(
     String transaction,
     Compensation call,
     CompensationState state,
-    int attempts,
-    int attemptsBeforeRetry,
-    boolean underway,
-    long dueMillis,
-    int status,
-    String detail,
+    CallSchedule schedule,
+    CallResult result,
     long changedMillis,
     String by) {
+
+  /**
+   * The calls so far, and the next one.
+   *
+   * @param attempts how many calls were started
+   * @param attemptsBeforeRetry how many of them preceded a manual retry, and so don't count toward
+   *     the limit
+   * @param underway whether a response may still arrive, to the last call or to one of the next
+   *     step
+   * @param dueMillis when the next call may start, in replicated time; 0 unless it is pending
+   */
+  public record CallSchedule(
+      int attempts, int attemptsBeforeRetry, boolean underway, long dueMillis) {
+
+    private CallSchedule next(boolean responseOutstanding, long millis) {
+      return new CallSchedule(attempts, attemptsBeforeRetry, responseOutstanding, millis);
+    }
+  }
+
+  /**
+   * How the last call ended.
+   *
+   * @param status the HTTP status of the last response; 0 if there was none
+   * @param detail why the last call failed or the compensation was dismissed; may be empty
+   */
+  public record CallResult(int status, String detail) {}
 
   static final long ROWS_MAX = 1_000_000;
 
@@ -63,8 +81,9 @@ public record CompensationRecord(
   private static final long JITTER_MILLIS_MIN = 1_000;
 
   public static CompensationRecord waiting(String transaction, Compensation call, long nowMillis) {
+    CallSchedule none = new CallSchedule(0, 0, false, 0);
     return new CompensationRecord(
-        transaction, call, CompensationState.WAITING, 0, 0, false, 0, 0, "", nowMillis, "");
+        transaction, call, WAITING, none, new CallResult(0, ""), nowMillis, "");
   }
 
   /** Visits the compensations of a transaction in the order in which they were registered. */
@@ -77,9 +96,13 @@ public record CompensationRecord(
     view.table(TABLE).scanGroup(first, first::isOfSameSaga, visitor);
   }
 
+  CompensationTurn turn(CompensationKey key) {
+    return new CompensationTurn(schedule.dueMillis(), key);
+  }
+
   /** Returns whether all attempts are used up. */
   boolean hasNoAttemptsLeft() {
-    return attempts - attemptsBeforeRetry >= ATTEMPTS_MAX;
+    return schedule.attempts() - schedule.attemptsBeforeRetry() >= ATTEMPTS_MAX;
   }
 
   /**
@@ -88,88 +111,47 @@ public record CompensationRecord(
    * derived from the key, so that all replicas agree.
    */
   long pauseMillis(CompensationKey key, long retryAfterMillis, int featureLevel) {
-    int doublings = Math.clamp(attempts - attemptsBeforeRetry - 1, 0, 12);
+    int doublings = Math.clamp(schedule.attempts() - schedule.attemptsBeforeRetry() - 1, 0, 12);
     long pause =
         Math.min(Math.max(PAUSE_MILLIS_MIN << doublings, retryAfterMillis), PAUSE_MILLIS_MAX);
     long jitter =
         featureLevel < FeatureLevel.COMPENSATION_BACKOFF
             ? pause / 4
             : Math.max(pause / 4, JITTER_MILLIS_MIN);
-    return pause + Math.floorMod((key.id() + attempts).hashCode(), jitter);
+    return pause + Math.floorMod((key.id() + schedule.attempts()).hashCode(), jitter);
   }
 
   CompensationRecord due(boolean responseOutstanding, long millis, long nowMillis) {
-    return with(
-        CompensationState.PENDING,
-        attempts,
-        responseOutstanding,
-        millis,
-        status,
-        detail,
-        nowMillis,
-        by);
+    CallSchedule next = schedule.next(responseOutstanding, millis);
+    return new CompensationRecord(transaction, call, PENDING, next, result, nowMillis, by);
   }
 
   /**
    * @param waitStartMillis from when the response is awaited, on the clock that decides what is due
    */
   CompensationRecord called(long nowMillis, long waitStartMillis) {
-    return with(
-        CompensationState.PENDING,
-        attempts + 1,
-        true,
-        waitStartMillis + RESPONSE_MILLIS_MAX,
-        status,
-        detail,
-        nowMillis,
-        by);
+    long dueMillis = waitStartMillis + RESPONSE_MILLIS_MAX;
+    CallSchedule next =
+        new CallSchedule(schedule.attempts() + 1, schedule.attemptsBeforeRetry(), true, dueMillis);
+    return new CompensationRecord(transaction, call, PENDING, next, result, nowMillis, by);
   }
 
   CompensationRecord failed(int httpStatus, String why, long millis, long nowMillis) {
-    return with(CompensationState.PENDING, attempts, false, millis, httpStatus, why, nowMillis, by);
+    CallSchedule next = schedule.next(false, millis);
+    return new CompensationRecord(
+        transaction, call, PENDING, next, new CallResult(httpStatus, why), nowMillis, by);
   }
 
   public CompensationRecord ended(
       CompensationState as, int httpStatus, String why, long nowMillis, String principal) {
-    return with(as, attempts, false, 0, httpStatus, why, nowMillis, principal);
+    CallSchedule next = schedule.next(false, 0);
+    return new CompensationRecord(
+        transaction, call, as, next, new CallResult(httpStatus, why), nowMillis, principal);
   }
 
   /** Returns a pending copy whose failure count is reset. */
   CompensationRecord retriedManually(long millis, long nowMillis, String principal) {
-    return new CompensationRecord(
-        transaction,
-        call,
-        CompensationState.PENDING,
-        attempts,
-        attempts,
-        false,
-        millis,
-        status,
-        detail,
-        nowMillis,
-        principal);
-  }
-
-  private CompensationRecord with(
-      CompensationState as,
-      int calls,
-      boolean open,
-      long due,
-      int httpStatus,
-      String why,
-      long now,
-      String principal) {
-    return new CompensationRecord(
-        transaction,
-        call,
-        as,
-        calls,
-        attemptsBeforeRetry,
-        open,
-        due,
-        httpStatus,
-        why,
-        now,
-        principal);
+    CallSchedule next = new CallSchedule(schedule.attempts(), schedule.attempts(), false, millis);
+    return new CompensationRecord(transaction, call, PENDING, next, result, nowMillis, principal);
   }
 }

@@ -4,6 +4,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.compensation.CompensationRecord.CallSchedule;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
@@ -132,8 +133,8 @@ public final class CompensationRules {
       return unknown(key);
     }
     if (known.state() != CompensationState.PENDING
-        || known.attempts() + 1 != command.attempt()
-        || known.dueMillis() > transition.lifetimeStartMillis(envelope)) {
+        || known.schedule().attempts() + 1 != command.attempt()
+        || known.schedule().dueMillis() > transition.lifetimeStartMillis(envelope)) {
       return Rejected.of(
           RejectionReason.STALE_GENERATION,
           "call %d of compensation %s is not due".formatted(command.attempt(), key));
@@ -143,7 +144,7 @@ public final class CompensationRules {
     // destination is an ordinary failure, which leaves time to fix it.
     CompensationRecord next =
         known.hasNoAttemptsLeft()
-            ? dead(known, known.status(), "the last call was not answered", now)
+            ? dead(known, known.result().status(), "the last call was not answered", now)
             : known.called(now, transition.lifetimeStartMillis(envelope));
     return update(transition, key, known, next);
   }
@@ -163,9 +164,10 @@ public final class CompensationRules {
     if (command.detail().length() > CompensationRecord.DETAIL_LENGTH_MAX) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "the detail is too long");
     }
+    CallSchedule schedule = known.schedule();
     boolean done = command.status() >= 200 && command.status() < 300;
-    boolean latest = known.underway() && known.attempts() == command.attempt();
-    if (known.state().isOver() || command.attempt() > known.attempts() || !(done || latest)) {
+    boolean latest = schedule.underway() && schedule.attempts() == command.attempt();
+    if (known.state().isOver() || command.attempt() > schedule.attempts() || !(done || latest)) {
       return new CompensationOutcome.CompensationStored(key, known, true);
     }
     long now = transition.recordedMillis(envelope);
@@ -174,8 +176,8 @@ public final class CompensationRules {
           known.ended(CompensationState.DONE, command.status(), "", now, known.by());
       Outcome outcome = update(transition, key, known, next);
       // An earlier call may have succeeded while a later one is still in flight.
-      boolean another = known.underway() && !latest;
-      scheduleEarlierStep(transition, key, another, another ? known.dueMillis() : now);
+      boolean another = schedule.underway() && !latest;
+      scheduleEarlierStep(transition, key, another, another ? schedule.dueMillis() : now);
       return outcome;
     }
     return update(
@@ -205,7 +207,7 @@ public final class CompensationRules {
       case DEAD ->
           update(transition, key, known, known.retriedManually(now, now, envelope.principal()));
       case PENDING ->
-          known.underway() || known.dueMillis() <= now
+          known.schedule().underway() || known.schedule().dueMillis() <= now
               ? new CompensationOutcome.CompensationStored(key, known, true)
               : update(
                   transition, key, known, known.retriedManually(now, now, envelope.principal()));
@@ -249,13 +251,16 @@ public final class CompensationRules {
             known,
             known.ended(
                 CompensationState.DISMISSED,
-                known.status(),
+                known.result().status(),
                 command.reason(),
                 now,
                 envelope.principal()));
     if (known.state() != CompensationState.WAITING) {
       scheduleEarlierStep(
-          transition, key, known.underway(), known.underway() ? known.dueMillis() : now);
+          transition,
+          key,
+          known.schedule().underway(),
+          known.schedule().underway() ? known.schedule().dueMillis() : now);
     }
     return outcome;
   }
@@ -276,15 +281,13 @@ public final class CompensationRules {
       CompensationRecord known,
       CompensationRecord next) {
     if (known.state() == CompensationState.PENDING) {
-      transition.delete(
-          CompensationTurn.TABLE, new CompensationTurn(known.dueMillis(), key), OneRow.KEY);
+      transition.delete(CompensationTurn.TABLE, known.turn(key), OneRow.KEY);
     } else if (known.state() == CompensationState.DEAD) {
       transition.delete(CompensationRecord.DEAD, key, OneRow.KEY);
     }
     transition.put(CompensationRecord.TABLE, key, next);
     if (next.state() == CompensationState.PENDING) {
-      transition.put(
-          CompensationTurn.TABLE, new CompensationTurn(next.dueMillis(), key), OneRow.KEY);
+      transition.put(CompensationTurn.TABLE, next.turn(key), OneRow.KEY);
     } else if (next.state() == CompensationState.DEAD) {
       transition.put(CompensationRecord.DEAD, key, OneRow.KEY);
     }

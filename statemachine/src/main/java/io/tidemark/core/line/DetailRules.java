@@ -9,7 +9,6 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.period.Reset;
 import io.tidemark.template.Template;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -79,7 +78,7 @@ public final class DetailRules {
     boolean valid = date != null && date.getYear() >= YEAR_MIN && date.getYear() <= YEAR_MAX;
     return date != null
             && valid
-            && (rule.reset() == Reset.NONE
+            && (!rule.resets()
                 || rule.recurrence()
                     .periodOf(date.toLocalDate(), date.getHour())
                     .label()

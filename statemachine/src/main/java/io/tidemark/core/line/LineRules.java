@@ -17,7 +17,6 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.period.Reset;
 import org.jspecify.annotations.Nullable;
 
 /** Decides every reservation. Only {@link #raiseMark} moves a high-water mark. */
@@ -245,7 +244,7 @@ public final class LineRules {
   static @Nullable LineRecord stored(View view, LineKey key, NamespaceRecord namespace) {
     LineRecord line = view.table(LineRecord.TABLE).get(key);
     boolean begun =
-        namespace.reserved()
+        namespace.pastUse().reserved()
             && key.label().equals(PeriodLabel.NONE)
             && !hasPeriods(namespace)
             && !Lines.areBySeries(namespace);
@@ -258,7 +257,7 @@ public final class LineRules {
 
   private static boolean hasPeriods(NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
-    return rule != null && rule.reset() != Reset.NONE;
+    return rule != null && rule.resets();
   }
 
   /** Returns the stored line or a new one, or null if there is no room for a new one. */

@@ -12,7 +12,6 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +60,7 @@ final class PeriodRules {
       @Nullable LineRecord stored) {
     SequenceRule rule = Objects.requireNonNull(namespace.rule().sequence());
     Rejected invalid = invalid(rule, label, proposed);
-    if (invalid != null || rule.reset() == Reset.NONE) {
+    if (invalid != null || !rule.resets()) {
       return invalid;
     }
     long time = transition.replicatedTimeMillis();
@@ -90,7 +89,7 @@ final class PeriodRules {
   /** Returns a rejection if the rule has no such period, or null. */
   private static @Nullable Rejected invalid(
       SequenceRule rule, PeriodLabel label, TimeWindow proposed) {
-    if (rule.reset() == Reset.NONE) {
+    if (!rule.resets()) {
       return label.equals(PeriodLabel.NONE) && proposed.equals(TimeWindow.EMPTY)
           ? null
           : bad("the namespace never resets, so it has no period %s".formatted(label));
@@ -110,7 +109,7 @@ final class PeriodRules {
         && period.get().mayBeginAt(proposed.startMillis())) {
       return bad(
           "period %s does not exist in zone %s, whose clocks skip it at %s, as for daylight saving time; use the period before or after it"
-              .formatted(label, rule.zone(), at(proposed.startMillis())));
+              .formatted(label, rule.periods().zone(), at(proposed.startMillis())));
     }
     if (proposed.startMillis() >= proposed.endMillis()
         || !period.get().mayBeginAt(proposed.startMillis())
@@ -133,16 +132,16 @@ final class PeriodRules {
       SequenceRule rule,
       long time,
       @Nullable NamespaceRecord unbegun) {
-    if (endMillis + rule.lateMillis() <= time) {
+    if (endMillis + rule.periods().lateMillis() <= time) {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          rule.lateMillis() == 0
+          rule.periods().lateMillis() == 0
               ? "period %s ended at %s, and the rule keeps no period open after its end; to allow that, set \"late\", for example to \"5d\""
                   .formatted(label, at(endMillis))
               : "period %s ended at %s and was kept open until %s; to reopen it, increase \"late\""
-                  .formatted(label, at(endMillis), at(endMillis + rule.lateMillis())));
+                  .formatted(label, at(endMillis), at(endMillis + rule.periods().lateMillis())));
     }
-    if (unbegun != null && endMillis <= unbegun.closedMillis()) {
+    if (unbegun != null && endMillis <= unbegun.pastUse().closedMillis()) {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
           "period %s ended at %s, before the rule kept periods open for so long, and no number of it is on record; it stays closed"
@@ -192,7 +191,8 @@ final class PeriodRules {
         throw new BrokenInvariantException(
             "%s has ranges on record, but its high-water mark is missing".formatted(key.line()));
       }
-      if (line.period().endMillis() + rule.lateMillis() > transition.replicatedTimeMillis()) {
+      if (line.period().endMillis() + rule.periods().lateMillis()
+          > transition.replicatedTimeMillis()) {
         return;
       }
       transition.delete(RangeRecord.TABLE, key);
@@ -218,7 +218,7 @@ final class PeriodRules {
             (key, line) -> {
               if (key.compareTo(current) < 0
                   && line.period().endMillis()
-                          + rule.lateMillis()
+                          + rule.periods().lateMillis()
                           + NamespaceRules.DELETABLE_AFTER_MILLIS
                       <= transition.replicatedTimeMillis()) {
                 oldest[0] = key;

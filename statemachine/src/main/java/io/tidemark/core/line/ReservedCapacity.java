@@ -9,7 +9,6 @@ import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.period.Reset;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +87,7 @@ public final class ReservedCapacity {
           : 0;
     }
     LineKey first = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
-    if (rule.reset() == Reset.NONE) {
+    if (!rule.resets()) {
       LineRecord line = LineRules.stored(transition, first, stored);
       return bounded.remainingFrom(
           line == null

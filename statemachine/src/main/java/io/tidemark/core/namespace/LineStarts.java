@@ -4,7 +4,6 @@ import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
 
 /** Computes where a new number line starts, given the {@link EpochFloor} of a restored cluster. */
 public final class LineStarts {
@@ -53,7 +52,7 @@ public final class LineStarts {
 
   private static boolean isClear(
       EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
-    return rule.reset() != Reset.NONE
+    return rule.resets()
         && Period.parse(rule.recurrence(), label.value())
             .filter(
                 named ->
@@ -65,7 +64,7 @@ public final class LineStarts {
   /** Returns whether the period starts after the floor in the rule's time zone. */
   private static boolean isAfter(
       EpochFloor floor, SequenceRule rule, Period named, TimeWindow period) {
-    return rule.zone().equals(SequenceRule.ZONE_DEFAULT)
+    return rule.periods().zone().equals(SequenceRule.ZONE_DEFAULT)
         // UTC periods don't depend on time zone data.
         ? named.beginsAfter(floor.timeMillis() - Period.OFFSET_MILLIS_MAX)
         : period.startMillis() - TABLES_DIFFER_MILLIS_MAX > floor.timeMillis();

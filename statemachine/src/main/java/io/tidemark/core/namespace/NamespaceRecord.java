@@ -1,8 +1,8 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.FeatureLevel;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -13,16 +13,8 @@ import java.util.List;
  *
  * @param number internal, never reused
  * @param generation starts at 1 and increases with every change
- * @param reserved whether any value was ever reserved, which freezes the fields that shape IDs
  * @param deleted whether this is a tombstone
- * @param changeNonce the nonce of the last change, to recognize its retry
- * @param changeIncarnation the incarnation that proposed the last change
  * @param changedMillis the replicated time of the last change
- * @param closedMillis periods that ended by this time and have no line stay closed, because their
- *     line may have been deleted
- * @param neverIssued whether an operator asserted that the cluster before a restore never issued
- *     IDs under this name, so that its lines skip no values
- * @param formerTemplates the templates that printed its older IDs, oldest first
  */
 public record NamespaceRecord(
     TenantId tenant,
@@ -30,48 +22,39 @@ public record NamespaceRecord(
     long number,
     long generation,
     NamespaceRule rule,
-    boolean reserved,
+    PastUse pastUse,
     boolean deleted,
-    long changeNonce,
-    IncarnationNumber changeIncarnation,
-    long changedMillis,
-    long closedMillis,
-    boolean neverIssued,
-    List<String> formerTemplates) {
+    ProposalId lastChange,
+    long changedMillis) {
+
+  /**
+   * What is known of the IDs that a namespace has issued. It outlasts a deletion.
+   *
+   * @param reserved whether any value was ever reserved, which freezes the fields that shape IDs
+   * @param closedMillis periods that ended by this time and have no line stay closed, because their
+   *     line may have been deleted
+   * @param neverIssued whether an operator asserted that the cluster before a restore never issued
+   *     IDs under this name, so that its lines skip no values
+   * @param formerTemplates the templates that printed its older IDs, oldest first
+   */
+  public record PastUse(
+      boolean reserved, long closedMillis, boolean neverIssued, List<String> formerTemplates) {
+
+    public static final PastUse NONE = new PastUse(false, 0, false, List.of());
+
+    public PastUse {
+      formerTemplates = List.copyOf(formerTemplates);
+    }
+  }
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, NamespaceRecord> TABLE = new TableId<>("namespaces", 1);
 
-  public NamespaceRecord {
-    formerTemplates = List.copyOf(formerTemplates);
-  }
-
-  /** Creates a record without closed periods and without the {@code neverIssued} assertion. */
-  public NamespaceRecord(
-      TenantId tenant,
-      NamespaceName name,
-      long number,
-      long generation,
-      NamespaceRule rule,
-      boolean reserved,
-      boolean deleted,
-      long changeNonce,
-      IncarnationNumber changeIncarnation,
-      long changedMillis) {
-    this(
-        tenant,
-        name,
-        number,
-        generation,
-        rule,
-        reserved,
-        deleted,
-        changeNonce,
-        changeIncarnation,
-        changedMillis,
-        0,
-        false,
-        List.of());
+  /** Returns a namespace that no command has created. */
+  public static NamespaceRecord of(
+      NamespaceKey key, long number, long generation, NamespaceRule rule, PastUse pastUse) {
+    return new NamespaceRecord(
+        key.tenant(), key.name(), number, generation, rule, pastUse, false, ProposalId.NONE, 0);
   }
 
   /**
@@ -79,12 +62,12 @@ public record NamespaceRecord(
    * from the start, because nodes issue them without a reservation in the namespace.
    */
   public boolean isFrozen() {
-    return reserved || rule.kind() != Kind.SEQUENCE;
+    return pastUse.reserved() || rule.kind() != Kind.SEQUENCE;
   }
 
   /** Returns the version of the current template. */
   public int templateVersion() {
-    return formerTemplates.size();
+    return pastUse.formerTemplates().size();
   }
 
   /**
@@ -102,8 +85,9 @@ public record NamespaceRecord(
       throw new IllegalArgumentException(
           "namespace %s has no template of version %d".formatted(name, version));
     }
-    for (String template : formerTemplates.subList(version, templateVersion())) {
-      SequenceRule former = sequence.withTemplate(template, sequence.reset(), sequence.zone());
+    for (String template : pastUse.formerTemplates().subList(version, templateVersion())) {
+      SequenceRule former =
+          sequence.withTemplate(template, sequence.periods().reset(), sequence.periods().zone());
       if (former.hasValidTemplate()) {
         return former;
       }
@@ -122,7 +106,7 @@ public record NamespaceRecord(
   }
 
   NamespaceRecord withReserved() {
-    return reserved ? this : withReserved(neverIssued);
+    return pastUse.reserved() ? this : withReserved(pastUse.neverIssued());
   }
 
   /**
@@ -133,19 +117,8 @@ public record NamespaceRecord(
   }
 
   private NamespaceRecord withReserved(boolean vouched) {
+    PastUse used = new PastUse(true, pastUse.closedMillis(), vouched, pastUse.formerTemplates());
     return new NamespaceRecord(
-        tenant,
-        name,
-        number,
-        generation,
-        rule,
-        true,
-        deleted,
-        changeNonce,
-        changeIncarnation,
-        changedMillis,
-        closedMillis,
-        vouched,
-        formerTemplates);
+        tenant, name, number, generation, rule, used, deleted, lastChange, changedMillis);
   }
 }

@@ -61,23 +61,15 @@ public record NamespaceRule(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
-  /** Creates a rule with the kind's default form. */
-  public NamespaceRule(
-      Kind kind,
-      @Nullable SequenceRule sequence,
-      String description,
-      SortedMap<String, String> labels) {
-    this(kind, sequence, description, labels, Form.standardOf(kind), 0);
-  }
-
   /** Creates a rule for a kind that has no number line. */
   public static NamespaceRule of(Kind kind) {
-    return new NamespaceRule(kind, null, "", Collections.emptySortedMap());
+    return of(kind, Form.standardOf(kind));
   }
 
   /** Creates a rule for a sequence. */
   public static NamespaceRule of(SequenceRule sequence) {
-    return new NamespaceRule(Kind.SEQUENCE, sequence, "", Collections.emptySortedMap());
+    Form form = Form.standardOf(Kind.SEQUENCE);
+    return new NamespaceRule(Kind.SEQUENCE, sequence, "", Collections.emptySortedMap(), form, 0);
   }
 
   /** Creates a rule with a custom form, for a kind that has no number line. */
@@ -211,13 +203,13 @@ public record NamespaceRule(
     if (!Objects.equals(mine.template(), theirs.template())) {
       changed.add("template");
     }
-    if (mine.reset() != theirs.reset()) {
+    if (mine.periods().reset() != theirs.periods().reset()) {
       changed.add("reset");
     }
-    if (!mine.zone().equals(theirs.zone())) {
+    if (!mine.periods().zone().equals(theirs.periods().zone())) {
       changed.add("zone");
     }
-    if (!mine.yearStart().equals(theirs.yearStart())) {
+    if (!mine.periods().yearStart().equals(theirs.periods().yearStart())) {
       changed.add("year_starts");
     }
     if (mine.numbering().earlyMillis() != theirs.numbering().earlyMillis()) {

@@ -5,11 +5,12 @@ import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -37,19 +38,11 @@ public final class NamespaceRules {
   private NamespaceRules() {}
 
   public static void createDefault(Transition transition) {
-    NamespaceRecord namespace =
-        new NamespaceRecord(
-            TenantId.DEFAULT,
-            NamespaceName.DEFAULT,
-            transition.takeNamespaceNumber(),
-            1,
-            NamespaceRule.of(Kind.UUID7),
-            false,
-            false,
-            0,
-            IncarnationNumber.NONE,
-            0);
-    transition.put(NamespaceRecord.TABLE, namespace.key(), namespace);
+    NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, NamespaceName.DEFAULT);
+    long number = transition.takeNamespaceNumber();
+    NamespaceRule rule = NamespaceRule.of(Kind.UUID7);
+    transition.put(
+        NamespaceRecord.TABLE, key, NamespaceRecord.of(key, number, 1, rule, PastUse.NONE));
   }
 
   public static Outcome put(
@@ -82,7 +75,7 @@ public final class NamespaceRules {
             .table(NamespaceRecord.TABLE)
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
     NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
-    if (stored != null && isRepeat(stored, envelope)) {
+    if (stored != null && stored.lastChange().isRetriedBy(envelope)) {
       return new NamespaceOutcome.NamespacePut(stored, stored.generation() == 1);
     }
     Rejected unmet = unmet(command.namespace(), command.precondition(), live);
@@ -91,7 +84,7 @@ public final class NamespaceRules {
     }
     long reservedCapacity =
         stored == null ? 0 : ReservedCapacityRecord.count(transition.view(), stored.key());
-    List<String> formerTemplates = stored == null ? List.of() : stored.formerTemplates();
+    List<String> formerTemplates = stored == null ? List.of() : stored.pastUse().formerTemplates();
     if (stored != null && (stored.isFrozen() || reservedCapacity > 0)) {
       List<String> changed = stored.rule().frozenFieldsChangedBy(command.rule());
       if (changed.equals(List.of("template"))
@@ -118,10 +111,10 @@ public final class NamespaceRules {
           "max of namespace %s %s".formatted(command.namespace(), detail),
           List.of(new FieldFault("max", detail)));
     }
-    boolean known = stored != null && stored.neverIssued();
+    boolean known = stored != null && stored.pastUse().neverIssued();
     boolean declaredNeverIssued =
         command.neverIssued() && sequence != null && transition.cluster().floor().exact();
-    if (declaredNeverIssued && !known && stored != null && stored.reserved()) {
+    if (declaredNeverIssued && !known && stored != null && stored.pastUse().reserved()) {
       return used(command.namespace());
     }
     if (live != null && live.rule().equals(command.rule()) && (known || !declaredNeverIssued)) {
@@ -143,24 +136,20 @@ public final class NamespaceRules {
             timeFaults);
       }
     }
-    long number = stored == null ? transition.takeNamespaceNumber() : stored.number();
-    long generation = stored == null ? 1 : stored.generation() + 1;
-    boolean reserved = stored != null && stored.reserved();
+    long now = transition.replicatedTimeMillis();
+    boolean reserved = stored != null && stored.pastUse().reserved();
+    long closedMillis = stored == null ? 0 : closedMillis(stored, command.rule(), now);
     NamespaceRecord changed =
-        record(
-            transition,
-            envelope,
+        new NamespaceRecord(
+            envelope.tenant(),
             command.namespace(),
-            number,
-            generation,
+            stored == null ? transition.takeNamespaceNumber() : stored.number(),
+            stored == null ? 1 : stored.generation() + 1,
             command.rule(),
-            reserved,
-            false,
-            stored == null
-                ? 0
-                : closedMillis(stored, command.rule(), transition.replicatedTimeMillis()),
-            known || declaredNeverIssued,
-            formerTemplates);
+            new PastUse(reserved, closedMillis, known || declaredNeverIssued, formerTemplates),
+            /* deleted= */ false,
+            ProposalId.of(envelope),
+            now);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
   }
@@ -179,7 +168,7 @@ public final class NamespaceRules {
             .view()
             .table(NamespaceRecord.TABLE)
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
-    if (stored != null && stored.deleted() && isRepeat(stored, envelope)) {
+    if (stored != null && stored.deleted() && stored.lastChange().isRetriedBy(envelope)) {
       return new NamespaceOutcome.NamespaceDeleted(stored);
     }
     NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
@@ -198,18 +187,16 @@ public final class NamespaceRules {
               .formatted(reservedCapacity, command.namespace()));
     }
     NamespaceRecord tombstone =
-        record(
-            transition,
-            envelope,
+        new NamespaceRecord(
+            live.tenant(),
             live.name(),
             live.number(),
             live.generation() + 1,
             live.rule(),
-            live.reserved(),
-            true,
-            live.closedMillis(),
-            live.neverIssued(),
-            live.formerTemplates());
+            live.pastUse(),
+            /* deleted= */ true,
+            ProposalId.of(envelope),
+            transition.replicatedTimeMillis());
     transition.put(NamespaceRecord.TABLE, tombstone.key(), tombstone);
     return new NamespaceOutcome.NamespaceDeleted(tombstone);
   }
@@ -243,7 +230,7 @@ public final class NamespaceRules {
 
   /** Freezes the rule, because values were reserved under it. */
   public static void markReserved(Transition transition, NamespaceRecord namespace) {
-    if (!namespace.reserved()) {
+    if (!namespace.pastUse().reserved()) {
       transition.put(NamespaceRecord.TABLE, namespace.key(), namespace.withReserved());
     }
   }
@@ -277,40 +264,6 @@ public final class NamespaceRules {
   /** Returns the kind's name in the API. */
   public static String textOf(Kind kind) {
     return kind.name().toLowerCase(Locale.ROOT);
-  }
-
-  private static boolean isRepeat(NamespaceRecord stored, Envelope envelope) {
-    return envelope.nonce() != 0
-        && stored.changeNonce() == envelope.nonce()
-        && stored.changeIncarnation().equals(envelope.incarnation());
-  }
-
-  private static NamespaceRecord record(
-      Transition transition,
-      Envelope envelope,
-      NamespaceName name,
-      long number,
-      long generation,
-      NamespaceRule rule,
-      boolean reserved,
-      boolean deleted,
-      long closedMillis,
-      boolean neverIssued,
-      List<String> formerTemplates) {
-    return new NamespaceRecord(
-        envelope.tenant(),
-        name,
-        number,
-        generation,
-        rule,
-        reserved,
-        deleted,
-        envelope.nonce(),
-        envelope.incarnation(),
-        transition.replicatedTimeMillis(),
-        closedMillis,
-        neverIssued,
-        formerTemplates);
   }
 
   private static @Nullable Rejected unmet(
@@ -371,14 +324,14 @@ public final class NamespaceRules {
     long late = lateMillis(stored.rule());
     boolean young =
         stored.generation() == 1 && time < stored.changedMillis() + DELETABLE_AFTER_MILLIS;
-    return !stored.reserved() || young || lateMillis(next) <= late
-        ? stored.closedMillis()
-        : Math.max(stored.closedMillis(), time - late);
+    return !stored.pastUse().reserved() || young || lateMillis(next) <= late
+        ? stored.pastUse().closedMillis()
+        : Math.max(stored.pastUse().closedMillis(), time - late);
   }
 
   private static long lateMillis(NamespaceRule rule) {
     SequenceRule sequence = rule.sequence();
-    return sequence == null ? 0 : sequence.lateMillis();
+    return sequence == null ? 0 : sequence.periods().lateMillis();
   }
 
   /** Returns a rejection if the tenant can't have another namespace, or null. */

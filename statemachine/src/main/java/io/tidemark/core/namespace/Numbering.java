@@ -1,7 +1,6 @@
 package io.tidemark.core.namespace;
 
 import io.tidemark.core.value.FieldFault;
-import io.tidemark.period.Reset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +27,7 @@ public record Numbering(long earlyMillis, boolean chronological, boolean sharedC
           new FieldFault(
               "early",
               "is not within 0 and %d days".formatted(SequenceRule.LATE_MILLIS_MAX / 86_400_000)));
-    } else if (earlyMillis > 0 && rule.reset() == Reset.NONE) {
+    } else if (earlyMillis > 0 && !rule.resets()) {
       faults.add(new FieldFault("early", "is only for a rule with reset; leave it out"));
     }
     if (rule.mode() == SequenceMode.RANGE && hasSeries) {

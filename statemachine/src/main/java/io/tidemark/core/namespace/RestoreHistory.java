@@ -102,7 +102,7 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
   public long firstValue(
       View view, NamespaceRecord namespace, PeriodLabel label, TimeWindow period) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    if (namespace.neverIssued()) {
+    if (namespace.pastUse().neverIssued()) {
       return rule.start();
     }
     long first = LineStarts.firstValueOf(base, rule, label, period);
@@ -121,7 +121,7 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
   /** Returns whether the namespace was held when the cluster of this epoch started. */
   private boolean wasHeld(View view, NamespaceRecord namespace, long epoch) {
     return namespace.isGapless()
-        && !namespace.neverIssued()
+        && !namespace.pastUse().neverIssued()
         && restores.stream()
             .anyMatch(
                 restore ->

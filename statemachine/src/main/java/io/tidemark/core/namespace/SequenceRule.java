@@ -22,14 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param start the first value; frozen
  * @param step the distance between values; frozen
  * @param max the last value that may be issued, inclusive; a sequence never wraps around
- * @param rangeSizeMin the fewest values that a node reserves at once in mode {@code range}
- * @param rangeSizeMax the most values that a node reserves at once in mode {@code range}
  * @param template the format of the IDs; null for plain decimal numbers; frozen
- * @param reset how often the values restart; frozen
- * @param zone the IANA time zone of the periods; {@link #ZONE_DEFAULT} without reset; frozen. Only
- *     its syntax is checked here, because time zone data differs between machines
- * @param yearStart the day on which years start, which also aligns quarters; frozen
- * @param lateMillis how long after its end a period stays open for requests that name it
  * @param numbering the options for documents
  */
 public record SequenceRule(
@@ -37,14 +30,28 @@ public record SequenceRule(
     long start,
     long step,
     long max,
-    long rangeSizeMin,
-    long rangeSizeMax,
+    RangeSize rangeSize,
     @Nullable String template,
-    Reset reset,
-    String zone,
-    YearStart yearStart,
-    long lateMillis,
+    PeriodRule periods,
     Numbering numbering) {
+
+  /** How many values a node reserves at once in mode {@code range}. */
+  public record RangeSize(long min, long max) {}
+
+  /**
+   * When the periods of a sequence begin and close.
+   *
+   * @param reset how often the values restart; frozen
+   * @param zone the IANA time zone of the periods; {@link #ZONE_DEFAULT} without reset; frozen.
+   *     Only its syntax is checked here, because time zone data differs between machines
+   * @param yearStart the day on which years start, which also aligns quarters; frozen
+   * @param lateMillis how long after its end a period stays open for requests that name it
+   */
+  public record PeriodRule(Reset reset, String zone, YearStart yearStart, long lateMillis) {
+
+    public static final PeriodRule NONE =
+        new PeriodRule(Reset.NONE, ZONE_DEFAULT, YearStart.JANUARY_1, 0);
+  }
 
   /** The zone of a rule that names none. */
   public static final String ZONE_DEFAULT = "UTC";
@@ -66,111 +73,53 @@ public record SequenceRule(
 
   /** Mode {@code range}, 1, 2, 3, ... */
   public static final SequenceRule DEFAULT =
-      new SequenceRule(SequenceMode.RANGE, 1, 1, VALUE_MAX, 100, 10_000_000);
+      plain(SequenceMode.RANGE, 1, 1, VALUE_MAX, new RangeSize(100, 10_000_000));
 
   private static final RecentTemplates TEMPLATES = new RecentTemplates();
 
-  /** Creates a rule that prints plain decimal numbers and never resets. */
-  public SequenceRule(
-      SequenceMode mode, long start, long step, long max, long rangeSizeMin, long rangeSizeMax) {
-    this(
-        mode,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        null,
-        Reset.NONE,
-        ZONE_DEFAULT,
-        YearStart.JANUARY_1,
-        0,
-        Numbering.DEFAULT);
+  /** Returns a rule that prints plain decimal numbers and never resets. */
+  public static SequenceRule plain(
+      SequenceMode mode, long start, long step, long max, RangeSize rangeSize) {
+    return new SequenceRule(
+        mode, start, step, max, rangeSize, null, PeriodRule.NONE, Numbering.DEFAULT);
+  }
+
+  /** Returns a copy with another first value. */
+  public SequenceRule withStart(long other) {
+    return new SequenceRule(mode, other, step, max, rangeSize, template, periods, numbering);
   }
 
   /** Returns a copy with another mode. */
   public SequenceRule withMode(SequenceMode other) {
-    return new SequenceRule(
-        other,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        template,
-        reset,
-        zone,
-        yearStart,
-        lateMillis,
-        numbering);
+    return new SequenceRule(other, start, step, max, rangeSize, template, periods, numbering);
   }
 
   /** Returns a copy with another template, reset and zone. */
   public SequenceRule withTemplate(@Nullable String other, Reset otherReset, String otherZone) {
-    return new SequenceRule(
-        mode,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        other,
-        otherReset,
-        otherZone,
-        yearStart,
-        lateMillis,
-        numbering);
+    PeriodRule next = new PeriodRule(otherReset, otherZone, periods.yearStart, periods.lateMillis);
+    return new SequenceRule(mode, start, step, max, rangeSize, other, next, numbering);
   }
 
   /** Returns a copy whose years start on another day. */
   public SequenceRule withYearStart(YearStart other) {
-    return new SequenceRule(
-        mode,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        template,
-        reset,
-        zone,
-        other,
-        lateMillis,
-        numbering);
+    PeriodRule next = new PeriodRule(periods.reset, periods.zone, other, periods.lateMillis);
+    return new SequenceRule(mode, start, step, max, rangeSize, template, next, numbering);
   }
 
   /** Returns a copy with another {@code late} duration. */
   public SequenceRule withLate(long millis) {
-    return new SequenceRule(
-        mode,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        template,
-        reset,
-        zone,
-        yearStart,
-        millis,
-        numbering);
+    PeriodRule next = new PeriodRule(periods.reset, periods.zone, periods.yearStart, millis);
+    return new SequenceRule(mode, start, step, max, rangeSize, template, next, numbering);
   }
 
   /** Returns a copy with other options for documents. */
   public SequenceRule withNumbering(Numbering other) {
-    return new SequenceRule(
-        mode,
-        start,
-        step,
-        max,
-        rangeSizeMin,
-        rangeSizeMax,
-        template,
-        reset,
-        zone,
-        yearStart,
-        lateMillis,
-        other);
+    return new SequenceRule(mode, start, step, max, rangeSize, template, periods, other);
+  }
+
+  /** Returns whether the values restart with each period. */
+  public boolean resets() {
+    return periods.reset() != Reset.NONE;
   }
 
   /** Returns whether requests name a series. */
@@ -197,7 +146,7 @@ public record SequenceRule(
 
   /** Returns the reset interval together with the start of the year. */
   public Recurrence recurrence() {
-    return new Recurrence(reset, yearStart);
+    return new Recurrence(periods.reset(), periods.yearStart());
   }
 
   /** Returns the lowest feature level that supports this rule. */
@@ -208,13 +157,13 @@ public record SequenceRule(
     if (mode == SequenceMode.GAPLESS) {
       return FeatureLevel.GAPLESS;
     }
-    if (reset == Reset.QUARTERLY
-        || !yearStart.isJanuary1()
-        || lateMillis != 0
+    if (periods.reset() == Reset.QUARTERLY
+        || !periods.yearStart().isJanuary1()
+        || periods.lateMillis() != 0
         || templateUses(Template::usesExtendedSyntax)) {
       return NamespaceRule.STATUTORY_LEVEL;
     }
-    boolean plain = template == null && reset == Reset.NONE && zone.equals(ZONE_DEFAULT);
+    boolean plain = template == null && !resets() && periods.zone().equals(ZONE_DEFAULT);
     return plain ? 1 : NamespaceRule.TEMPLATES_LEVEL;
   }
 
@@ -271,18 +220,7 @@ public record SequenceRule(
     return compiled == null || compiled.valueMax() >= max
         ? this
         : new SequenceRule(
-            mode,
-            start,
-            step,
-            compiled.valueMax(),
-            rangeSizeMin,
-            rangeSizeMax,
-            template,
-            reset,
-            zone,
-            yearStart,
-            lateMillis,
-            numbering);
+            mode, start, step, compiled.valueMax(), rangeSize, template, periods, numbering);
   }
 
   /** Explains that too few values are left, and whether the template or {@code max} limits them. */
@@ -305,7 +243,7 @@ public record SequenceRule(
             wanted,
             !byWidth
                 ? ""
-                : reset == Reset.NONE
+                : !resets()
                     ? "; widen the template, for example with {seq:N+}"
                     : "; wait for the next period, or widen the template, for example with"
                         + " {seq:N+}");

@@ -1,5 +1,7 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.namespace.SequenceRule.PeriodRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.period.Reset;
 import io.tidemark.template.MalformedTemplateException;
@@ -34,21 +36,19 @@ final class SequenceRuleCheck {
               "%d is not within start (%d)..%d"
                   .formatted(rule.max(), rule.start(), SequenceRule.VALUE_MAX)));
     }
-    if (rule.rangeSizeMin() < 1 || rule.rangeSizeMin() > SequenceRule.RANGE_SIZE_MAX) {
+    RangeSize size = rule.rangeSize();
+    if (size.min() < 1 || size.min() > SequenceRule.RANGE_SIZE_MAX) {
       faults.add(
           new FieldFault(
               "range_size_min",
-              "%d is not within 1..%d"
-                  .formatted(rule.rangeSizeMin(), SequenceRule.RANGE_SIZE_MAX)));
+              "%d is not within 1..%d".formatted(size.min(), SequenceRule.RANGE_SIZE_MAX)));
     }
-    if (rule.rangeSizeMax() < rule.rangeSizeMin()
-        || rule.rangeSizeMax() > SequenceRule.RANGE_SIZE_MAX) {
+    if (size.max() < size.min() || size.max() > SequenceRule.RANGE_SIZE_MAX) {
       faults.add(
           new FieldFault(
               "range_size_max",
               "%d is not within range_size_min (%d)..%d"
-                  .formatted(
-                      rule.rangeSizeMax(), rule.rangeSizeMin(), SequenceRule.RANGE_SIZE_MAX)));
+                  .formatted(size.max(), size.min(), SequenceRule.RANGE_SIZE_MAX)));
     }
     faults.addAll(formatFaults(rule));
     return List.copyOf(faults);
@@ -56,6 +56,7 @@ final class SequenceRuleCheck {
 
   private static List<FieldFault> formatFaults(SequenceRule rule) {
     List<FieldFault> faults = new ArrayList<>();
+    PeriodRule periods = rule.periods();
     String template = rule.template();
     boolean hasSeries = false;
     boolean dated = rule.numbering().chronological();
@@ -82,37 +83,34 @@ final class SequenceRuleCheck {
       } catch (MalformedTemplateException e) {
         faults.add(new FieldFault("template", String.valueOf(e.getMessage())));
       }
-    } else if (rule.reset() != Reset.NONE) {
+    } else if (rule.resets()) {
       faults.add(
           new FieldFault(
               "template",
               "is required with reset %s: values start again, so the period must be printed"
-                  .formatted(rule.reset().word())));
+                  .formatted(periods.reset().word())));
     }
-    if (!isZone(rule.zone())) {
+    if (!isZone(periods.zone())) {
       faults.add(
           new FieldFault(
-              "zone", "'%s' is not the name of an IANA time zone".formatted(rule.zone())));
-    } else if (rule.reset() == Reset.NONE
-        && !dated
-        && !rule.zone().equals(SequenceRule.ZONE_DEFAULT)) {
+              "zone", "'%s' is not the name of an IANA time zone".formatted(periods.zone())));
+    } else if (!rule.resets() && !dated && !periods.zone().equals(SequenceRule.ZONE_DEFAULT)) {
       faults.add(new FieldFault("zone", "is only for a rule with reset; leave it out"));
     }
-    if (rule.lateMillis() < 0 || rule.lateMillis() > SequenceRule.LATE_MILLIS_MAX) {
+    if (periods.lateMillis() < 0 || periods.lateMillis() > SequenceRule.LATE_MILLIS_MAX) {
       faults.add(
           new FieldFault(
               "late",
               "is not within 0 and %d days".formatted(SequenceRule.LATE_MILLIS_MAX / 86_400_000)));
-    } else if (rule.lateMillis() > 0 && rule.reset() == Reset.NONE) {
+    } else if (periods.lateMillis() > 0 && !rule.resets()) {
       faults.add(new FieldFault("late", "is only for a rule with reset; leave it out"));
     }
-    if (!rule.yearStart().isJanuary1()
-        && (rule.reset() == Reset.NONE || rule.reset() == Reset.WEEKLY)) {
+    if (!periods.yearStart().isJanuary1() && (!rule.resets() || periods.reset() == Reset.WEEKLY)) {
       faults.add(
           new FieldFault(
               "year_starts",
               "is only for a rule whose periods lie in a year, not for reset %s; leave it out"
-                  .formatted(rule.reset().word())));
+                  .formatted(periods.reset().word())));
     }
     faults.addAll(rule.numbering().faults(rule, hasSeries));
     return faults;

@@ -39,14 +39,14 @@ final class TemplateChanges {
 
   /** Returns the former templates of a sequence, followed by its current one. */
   static List<String> withCurrent(NamespaceRecord stored) {
-    List<String> templates = new ArrayList<>(stored.formerTemplates());
+    List<String> templates = new ArrayList<>(stored.pastUse().formerTemplates());
     templates.add(textOf(stored.sequenceAt(stored.templateVersion())));
     return templates;
   }
 
   private static Template templateOf(SequenceRule rule) {
     return Objects.requireNonNull(
-        rule.withTemplate(textOf(rule), rule.reset(), rule.zone()).compiled());
+        rule.withTemplate(textOf(rule), rule.periods().reset(), rule.periods().zone()).compiled());
   }
 
   private static String textOf(SequenceRule rule) {

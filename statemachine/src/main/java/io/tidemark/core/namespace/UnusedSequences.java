@@ -4,7 +4,6 @@ import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
-import io.tidemark.period.Reset;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,7 +28,7 @@ public final class UnusedSequences {
         .scanAll(
             (key, namespace) -> {
               SequenceRule rule = namespace.rule().sequence();
-              if (rule != null && rule.reset() != Reset.NONE && !namespace.isFrozen()) {
+              if (rule != null && rule.resets() && !namespace.isFrozen()) {
                 unused.add(key);
               }
               return true;

@@ -71,15 +71,15 @@ public record Document(
   static @Nullable Document of(TransactionRecord transaction, TransactionItem item) {
     return transaction.hasDocuments()
         ? new Document(
-            item.label(),
-            item.range(),
+            item.numbers().label(),
+            item.numbers().range(),
             item.ids(),
-            item.details(),
-            item.epoch(),
+            item.numbers().details(),
+            item.numbers().epoch(),
             "",
             transaction.id(),
             transaction.state() == TransactionState.CANCELLED,
-            transaction.reason(),
+            transaction.ending().reason(),
             transaction.committed().millis(),
             transaction.committed().by(),
             null)

@@ -163,8 +163,8 @@ public final class Register {
     if (transaction != null) {
       for (TransactionItem item : transaction.items()) {
         if (item.line(line.tenant()).equals(line)
-            && item.range().first() <= value
-            && value < item.range().end()) {
+            && item.numbers().range().first() <= value
+            && value < item.numbers().range().end()) {
           return Document.of(transaction, item);
         }
       }

@@ -26,6 +26,7 @@ import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.ImportedTransactions;
 import io.tidemark.core.transaction.TransactionItem;
+import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionLimits;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -155,11 +156,7 @@ public final class RegisterRules {
               line.namespaceNumber(),
               1,
               false,
-              number.label(),
-              number.period(),
-              range,
-              row.epoch(),
-              number.details(),
+              new Numbers(number.label(), number.period(), range, row.epoch(), number.details()),
               List.of(),
               DocumentIndex.NO_SERIAL),
           cancelled);

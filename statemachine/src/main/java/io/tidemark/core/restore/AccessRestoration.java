@@ -2,19 +2,21 @@ package io.tidemark.core.restore;
 
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
-import io.tidemark.access.Grants;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.ApiKeyRecord.Lifetime;
+import io.tidemark.core.access.ApiKeyRecord.Secrets;
+import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,19 +69,11 @@ final class AccessRestoration {
             new ApiKeyRecord(
                 root.id(),
                 TenantId.DEFAULT,
-                "root",
-                Grants.ROOT,
-                List.of(),
+                Terms.ROOT,
+                new Secrets(root.secret(), null, 0),
+                new Lifetime(now, "", 0),
                 0,
-                root.secret(),
-                null,
-                0,
-                now,
-                "",
-                0,
-                0,
-                0,
-                IncarnationNumber.NONE));
+                ProposalId.NONE));
     TenantRecord tenant = TenantRecord.of(tables, TenantId.DEFAULT);
     if (tenant == null) {
       throw new BrokenInvariantException("tenant default is missing");

@@ -60,7 +60,9 @@ final class CompensationRestoration {
     long now = tables.cluster().replicatedTimeMillis();
     tables
         .table(CompensationRecord.TABLE)
-        .put(key, known.ended(CompensationState.DEAD, known.status(), DETAIL, now, known.by()));
+        .put(
+            key,
+            known.ended(CompensationState.DEAD, known.result().status(), DETAIL, now, known.by()));
     tables.table(CompensationRecord.DEAD).put(key, OneRow.KEY);
   }
 }

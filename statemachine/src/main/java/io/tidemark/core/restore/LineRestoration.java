@@ -15,7 +15,6 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
-import io.tidemark.period.Reset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +90,7 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
         .table(NamespaceRecord.TABLE)
         .scanAll(
             (_, namespace) ->
-                (namespace.isFrozen() && !namespace.neverIssued())
+                (namespace.isFrozen() && !namespace.pastUse().neverIssued())
                     || frozen.add(namespace.restored()));
     frozen.forEach(
         namespace -> tables.table(NamespaceRecord.TABLE).put(namespace.key(), namespace));
@@ -102,7 +101,7 @@ record LineRestoration(Tables tables, RestoreHistory history, long recordedMilli
   private boolean lacksItsOnlyLine(NamespaceRecord namespace) {
     SequenceRule rule = namespace.rule().sequence();
     return rule != null
-        && rule.reset() == Reset.NONE
+        && !rule.resets()
         && !rule.hasSeriesLines()
         && tables.table(LineRecord.TABLE).get(onlyLine(namespace)) == null;
   }

@@ -52,25 +52,50 @@ import org.jspecify.annotations.Nullable;
  * @param incarnationsMax how many processes may have registered after the backup, plus the numbers
  *     that earlier restores of it skipped; otherwise two clusters of one lineage would share
  *     numbers
- * @param restoredMillis the Unix time by which the original cluster had stopped permanently
- * @param clockErrorMillisMax how far the original cluster's replicated time may have been ahead of
- *     {@code restoredMillis}
  * @param rootKey the new cluster's only key; null for none
- * @param bounds replace {@code valuesMax} for the namespaces that they match
- * @param holds the gapless sequences that skip nothing, and issue nothing until they are resumed
- * @param earlyMillisMax the longest {@code early} of a namespace that was created, or first used,
- *     after the backup
  */
 public record Restoration(
     String clusterId,
     long valuesMax,
     long incarnationsMax,
-    long restoredMillis,
-    long clockErrorMillisMax,
+    Cutoff cutoff,
     @Nullable RootKey rootKey,
-    List<RestoreHistory.Bound> bounds,
-    List<NamespacePattern> holds,
-    long earlyMillisMax) {
+    NamespaceBounds namespaces) {
+
+  /**
+   * When the original cluster stopped.
+   *
+   * @param millis the Unix time by which the original cluster had stopped permanently
+   * @param clockErrorMillisMax how far the original cluster's replicated time may have been ahead
+   *     of {@code millis}
+   */
+  public record Cutoff(long millis, long clockErrorMillisMax) {
+
+    /** Returns how long it may have run after the backup, in its replicated time, rounded up. */
+    public long ageSeconds(ClusterRecord backup) {
+      long ageMillis = Math.max(0, millis - backup.replicatedTimeMillis()) + clockErrorMillisMax;
+      return Math.ceilDiv(ageMillis, 1_000);
+    }
+  }
+
+  /**
+   * The exceptions for single namespaces. With any, the new cluster is at feature level 6.
+   *
+   * @param bounds replace {@code valuesMax} for the namespaces that they match
+   * @param holds the gapless sequences that skip nothing, and issue nothing until they are resumed
+   * @param earlyMillisMax the longest {@code early} of a namespace that was created, or first used,
+   *     after the backup
+   */
+  public record NamespaceBounds(
+      List<RestoreHistory.Bound> bounds, List<NamespacePattern> holds, long earlyMillisMax) {
+
+    public static final NamespaceBounds NONE = new NamespaceBounds(List.of(), List.of(), 0);
+
+    public NamespaceBounds {
+      bounds = List.copyOf(bounds);
+      holds = List.copyOf(holds);
+    }
+  }
 
   /** The initial log position of the new cluster. No real entry has it. */
   public static final LogPosition BEGIN = new LogPosition(0, 0);
@@ -84,78 +109,12 @@ public record Restoration(
   public Restoration {
     if (valuesMax < 0
         || incarnationsMax < 0
-        || restoredMillis < 0
-        || clockErrorMillisMax < 0
-        || earlyMillisMax < 0
-        || bounds.stream().anyMatch(bound -> bound.values() < 0)) {
+        || cutoff.millis() < 0
+        || cutoff.clockErrorMillisMax() < 0
+        || namespaces.earlyMillisMax() < 0
+        || namespaces.bounds().stream().anyMatch(bound -> bound.values() < 0)) {
       throw new IllegalArgumentException("a bound is negative");
     }
-    bounds = List.copyOf(bounds);
-    holds = List.copyOf(holds);
-  }
-
-  /** Creates a restore that treats all namespaces alike. */
-  public Restoration(
-      String clusterId,
-      long valuesMax,
-      long incarnationsMax,
-      long restoredMillis,
-      long clockErrorMillisMax,
-      @Nullable RootKey rootKey) {
-    this(
-        clusterId,
-        valuesMax,
-        incarnationsMax,
-        restoredMillis,
-        clockErrorMillisMax,
-        rootKey,
-        List.of(),
-        List.of(),
-        0);
-  }
-
-  /** Creates the restore of a cluster without access control. */
-  public Restoration(
-      String clusterId,
-      long valuesMax,
-      long incarnationsMax,
-      long restoredMillis,
-      long clockErrorMillisMax) {
-    this(clusterId, valuesMax, incarnationsMax, restoredMillis, clockErrorMillisMax, null);
-  }
-
-  /**
-   * Returns a copy with bounds and holds for single namespaces. With any, the new cluster is at
-   * feature level 6.
-   */
-  public Restoration withNamespaceBounds(
-      List<RestoreHistory.Bound> otherBounds, List<NamespacePattern> otherHolds) {
-    return new Restoration(
-        clusterId,
-        valuesMax,
-        incarnationsMax,
-        restoredMillis,
-        clockErrorMillisMax,
-        rootKey,
-        otherBounds,
-        otherHolds,
-        earlyMillisMax);
-  }
-
-  /**
-   * Returns a copy with a bound on {@code early}. Above 0, the new cluster is at feature level 6.
-   */
-  public Restoration withEarly(long millisMax) {
-    return new Restoration(
-        clusterId,
-        valuesMax,
-        incarnationsMax,
-        restoredMillis,
-        clockErrorMillisMax,
-        rootKey,
-        bounds,
-        holds,
-        millisMax);
   }
 
   /** Returns the backup's history of restores, followed by this one. */
@@ -168,18 +127,9 @@ public record Restoration(
                 valuesMax,
                 floorMillis(cluster),
                 cluster.nextNamespaceNumber(),
-                earlyMillisMax,
-                bounds,
-                holds));
-  }
-
-  /**
-   * Returns how long the original cluster may have run after the backup, in its replicated time.
-   *
-   * @param backup the cluster record in the backup
-   */
-  public long ageMillis(ClusterRecord backup) {
-    return Math.max(0, restoredMillis - backup.replicatedTimeMillis()) + clockErrorMillisMax;
+                namespaces.earlyMillisMax(),
+                namespaces.bounds(),
+                namespaces.holds()));
   }
 
   /**
@@ -200,11 +150,11 @@ public record Restoration(
       return "the backup was taken before its cluster had served anything; form a new cluster, or"
           + " take a later backup";
     }
-    if (backup.replicatedTimeMillis() - restoredMillis > clockErrorMillisMax) {
+    if (backup.replicatedTimeMillis() - cutoff.millis() > cutoff.clockErrorMillisMax()) {
       return "the backup is of %s, which is after %s by this machine's clock; set the clock right"
           .formatted(
               Instant.ofEpochMilli(backup.replicatedTimeMillis()),
-              Instant.ofEpochMilli(restoredMillis));
+              Instant.ofEpochMilli(cutoff.millis()));
     }
     long left = IncarnationNumber.MAX - backup.nextIncarnation() + 1;
     if (incarnationsMax >= left) {
@@ -237,10 +187,8 @@ public record Restoration(
     List<NamespaceKey> unused = UnusedSequences.in(tables);
     unused.forEach(key -> tables.table(UnusedSequences.TABLE).put(key, backup.epoch() + 1));
     boolean byNamespace =
-        earlyMillisMax > 0
+        !namespaces.equals(NamespaceBounds.NONE)
             || !unused.isEmpty()
-            || !bounds.isEmpty()
-            || !holds.isEmpty()
             || history.restores().size() > 1;
     if (byNamespace) {
       tables.table(RestoreHistory.TABLE).put(OneRow.KEY, history);
@@ -255,7 +203,7 @@ public record Restoration(
     }
     ClusterRecord restored = restored(backup, floor, backup.rows() + unused.size() + begun, level);
     Transition transition = new Transition(restored, tables);
-    EventRules.restored(transition, backup, restoredMillis);
+    EventRules.restored(transition, backup, cutoff.millis());
     transition.finish(restored.applied());
   }
 
@@ -285,8 +233,8 @@ public record Restoration(
    * @return the Unix time in milliseconds from which worker numbers may be used
    */
   public long floorMillis(ClusterRecord backup) {
-    return Math.max(restoredMillis, backup.replicatedTimeMillis())
-        + clockErrorMillisMax
+    return Math.max(cutoff.millis(), backup.replicatedTimeMillis())
+        + cutoff.clockErrorMillisMax()
         + Math.max(WindowCommand.WINDOW_AHEAD_MILLIS_MAX, LineCommand.PERIOD_AHEAD_MILLIS_MAX);
   }
 
@@ -297,7 +245,7 @@ public record Restoration(
   private long recordedMillis(Tables tables) {
     ClusterRecord backup = tables.cluster();
     return backup.featureLevel() >= FeatureLevel.ENTRY_CLOCKS
-        ? Math.max(restoredMillis, EventHead.of(tables).timeMillis())
+        ? Math.max(cutoff.millis(), EventHead.of(tables).timeMillis())
         : backup.replicatedTimeMillis();
   }
 }

@@ -12,6 +12,7 @@ import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
 import io.tidemark.core.transaction.TransactionState;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,19 +67,17 @@ final class TransactionRestoration {
   private static void restore(Tables tables, TransactionKey key, TransactionRecord open) {
     long served = AgeRecord.servedMillis(tables);
     boolean over = open.stateAt(served) == TransactionState.EXPIRED;
+    long endedMillis = over ? tables.cluster().replicatedTimeMillis() : 0;
     TransactionRecord left =
         new TransactionRecord(
-                open.id(),
-                over ? TransactionState.EXPIRED : TransactionState.UNKNOWN,
-                open.items(),
-                open.ref(),
-                open.openedMillis(),
-                over ? served + TransactionRecord.KEPT_MILLIS : TransactionRecord.NEVER_MILLIS,
-                over ? tables.cluster().replicatedTimeMillis() : 0,
-                open.reason(),
-                open.by(),
-                open.saga())
-            .withOrigin(open.origin());
+            open.id(),
+            over ? TransactionState.EXPIRED : TransactionState.UNKNOWN,
+            open.items(),
+            open.opening(),
+            over ? served + TransactionRecord.KEPT_MILLIS : TransactionRecord.NEVER_MILLIS,
+            new Ending(endedMillis, open.ending().reason(), open.ending().by(), null),
+            open.saga(),
+            List.of());
     if (over && !open.saga().isEmpty()) {
       CompensationRestoration.expired(tables, key.tenant(), open);
     }
@@ -87,15 +86,15 @@ final class TransactionRestoration {
         tables
             .table(GapRecord.TABLE)
             .put(
-                new RangeKey(item.line(key.tenant()), item.range().first()),
+                new RangeKey(item.line(key.tenant()), item.numbers().range().first()),
                 new GapRecord(
-                    item.range().end(),
+                    item.numbers().range().end(),
                     GapRecord.Cause.EXPIRED,
                     "",
-                    left.endedMillis(),
+                    endedMillis,
                     "",
                     open.id(),
-                    item.details()));
+                    item.numbers().details()));
       }
     }
     tables.table(TransactionRecord.TABLE).put(key, left);

@@ -154,7 +154,7 @@ public final class TenantRules {
             key -> key.tenant().equals(tenant),
             (key, namespace) -> {
               found[0] =
-                  namespace.reserved()
+                  namespace.pastUse().reserved()
                       || transition.view().table(DocumentIndex.SERIALS).get(key) != null;
               return !found[0];
             });

@@ -7,6 +7,9 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +31,7 @@ final class EarlyVoids {
    */
   static boolean forbids(
       TransactionRecord voided, Envelope envelope, TransactionCommand.Reserve opening) {
-    return voided.by().equals(envelope.principal())
+    return voided.ending().by().equals(envelope.principal())
         || voided.voidScopes().stream()
             .anyMatch(
                 scope ->
@@ -86,11 +89,10 @@ final class EarlyVoids {
         key.id(),
         TransactionState.VOIDED,
         List.of(),
-        "",
-        now,
+        new Opening("", now, Origin.EARLY_VOID),
         transition.servedMillis() + TransactionRecord.KEPT_MILLIS,
-        now,
-        reason,
-        envelope.principal());
+        new Ending(now, reason, envelope.principal(), null),
+        "",
+        List.of());
   }
 }

@@ -25,13 +25,13 @@ final class GapRules {
         GapRecord.TABLE,
         first(transaction, item),
         new GapRecord(
-            item.range().end(),
+            item.numbers().range().end(),
             cause,
             reason,
             transition.replicatedTimeMillis(),
             by,
             transaction.id(),
-            item.details()));
+            item.numbers().details()));
   }
 
   /** Deletes the gap, because the transaction's numbers now belong to documents. */
@@ -56,6 +56,6 @@ final class GapRules {
   }
 
   private static RangeKey first(TransactionKey transaction, TransactionItem item) {
-    return new RangeKey(item.line(transaction.tenant()), item.range().first());
+    return new RangeKey(item.line(transaction.tenant()), item.numbers().range().first());
   }
 }

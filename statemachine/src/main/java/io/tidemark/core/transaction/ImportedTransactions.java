@@ -9,6 +9,9 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import java.util.ArrayList;
@@ -60,14 +63,14 @@ public final class ImportedTransactions {
   }
 
   private static boolean mayGrow(TransactionRecord known, NamespaceName namespace) {
-    return known.origin() == TransactionRecord.Origin.IMPORTED
+    return known.opening().origin() == Origin.IMPORTED
         && known.items().size() < ITEMS_MAX
         && !hasAllItsNumbersEarly(known, namespace);
   }
 
   /** A caller may give the same reason, and early IDs are cancelled only through this record. */
   private static boolean isCancelledByImport(TransactionRecord known) {
-    return known.reason().equals(IMPLIED_REASON)
+    return known.ending().reason().equals(IMPLIED_REASON)
         && known.items().stream().noneMatch(TransactionItem::early);
   }
 
@@ -89,17 +92,15 @@ public final class ImportedTransactions {
     TransactionItems items = new TransactionItems(transition, envelope, key);
     for (TransactionItem item : unknown.items()) {
       if (item.isAssigned()) {
-        items.commit(unknown, item, new TransactionCommand.Place(item.label(), item.period()));
+        items.commit(
+            unknown,
+            item,
+            new TransactionCommand.Place(item.numbers().label(), item.numbers().period()));
       } else {
         items.list().add(item);
       }
     }
-    return commit(
-        transition,
-        envelope,
-        key,
-        unknown.withOrigin(TransactionRecord.Origin.IMPORTED),
-        items.list());
+    return commit(transition, envelope, key, unknown.withOrigin(Origin.IMPORTED), items.list());
   }
 
   /** Adds a value to a transaction that has no {@link #obstacle}. */
@@ -126,12 +127,11 @@ public final class ImportedTransactions {
               key.id(),
               TransactionState.UNKNOWN,
               List.of(),
-              "",
-              transition.replicatedTimeMillis(),
+              new Opening("", transition.replicatedTimeMillis(), Origin.IMPORTED),
               TransactionRecord.NEVER_MILLIS,
-              0,
+              Ending.pending(envelope.principal()),
               "",
-              envelope.principal());
+              List.of());
       TransactionEnds.put(transition, key, known);
     }
     if (known.state() == TransactionState.UNKNOWN) {
@@ -149,9 +149,10 @@ public final class ImportedTransactions {
     }
     boolean isFirst = known.items().stream().noneMatch(TransactionItem::isAssigned);
     if (isFirst || known.state() == TransactionState.CANCELLED) {
-      String reason = isFirst ? IMPLIED_REASON : known.reason();
+      String by = known.ending().by();
+      String reason = isFirst ? IMPLIED_REASON : known.ending().reason();
       TransactionEnds.replace(
-          transition, key, grown, TransactionState.CANCELLED, grown.items(), reason, known.by());
+          transition, key, grown, TransactionState.CANCELLED, grown.items(), reason, by);
     }
   }
 
@@ -203,15 +204,15 @@ public final class ImportedTransactions {
       TransactionKey key,
       TransactionRecord known,
       String reason) {
-    if (known.origin() != TransactionRecord.Origin.IMPORTED) {
+    if (known.opening().origin() != Origin.IMPORTED) {
       return;
     }
     for (TransactionItem item : known.items()) {
       NamespaceRecord namespace = TransactionItems.namespaceOf(transition, key, item);
+      long value = item.numbers().range().first();
       RefKey ref =
           item.isNumbered()
-              ? RefRecords.keyOfValue(
-                  transition.view(), namespace, item.line(key.tenant()), item.range().first())
+              ? RefRecords.keyOfValue(transition.view(), namespace, item.line(key.tenant()), value)
               : null;
       if (ref != null) {
         RefRecords.cancel(transition, namespace, ref, reason, envelope.principal());

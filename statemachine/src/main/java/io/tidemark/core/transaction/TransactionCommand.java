@@ -116,11 +116,12 @@ public sealed interface TransactionCommand extends Command {
 
     /** Returns whether this command matches an existing transaction, ignoring the TTL. */
     boolean matches(TransactionRecord known) {
-      if (known.origin() == TransactionRecord.Origin.IMPORTED) {
+      if (known.opening().origin() == TransactionRecord.Origin.IMPORTED) {
         return true; // The books don't say how it was requested.
       }
       boolean same =
-          (known.isArchived() || known.ref().equals(ref)) && known.items().size() == wanted.size();
+          (known.isArchived() || known.opening().ref().equals(ref))
+              && known.items().size() == wanted.size();
       for (int i = 0; same && i < wanted.size(); i++) {
         TransactionItem item = known.items().get(i);
         Place place = wanted.get(i).place();
@@ -128,8 +129,9 @@ public sealed interface TransactionCommand extends Command {
             item.namespace().equals(wanted.get(i).namespace())
                 && item.count() == wanted.get(i).count()
                 && item.early() == wanted.get(i).early()
-                && item.details().series().equals(place.details().series())
-                && (!place.dated() || item.details().date().equals(place.details().date()));
+                && item.numbers().details().series().equals(place.details().series())
+                && (!place.dated()
+                    || item.numbers().details().date().equals(place.details().date()));
       }
       return same;
     }

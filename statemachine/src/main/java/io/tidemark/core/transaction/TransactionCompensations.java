@@ -98,7 +98,7 @@ public final class TransactionCompensations {
                 cluster.clusterId() + (secret == null ? "" : secret.hex()),
                 tenant.value(),
                 transaction.id(),
-                Long.toString(transaction.openedMillis())))
+                Long.toString(transaction.opening().millis())))
         .hex()
         .substring(0, CompensationKey.SAGA_LENGTH);
   }

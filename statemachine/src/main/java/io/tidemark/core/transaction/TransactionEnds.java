@@ -9,6 +9,7 @@ import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
 import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,8 @@ public final class TransactionEnds {
       Transition transition, TransactionKey key, TransactionRecord known) {
     release(transition, key, known, GapRecord.Cause.EXPIRED, "", "");
     recordExpiry(transition, key);
-    return replace(transition, key, known, TransactionState.EXPIRED, known.items(), "", known.by());
+    return replace(
+        transition, key, known, TransactionState.EXPIRED, known.items(), "", known.ending().by());
   }
 
   /**
@@ -183,24 +185,20 @@ public final class TransactionEnds {
       String reason,
       String by) {
     TransactionCompensations.transactionEnded(transition, key.tenant(), known, as);
+    long now = transition.replicatedTimeMillis();
+    boolean keepsCommit =
+        as == TransactionState.CANCELLED
+            && transition.featureLevel() >= FeatureLevel.TRANSACTION_ARCHIVE;
     TransactionRecord next =
         new TransactionRecord(
             known.id(),
             as,
             items,
-            known.ref(),
-            known.openedMillis(),
+            known.opening(),
             transition.servedMillis() + TransactionRecord.keptMillis(as),
-            transition.replicatedTimeMillis(),
-            reason,
-            by,
+            new Ending(now, reason, by, keepsCommit ? known.committed() : null),
             as == TransactionState.COMMITTED ? "" : known.saga(),
-            List.of(),
-            known.origin(),
-            as == TransactionState.CANCELLED
-                    && transition.featureLevel() >= FeatureLevel.TRANSACTION_ARCHIVE
-                ? known.committed()
-                : null);
+            List.of());
     deleteDeadline(transition, key, known);
     put(transition, key, next);
     return next;

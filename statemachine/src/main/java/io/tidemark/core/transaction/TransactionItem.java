@@ -18,11 +18,6 @@ import java.util.List;
  *
  * @param namespaceNumber once the numbers are assigned, as in their {@link LineKey}
  * @param early whether they are assigned when the transaction opens, instead of at commit
- * @param label the period of the numbers
- * @param period the start and end of that period; {@link TimeWindow#EMPTY} without reset
- * @param range {@link #NONE} until the numbers of a sequence are assigned
- * @param epoch the cluster's epoch when they were assigned; some templates print it
- * @param details until they are assigned, it has a date only if the caller gave one
  * @param ids the assigned IDs, unless the namespace is a sequence
  * @param serial its place in the {@linkplain DocumentIndex order of issue}, or {@link
  *     DocumentIndex#NO_SERIAL}
@@ -32,13 +27,21 @@ public record TransactionItem(
     long namespaceNumber,
     int count,
     boolean early,
-    PeriodLabel label,
-    TimeWindow period,
-    IdRange range,
-    long epoch,
-    DocumentDetails details,
+    Numbers numbers,
     List<String> ids,
     long serial) {
+
+  /**
+   * The values of a sequence, and what their IDs print besides.
+   *
+   * @param label the period of the numbers
+   * @param period the start and end of that period; {@link TimeWindow#EMPTY} without reset
+   * @param range {@link #NONE} until the numbers of a sequence are assigned
+   * @param epoch the cluster's epoch when they were assigned; some templates print it
+   * @param details until they are assigned, it has a date only if the caller gave one
+   */
+  public record Numbers(
+      PeriodLabel label, TimeWindow period, IdRange range, long epoch, DocumentDetails details) {}
 
   /** No numbers. */
   public static final IdRange NONE = new IdRange(0, 0, 1);
@@ -57,18 +60,14 @@ public record TransactionItem(
         namespace.number(),
         wanted.count(),
         wanted.early(),
-        place.label(),
-        place.window(),
-        NONE,
-        0,
-        details,
+        new Numbers(place.label(), place.window(), NONE, 0, details),
         List.of(),
         DocumentIndex.NO_SERIAL);
   }
 
   /** Returns whether it has values of a sequence. */
   public boolean isNumbered() {
-    return !range.equals(NONE);
+    return !numbers.range().equals(NONE);
   }
 
   /** Returns whether it has its IDs, of whatever kind. */
@@ -77,61 +76,31 @@ public record TransactionItem(
   }
 
   public LineKey line(TenantId tenant) {
-    return new LineKey(tenant, namespaceNumber, label);
+    return new LineKey(tenant, namespaceNumber, numbers.label());
   }
 
   /** Returns the key of the last number. */
   RangeKey last(TenantId tenant) {
-    return new RangeKey(line(tenant), range.valueAt(count - 1L));
+    return new RangeKey(line(tenant), numbers.range().valueAt(count - 1L));
   }
 
   TransactionItem numbered(LineOutcome.RangeReserved reserved, long epochNow) {
+    Numbers assigned =
+        new Numbers(
+            reserved.label(), reserved.period(), reserved.range(), epochNow, reserved.details());
     return new TransactionItem(
-        namespace,
-        reserved.namespaceNumber(),
-        count,
-        early,
-        reserved.label(),
-        reserved.period(),
-        reserved.range(),
-        epochNow,
-        reserved.details(),
-        ids,
-        serial);
+        namespace, reserved.namespaceNumber(), count, early, assigned, ids, serial);
   }
 
-  TransactionItem withIds(List<String> generated) {
-    return new TransactionItem(
-        namespace,
-        namespaceNumber,
-        count,
-        early,
-        label,
-        period,
-        range,
-        epoch,
-        details,
-        generated,
-        serial);
+  TransactionItem withIds(List<String> other) {
+    return new TransactionItem(namespace, namespaceNumber, count, early, numbers, other, serial);
   }
 
   TransactionItem withSerial(long other) {
-    return new TransactionItem(
-        namespace, namespaceNumber, count, early, label, period, range, epoch, details, ids, other);
+    return new TransactionItem(namespace, namespaceNumber, count, early, numbers, ids, other);
   }
 
   TransactionItem withCount(int other) {
-    return new TransactionItem(
-        namespace,
-        namespaceNumber,
-        other,
-        early,
-        label,
-        period,
-        range,
-        epoch,
-        details,
-        ids,
-        serial);
+    return new TransactionItem(namespace, namespaceNumber, other, early, numbers, ids, serial);
   }
 }

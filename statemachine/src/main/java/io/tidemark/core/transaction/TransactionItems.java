@@ -19,6 +19,7 @@ import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
@@ -121,15 +122,16 @@ final class TransactionItems {
     if (namespace.rule().sequence() == null) {
       return assign(namespace, item, place.ids());
     }
+    Numbers numbers = item.numbers();
     Place effective =
-        item.details().date().isEmpty()
+        numbers.details().date().isEmpty()
             ? new Place(
                 place.label(),
                 place.window(),
-                new DocumentDetails(item.details().series(), place.details().date()),
+                new DocumentDetails(numbers.details().series(), place.details().date()),
                 false,
                 List.of())
-            : new Place(item.label(), item.period(), item.details(), true, List.of());
+            : new Place(numbers.label(), numbers.period(), numbers.details(), true, List.of());
     return number(
         item,
         LineRules.reserveFromCapacity(
@@ -162,7 +164,7 @@ final class TransactionItems {
     transition.put(
         TransactionOfValues.TABLE,
         numbered.last(key.tenant()),
-        new TransactionOfValues(numbered.range().first(), key.id()));
+        new TransactionOfValues(numbered.numbers().range().first(), key.id()));
     return numbered;
   }
 
@@ -171,7 +173,7 @@ final class TransactionItems {
         transition,
         new NamespaceKey(key.tenant(), item.namespace()),
         item.namespaceNumber(),
-        item.details().series(),
+        item.numbers().details().series(),
         -item.count());
   }
 

@@ -12,31 +12,44 @@ import org.jspecify.annotations.Nullable;
 /**
  * A transaction: numbers that are assigned to a document all together or not at all.
  *
- * @param ref the caller's name for the document; may be empty
- * @param openedMillis replicated time
  * @param endMillis when it expires or, once it has ended, may be deleted, in {@linkplain
  *     AgeRecord#servedMillis served time}
- * @param endedMillis replicated time; 0 while it is open
- * @param reason why it was voided or cancelled; may be empty
- * @param by the principal that ended it, or else the one that opened it
  * @param saga identifies its compensations, as in {@link CompensationKey}; empty if it has none
  * @param voidScopes the scopes of the callers that voided it before it was opened; otherwise empty
- * @param commit when and by whom a cancelled transaction was committed; otherwise null
  */
 public record TransactionRecord(
     String id,
     TransactionState state,
     List<TransactionItem> items,
-    String ref,
-    long openedMillis,
+    Opening opening,
     long endMillis,
-    long endedMillis,
-    String reason,
-    String by,
+    Ending ending,
     String saga,
-    List<IssueScope> voidScopes,
-    Origin origin,
-    @Nullable Commit commit) {
+    List<IssueScope> voidScopes) {
+
+  /**
+   * How a transaction began.
+   *
+   * @param ref the caller's name for the document; may be empty
+   * @param millis replicated time
+   */
+  public record Opening(String ref, long millis, Origin origin) {}
+
+  /**
+   * How a transaction ended.
+   *
+   * @param millis replicated time; 0 while it is open
+   * @param reason why it was voided or cancelled; may be empty
+   * @param by the principal that ended it, or else the one that opened it
+   * @param commit when and by whom a cancelled transaction was committed; otherwise null
+   */
+  public record Ending(long millis, String reason, String by, @Nullable Commit commit) {
+
+    /** Returns the ending of a transaction that is still undecided. */
+    public static Ending pending(String openedBy) {
+      return new Ending(0, "", openedBy, null);
+    }
+  }
 
   /** How the row came about. */
   public enum Origin {
@@ -84,120 +97,28 @@ public record TransactionRecord(
     voidScopes = List.copyOf(voidScopes);
   }
 
-  /** A transaction without void scopes, whose origin follows from its items. */
-  public TransactionRecord(
-      String id,
-      TransactionState state,
-      List<TransactionItem> items,
-      String ref,
-      long openedMillis,
-      long endMillis,
-      long endedMillis,
-      String reason,
-      String by,
-      String saga) {
-    this(
-        id,
-        state,
-        items,
-        ref,
-        openedMillis,
-        endMillis,
-        endedMillis,
-        reason,
-        by,
-        saga,
-        List.of(),
-        Origin.impliedBy(items),
-        null);
-  }
-
-  /** A transaction without compensations. */
-  public TransactionRecord(
-      String id,
-      TransactionState state,
-      List<TransactionItem> items,
-      String ref,
-      long openedMillis,
-      long endMillis,
-      long endedMillis,
-      String reason,
-      String by) {
-    this(id, state, items, ref, openedMillis, endMillis, endedMillis, reason, by, "");
-  }
-
   /** Returns a copy with this saga id. */
   TransactionRecord with(String name) {
-    return new TransactionRecord(
-        id,
-        state,
-        items,
-        ref,
-        openedMillis,
-        endMillis,
-        endedMillis,
-        reason,
-        by,
-        name,
-        voidScopes,
-        origin,
-        commit);
+    return new TransactionRecord(id, state, items, opening, endMillis, ending, name, voidScopes);
   }
 
   /** Returns a copy that is retained until this time. */
   TransactionRecord keptUntil(long millis) {
-    return new TransactionRecord(
-        id,
-        state,
-        items,
-        ref,
-        openedMillis,
-        millis,
-        endedMillis,
-        reason,
-        by,
-        saga,
-        voidScopes,
-        origin,
-        commit);
+    return new TransactionRecord(id, state, items, opening, millis, ending, saga, voidScopes);
   }
 
   /** Returns a copy with another origin. */
-  public TransactionRecord withOrigin(Origin other) {
-    return new TransactionRecord(
-        id,
-        state,
-        items,
-        ref,
-        openedMillis,
-        endMillis,
-        endedMillis,
-        reason,
-        by,
-        saga,
-        voidScopes,
-        other,
-        commit);
+  TransactionRecord withOrigin(Origin other) {
+    Opening next = new Opening(opening.ref(), opening.millis(), other);
+    return new TransactionRecord(id, state, items, next, endMillis, ending, saga, voidScopes);
   }
 
   /**
    * Returns the copy that is kept for as long as its documents: without its note and its deadline.
    */
   TransactionRecord archived() {
-    return new TransactionRecord(
-        id,
-        state,
-        items,
-        "",
-        openedMillis,
-        NEVER_MILLIS,
-        endedMillis,
-        reason,
-        by,
-        "",
-        voidScopes,
-        origin,
-        commit);
+    Opening bare = new Opening("", opening.millis(), opening.origin());
+    return new TransactionRecord(id, state, items, bare, NEVER_MILLIS, ending, "", voidScopes);
   }
 
   /** Returns whether only its IDs and its outcome are left. Such a row has no {@link #deadline}. */
@@ -212,13 +133,13 @@ public record TransactionRecord(
 
   /** Returns the commit of a transaction that {@linkplain #hasDocuments has documents}. */
   public Commit committed() {
-    if (commit != null) {
-      return commit;
+    if (ending.commit() != null) {
+      return ending.commit();
     }
     // Below feature level 6, cancelling overwrote both.
     return state == TransactionState.CANCELLED
-        ? new Commit(openedMillis, "")
-        : new Commit(endedMillis, by);
+        ? new Commit(opening.millis(), "")
+        : new Commit(ending.millis(), ending.by());
   }
 
   /** Returns a copy that was also voided by a caller with this scope. */
@@ -226,30 +147,17 @@ public record TransactionRecord(
     List<IssueScope> scopes =
         Stream.concat(voidScopes.stream().filter(old -> !scope.covers(old)), Stream.of(scope))
             .toList();
-    return new TransactionRecord(
-        id,
-        state,
-        items,
-        ref,
-        openedMillis,
-        endMillis,
-        endedMillis,
-        reason,
-        by,
-        saga,
-        scopes,
-        origin,
-        commit);
+    return new TransactionRecord(id, state, items, opening, endMillis, ending, saga, scopes);
   }
 
   /** Returns false if it was voided before it was opened. */
   public boolean wasOpened() {
-    return origin != Origin.EARLY_VOID;
+    return opening.origin() != Origin.EARLY_VOID;
   }
 
   /** Identifies this opening of the transaction; see {@link TransactionAttempts}. */
   public long attempt() {
-    return wasOpened() ? openedMillis : TransactionAttempts.NONE;
+    return wasOpened() ? opening.millis() : TransactionAttempts.NONE;
   }
 
   /** Returns whether it is still waiting for a commit or a void. */

@@ -11,6 +11,8 @@ import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -114,18 +116,17 @@ public final class TransactionRules {
         return refusal;
       }
     }
+    long openedMillis = TransactionAttempts.openedMillis(transition, former);
     TransactionRecord opened =
         new TransactionRecord(
-                key.id(),
-                TransactionState.OPEN,
-                items.list(),
-                command.ref(),
-                TransactionAttempts.openedMillis(transition, former),
-                transition.servedMillis() + command.ttlMillis(),
-                0,
-                "",
-                envelope.principal())
-            .withOrigin(TransactionRecord.Origin.OPENED);
+            key.id(),
+            TransactionState.OPEN,
+            items.list(),
+            new Opening(command.ref(), openedMillis, TransactionRecord.Origin.OPENED),
+            transition.servedMillis() + command.ttlMillis(),
+            Ending.pending(envelope.principal()),
+            "",
+            List.of());
     int step = 1;
     for (Compensation call : command.compensations()) {
       opened = TransactionCompensations.add(transition, key, opened, call, step++);
@@ -276,7 +277,7 @@ public final class TransactionRules {
 
   /** Returns the rejection of a command that the state of the transaction doesn't allow. */
   public static Rejected ended(TransactionRecord known) {
-    String more = known.reason().isEmpty() ? "" : ": " + known.reason();
+    String more = known.ending().reason().isEmpty() ? "" : ": " + known.ending().reason();
     return Rejected.of(
         RejectionReason.TRANSACTION_ENDED,
         "transaction %s is %s%s"

@@ -28,6 +28,8 @@ import io.tidemark.core.compensation.CompensationCommand.Retry;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.RepeatedRestoreTest;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.transaction.TransactionCommand;
@@ -269,7 +271,7 @@ final class CompensationRulesTest {
       storedAfter(n1, new BeginCall(saga, 2, attempt));
       CompensationRecord failed = storedAfter(n1, TestCommands.endCall(saga, 2, attempt, 503, ""));
       if (failed.state() == CompensationState.PENDING) {
-        long pause = failed.dueMillis() - cluster.nowMillis();
+        long pause = failed.schedule().dueMillis() - cluster.nowMillis();
         assertTrue(attempt > 12 || pause > lastPause, "pauses grow");
         lastPause = pause;
         cluster.passMillis(pause);
@@ -321,7 +323,7 @@ final class CompensationRulesTest {
     CompensationRecord failed =
         storedAfter(n1, TestCommands.endCall(saga, 1, 1, 0, "no destination"));
     assertEquals(CompensationState.PENDING, failed.state());
-    assertTrue(failed.dueMillis() > cluster.nowMillis());
+    assertTrue(failed.schedule().dueMillis() > cluster.nowMillis());
   }
 
   @Test
@@ -432,9 +434,9 @@ final class CompensationRulesTest {
                   RepeatedRestoreTest.NEW,
                   100,
                   10,
-                  cluster.nowMillis() + MINUTE,
-                  1_000,
-                  new RootKey(ROOT, SecretHash.of("s")))
+                  new Cutoff(cluster.nowMillis() + MINUTE, 1_000),
+                  new RootKey(ROOT, SecretHash.of("s")),
+                  NamespaceBounds.NONE)
               .applyTo(tables);
         });
     cluster.changeVoters("n1", "n2", "n3");
@@ -484,7 +486,7 @@ final class CompensationRulesTest {
     voidTransaction(id);
     storedAfter(n1, new BeginCall(saga, 1, 1));
     CompensationRecord failed = storedAfter(n1, new EndCall(saga, 1, 1, 429, "", retryAfterMillis));
-    return failed.dueMillis() - failed.changedMillis();
+    return failed.schedule().dueMillis() - failed.changedMillis();
   }
 
   private void assertPausesSpreadOver(long retryAfterMillis, long from, long to) {
@@ -514,6 +516,6 @@ final class CompensationRulesTest {
     CompensationRecord failed = storedAfter(n1, TestCommands.endCall(saga, 1, 1, 429, ""));
     assertEquals(
         1_000 + Math.floorMod(("cp_" + saga + "_11").hashCode(), 250),
-        failed.dueMillis() - failed.changedMillis());
+        failed.schedule().dueMillis() - failed.changedMillis());
   }
 }

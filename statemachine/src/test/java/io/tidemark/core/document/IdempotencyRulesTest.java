@@ -24,6 +24,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.IdempotencyBatch;
@@ -87,10 +88,11 @@ final class IdempotencyRulesTest {
 
   @Test
   void aRejectedRequestLeavesNoIdempotencyRecord() {
-    NamespaceRecord small = n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 2, 1, 10));
+    NamespaceRecord small =
+        n1.put("small", SequenceRule.plain(SequenceMode.RANGE, 1, 1, 2, new RangeSize(1, 10)));
     Command three = idempotent("k", "3", TestProcess.reserveCommand(small, 3, 3));
     cluster.assertRejectedWithoutTrace(RejectionReason.SEQUENCE_EXHAUSTED, () -> n1.propose(three));
-    n1.put("small", new SequenceRule(SequenceMode.RANGE, 1, 1, 5, 1, 10));
+    n1.put("small", SequenceRule.plain(SequenceMode.RANGE, 1, 1, 5, new RangeSize(1, 10)));
     Command later =
         idempotent("k", "3", TestCommands.reserveRange(small.name(), 2, PeriodLabel.NONE, 3, 3));
     assertEquals(new IdRange(1, 4, 1), range(n1.granted(IdempotentOutcome.Executed.class, later)));

@@ -18,6 +18,8 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IdRange;
@@ -221,7 +223,10 @@ final class EventRulesTest {
     EventRecord last = last();
     String id = "00000000-0000-4000-8000-000000000001";
     cluster.store.writeOnly(
-        tables -> new Restoration(id, 0, 0, cluster.nowMillis(), 0).applyTo(tables));
+        tables ->
+            new Restoration(
+                    id, 0, 0, new Cutoff(cluster.nowMillis(), 0), null, NamespaceBounds.NONE)
+                .applyTo(tables));
     assertEquals("cluster.restored " + id, actionAndObject(last()));
     assertEquals(EventChain.hash(last.line()), field(last(), "prev"));
     assertEquals(TestCluster.ID, field(last(), "from"));

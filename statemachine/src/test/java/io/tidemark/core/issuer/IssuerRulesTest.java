@@ -27,6 +27,8 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.ClusterSecret;
@@ -339,7 +341,12 @@ class IssuerRulesTest {
     TestProcess issuer = start("i", "p");
     cluster.corrupt(
         new Restoration(
-                "00000000-0000-4000-8000-000000000001", 1_000, 1_000, cluster.nowMillis(), 1_000)
+                "00000000-0000-4000-8000-000000000001",
+                1_000,
+                1_000,
+                new Cutoff(cluster.nowMillis(), 1_000),
+                null,
+                NamespaceBounds.NONE)
             ::applyTo);
     cluster.changeVoters("n1", "n2", "n3");
     assertEquals(Set.of(), listed());

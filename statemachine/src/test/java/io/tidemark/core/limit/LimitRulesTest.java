@@ -20,6 +20,8 @@ import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.TableId;
@@ -165,7 +167,10 @@ final class LimitRulesTest {
             cluster.nextNonce(),
             TestCommands.registerIncarnation(
                 "with a secret", new ClusterSecret("5e".repeat(ClusterSecret.BYTES)))));
-    cluster.store.writeOnly(new Restoration("restored", 10, 10, cluster.nowMillis(), 0)::applyTo);
+    cluster.store.writeOnly(
+        new Restoration(
+                "restored", 10, 10, new Cutoff(cluster.nowMillis(), 0), null, NamespaceBounds.NONE)
+            ::applyTo);
     assertEquals(new HistoryLimits(7, 8, 9), limits());
   }
 }

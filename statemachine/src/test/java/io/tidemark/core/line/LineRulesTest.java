@@ -17,6 +17,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -24,6 +25,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -139,7 +141,12 @@ final class LineRulesTest {
       n2.put(
           "orders",
           new NamespaceRule(
-              Kind.SEQUENCE, SequenceRule.DEFAULT, "described", orders.rule().labels()));
+              Kind.SEQUENCE,
+              SequenceRule.DEFAULT,
+              "described",
+              orders.rule().labels(),
+              Form.standardOf(Kind.SEQUENCE),
+              0));
       refused(RejectionReason.STALE_GENERATION, reserveCommand(orders, 1, 1));
     }
 
@@ -389,6 +396,6 @@ final class LineRulesTest {
   }
 
   private static SequenceRule rule(long start, long step, long max) {
-    return new SequenceRule(SequenceMode.RANGE, start, step, max, 1, 1_000);
+    return SequenceRule.plain(SequenceMode.RANGE, start, step, max, new RangeSize(1, 1_000));
   }
 }

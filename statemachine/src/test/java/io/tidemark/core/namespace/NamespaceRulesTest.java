@@ -13,9 +13,12 @@ import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.NamespaceRecord.PastUse;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
@@ -50,10 +53,9 @@ final class NamespaceRulesTest {
               2,
               1,
               NamespaceRule.of(RULE),
+              PastUse.NONE,
               false,
-              false,
-              put.namespace().changeNonce(),
-              n1.incarnation(),
+              new ProposalId(put.namespace().lastChange().nonce(), n1.incarnation()),
               cluster.nowMillis()),
           put.namespace());
       assertEquals(put.namespace(), stored());
@@ -123,7 +125,7 @@ final class NamespaceRulesTest {
 
     @Test
     void anInvalidRuleIsRefusedWithAllItsErrors() {
-      SequenceRule wrong = new SequenceRule(SequenceMode.RANGE, -1, 0, -2, 0, -1);
+      SequenceRule wrong = SequenceRule.plain(SequenceMode.RANGE, -1, 0, -2, new RangeSize(0, -1));
       Outcome outcome =
           cluster.assertRejectedWithoutTrace(
               RejectionReason.RULE_INVALID,
@@ -143,7 +145,10 @@ final class NamespaceRulesTest {
       refused(
           RejectionReason.RULE_INVALID,
           TestCommands.putNamespace(
-              ORDERS, new NamespaceRule(Kind.ULID, RULE, "", new TreeMap<>()), none()));
+              ORDERS,
+              new NamespaceRule(
+                  Kind.ULID, RULE, "", new TreeMap<>(), Form.standardOf(Kind.ULID), 0),
+              none()));
     }
 
     @Test
@@ -155,11 +160,31 @@ final class NamespaceRulesTest {
       }
       for (NamespaceRule rule :
           List.of(
-              new NamespaceRule(Kind.ULID, null, long1, new TreeMap<>()),
-              new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of(long1, ""))),
-              new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of("", "x"))),
-              new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(Map.of("x", long1))),
-              new NamespaceRule(Kind.ULID, null, "", new TreeMap<>(many)))) {
+              new NamespaceRule(
+                  Kind.ULID, null, long1, new TreeMap<>(), Form.standardOf(Kind.ULID), 0),
+              new NamespaceRule(
+                  Kind.ULID,
+                  null,
+                  "",
+                  new TreeMap<>(Map.of(long1, "")),
+                  Form.standardOf(Kind.ULID),
+                  0),
+              new NamespaceRule(
+                  Kind.ULID,
+                  null,
+                  "",
+                  new TreeMap<>(Map.of("", "x")),
+                  Form.standardOf(Kind.ULID),
+                  0),
+              new NamespaceRule(
+                  Kind.ULID,
+                  null,
+                  "",
+                  new TreeMap<>(Map.of("x", long1)),
+                  Form.standardOf(Kind.ULID),
+                  0),
+              new NamespaceRule(
+                  Kind.ULID, null, "", new TreeMap<>(many), Form.standardOf(Kind.ULID), 0))) {
         refused(RejectionReason.RULE_INVALID, TestCommands.putNamespace(ORDERS, rule, none()));
       }
     }
@@ -228,7 +253,7 @@ final class NamespaceRulesTest {
     @Test
     void beforeTheFirstValueTheRuleMayChange() {
       put(RULE);
-      put(new SequenceRule(SequenceMode.MONOTONIC, 5, 7, 1_000, 1, 1));
+      put(SequenceRule.plain(SequenceMode.MONOTONIC, 5, 7, 1_000, new RangeSize(1, 1)));
       n1.put("orders", NamespaceRule.of(Kind.SNOWFLAKE));
     }
 
@@ -255,12 +280,14 @@ final class NamespaceRulesTest {
       NamespaceRule changed =
           new NamespaceRule(
               Kind.SEQUENCE,
-              new SequenceRule(SequenceMode.RANGE, 1, 1, 500, 7, 8),
+              SequenceRule.plain(SequenceMode.RANGE, 1, 1, 500, new RangeSize(7, 8)),
               "described",
-              new TreeMap<>(Map.of("team", "billing")));
+              new TreeMap<>(Map.of("team", "billing")),
+              Form.standardOf(Kind.SEQUENCE),
+              0);
       NamespaceRecord stored = n1.put("orders", changed);
       assertEquals(changed, stored.rule());
-      assertTrue(stored.reserved());
+      assertTrue(stored.pastUse().reserved());
     }
 
     @Test
@@ -295,7 +322,7 @@ final class NamespaceRulesTest {
                   NamespaceOutcome.NamespaceDeleted.class,
                   new NamespaceCommand.DeleteNamespace(ORDERS, none()))
               .tombstone();
-      assertTrue(tombstone.deleted() && tombstone.reserved());
+      assertTrue(tombstone.deleted() && tombstone.pastUse().reserved());
       assertEquals(2, tombstone.generation());
       assertEquals(orders.rule(), tombstone.rule());
       assertEquals(tombstone, stored());
@@ -387,8 +414,7 @@ final class NamespaceRulesTest {
   }
 
   private static SequenceRule rule(long start, long step) {
-    return new SequenceRule(
-        SequenceMode.RANGE, start, step, RULE.max(), RULE.rangeSizeMin(), RULE.rangeSizeMax());
+    return SequenceRule.plain(SequenceMode.RANGE, start, step, RULE.max(), RULE.rangeSize());
   }
 
   private static Precondition none() {

@@ -24,6 +24,7 @@ import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.register.RegisterCluster.Line;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -109,7 +110,9 @@ final class RandomRegisterTest {
       this.random = random;
       SequenceRule gapless = RegisterCluster.GAPLESS;
       cluster.create(
-          "plain", NamespaceRule.of(new SequenceRule(SequenceMode.GAPLESS, 1, 3, 1_000_000, 1, 1)));
+          "plain",
+          NamespaceRule.of(
+              SequenceRule.plain(SequenceMode.GAPLESS, 1, 3, 1_000_000, new RangeSize(1, 1))));
       cluster.create(
           "series",
           NamespaceRule.of(
@@ -198,7 +201,7 @@ final class RandomRegisterTest {
               .items()
               .getFirst();
       if (item.isNumbered()) {
-        handOut(line, item.range().first());
+        handOut(line, item.numbers().range().first());
       }
       undecided.put(id, line);
     }
@@ -216,7 +219,9 @@ final class RandomRegisterTest {
         TransactionItem item = committed.items().getFirst();
         recordDocument(
             line,
-            item.early() ? item.range().first() : handOut(line, item.range().first()),
+            item.early()
+                ? item.numbers().range().first()
+                : handOut(line, item.numbers().range().first()),
             "",
             id);
       } else {
@@ -254,7 +259,8 @@ final class RandomRegisterTest {
         List<TransactionItem> items =
             cluster.transaction(TestCommands.cancelTransaction(known.transaction(), "")).items();
         assertEquals(
-            List.of(known.value()), items.stream().map(item -> item.range().first()).toList());
+            List.of(known.value()),
+            items.stream().map(item -> item.numbers().range().first()).toList());
       }
     }
 

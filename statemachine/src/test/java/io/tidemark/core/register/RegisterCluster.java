@@ -31,6 +31,8 @@ import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
@@ -207,9 +209,14 @@ final class RegisterCluster {
     store = new MemoryStore();
     SnapshotFile.load(backup, store);
     Restoration restoration =
-        new Restoration(new UUID(0, index).toString(), valuesMax, 10, nowMillis, 0)
-            .withEarly(earlyMillisMax)
-            .withNamespaceBounds(bounds, Stream.of(holds).map(RegisterCluster::pattern).toList());
+        new Restoration(
+            new UUID(0, index).toString(),
+            valuesMax,
+            10,
+            new Cutoff(nowMillis, 0),
+            null,
+            new NamespaceBounds(
+                bounds, Stream.of(holds).map(RegisterCluster::pattern).toList(), earlyMillisMax));
     store.writeOnly(restoration::applyTo);
     start(FeatureLevel.LATEST);
   }

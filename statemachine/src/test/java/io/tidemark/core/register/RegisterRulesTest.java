@@ -142,7 +142,7 @@ final class RegisterRulesTest {
 
     TransactionRecord retried = cluster.transaction(RegisterCluster.open(INVOICES, "t", false));
     assertTrue(retried.isArchived());
-    assertEquals(1, retried.items().getFirst().range().first());
+    assertEquals(1, retried.items().getFirst().numbers().range().first());
   }
 
   @Test
@@ -252,7 +252,7 @@ final class RegisterRulesTest {
     cluster.refused(
         RejectionReason.IMPORT_CONFLICT,
         cluster.importing("invoices", List.of(INVOICES.row(3, "", "t"))));
-    assertEquals("returned", reopened("t").reason());
+    assertEquals("returned", reopened("t").ending().reason());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.register.RegisterCluster.Line;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.period.Reset;
@@ -39,7 +40,8 @@ final class UnusedRuleTest {
 
   private static NamespaceRule startingAt(long start, String template) {
     return NamespaceRule.of(
-        new SequenceRule(SequenceMode.GAPLESS, start, 1, SequenceRule.VALUE_MAX, 100, 100)
+        SequenceRule.plain(
+                SequenceMode.GAPLESS, start, 1, SequenceRule.VALUE_MAX, new RangeSize(100, 100))
             .withTemplate(template, Reset.NONE, "UTC"));
   }
 
@@ -59,14 +61,15 @@ final class UnusedRuleTest {
   void aTemplateThatPrintedNothingIsNotKept() {
     RegisterCluster cluster = withChangedPeriods(FeatureLevel.LATEST);
     cluster.create("inv", yearly("INV-{date:yyyy}-{seq:4+}"));
-    assertEquals(List.of("INV-{date:yyyy}-{seq:4}"), cluster.namespace("inv").formerTemplates());
+    assertEquals(
+        List.of("INV-{date:yyyy}-{seq:4}"), cluster.namespace("inv").pastUse().formerTemplates());
   }
 
   @ParameterizedTest
   @ValueSource(ints = {6, FeatureLevel.LATEST})
   void anInvalidFormerTemplateFromLevel6DoesNoHarm(int laterLevel) {
     RegisterCluster cluster = withChangedPeriods(6);
-    assertEquals(List.of("INV-{seq:4}"), cluster.namespace("inv").formerTemplates());
+    assertEquals(List.of("INV-{seq:4}"), cluster.namespace("inv").pastUse().formerTemplates());
     cluster.propose(new IncarnationCommand.FinishUpgrade(laterLevel));
 
     cluster.create("inv", yearly("INV-{date:yyyy}-{seq:4+}"));

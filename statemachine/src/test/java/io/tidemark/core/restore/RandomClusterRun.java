@@ -21,6 +21,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
@@ -76,17 +77,17 @@ final class RandomClusterRun {
           new NamespaceName("monotonic"),
           SequenceRule.DEFAULT.withMode(SequenceMode.MONOTONIC),
           new NamespaceName("steps"),
-          new SequenceRule(SequenceMode.RANGE, 7, 13, 9_000, 1, 100),
+          SequenceRule.plain(SequenceMode.RANGE, 7, 13, 9_000, new RangeSize(1, 100)),
           new NamespaceName("steps-of-one-by-one"),
-          new SequenceRule(SequenceMode.MONOTONIC, 0, 1_000_000_000, 1L << 62, 1, 100),
+          SequenceRule.plain(
+              SequenceMode.MONOTONIC, 0, 1_000_000_000, 1L << 62, new RangeSize(1, 100)),
           new NamespaceName("last"),
-          new SequenceRule(
+          SequenceRule.plain(
               SequenceMode.RANGE,
               SequenceRule.VALUE_MAX - 1_000,
               9,
               SequenceRule.VALUE_MAX,
-              1,
-              100),
+              new RangeSize(1, 100)),
           new NamespaceName("short"),
           SequenceRule.DEFAULT.withTemplate("S{seq:2}", Reset.NONE, "UTC"),
           new NamespaceName("opaque"),
@@ -285,18 +286,18 @@ final class RandomClusterRun {
   /** Picks the line of the node's current period, of the next one, or of an earlier one. */
   private Line line(NodeName node, NamespaceName name) {
     SequenceRule rule = Objects.requireNonNull(RULES.get(name));
-    if (rule.reset() == Reset.NONE) {
+    if (rule.periods().reset() == Reset.NONE) {
       return new Line(name.value(), PeriodLabel.NONE, TimeWindow.EMPTY, false);
     }
-    boolean tabled = !rule.zone().equals(SequenceRule.ZONE_DEFAULT);
+    boolean tabled = !rule.periods().zone().equals(SequenceRule.ZONE_DEFAULT);
     long shift = tabled ? timeShift.getOrDefault(node, 0L) : 0;
-    boolean late = rule.lateMillis() > 0 && random.nextInt(4) == 0;
+    boolean late = rule.periods().lateMillis() > 0 && random.nextInt(4) == 0;
     long back = late ? random.nextLong(3 * DAY) : 0;
     long local = nowMillis + shift + random.nextLong(60_000) - back;
     LocalDate day = LocalDate.ofEpochDay(Math.floorDiv(local, DAY));
-    boolean daily = rule.reset() == Reset.DAILY;
+    boolean daily = rule.periods().reset() == Reset.DAILY;
     int hour = daily ? 0 : (int) (Math.floorMod(local, DAY) / HOUR);
-    Period period = rule.reset().periodOf(day, hour);
+    Period period = rule.periods().reset().periodOf(day, hour);
     long begin = day.toEpochDay() * DAY + hour * HOUR - shift;
     return new Line(
         name + "/" + period.label(),

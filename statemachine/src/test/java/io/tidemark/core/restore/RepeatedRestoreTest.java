@@ -7,6 +7,8 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.TestCluster;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.Store;
@@ -122,8 +124,9 @@ public class RepeatedRestoreTest {
               NEW,
               bounds.valuesMax(),
               bounds.incarnationsMax(),
-              now,
-              RandomClusterRun.CLOCK_ERROR_MILLIS_MAX),
+              new Cutoff(now, RandomClusterRun.CLOCK_ERROR_MILLIS_MAX),
+              null,
+              NamespaceBounds.NONE),
           mistake);
     }
     new RandomClusterRun(store, random, allocations, now).run(120);
@@ -154,7 +157,7 @@ public class RepeatedRestoreTest {
           put(store, right, new EpochFloor(restoration.valuesMax(), floor.timeMillis(), true));
       case NO_FLOOR_FOR_TIME -> put(store, right, new EpochFloor(floor.values(), 0, true));
       case FLOOR_AT_THE_TIME_OF_THE_RESTORE ->
-          put(store, right, new EpochFloor(floor.values(), restoration.restoredMillis(), true));
+          put(store, right, new EpochFloor(floor.values(), restoration.cutoff().millis(), true));
       case INCARNATIONS_AGAIN ->
           put(
               store,

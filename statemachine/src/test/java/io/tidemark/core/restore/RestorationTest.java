@@ -24,6 +24,9 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.value.ClusterSecret;
@@ -57,7 +60,13 @@ class RestorationTest {
   }
 
   private Restoration restoration(long valuesMax) {
-    return new Restoration(NEW, valuesMax, 1 << 16, cluster.nowMillis(), 1_000);
+    return new Restoration(
+        NEW,
+        valuesMax,
+        1 << 16,
+        new Cutoff(cluster.nowMillis(), 1_000),
+        null,
+        NamespaceBounds.NONE);
   }
 
   private ClusterRecord restored(long valuesMax) {
@@ -83,7 +92,8 @@ class RestorationTest {
   @Test
   void aMarkIsRaisedInStepsOfItsLine() {
     NamespaceRecord tens =
-        n1.put("tens", new SequenceRule(SequenceMode.RANGE, 5, 10, 100_000, 1, 100));
+        n1.put(
+            "tens", SequenceRule.plain(SequenceMode.RANGE, 5, 10, 100_000, new RangeSize(1, 100)));
     assertEquals(new IdRange(5, 35, 10), n1.reserve(tens, 3));
     restored(100);
     assertEquals(1_035, lines(cluster.store).values().iterator().next().highWaterMark());
@@ -91,7 +101,8 @@ class RestorationTest {
 
   @Test
   void aLineThatMayHaveRunOutIsExhaustedAndNeverRestarts() {
-    NamespaceRecord few = n1.put("few", new SequenceRule(SequenceMode.RANGE, 1, 1, 50, 1, 100));
+    NamespaceRecord few =
+        n1.put("few", SequenceRule.plain(SequenceMode.RANGE, 1, 1, 50, new RangeSize(1, 100)));
     n1.reserve(few, 10);
     restored(Long.MAX_VALUE);
     LineRecord line = lines(cluster.store).values().iterator().next();
@@ -101,7 +112,8 @@ class RestorationTest {
 
   @Test
   void aLimitThatWasLiftedAfterTheBackupDoesNotBoundTheRaise() {
-    NamespaceRecord few = n1.put("few", new SequenceRule(SequenceMode.RANGE, 1, 1, 50, 1, 100));
+    NamespaceRecord few =
+        n1.put("few", SequenceRule.plain(SequenceMode.RANGE, 1, 1, 50, new RangeSize(1, 100)));
     n1.reserve(few, 10);
     restored(1_000);
     assertEquals(1_011, lines(cluster.store).values().iterator().next().highWaterMark());
@@ -220,7 +232,7 @@ class RestorationTest {
             third.propose(
                 TestCommands.putNamespace(
                     new NamespaceName("vouchers"), VOUCHERS, Precondition.none())));
-    assertFalse(kept.neverIssued());
+    assertFalse(kept.pastUse().neverIssued());
     assertEquals(201, third.reserve(kept, 1).first());
   }
 
@@ -237,7 +249,8 @@ class RestorationTest {
 
   @Test
   void aSequenceThatIsUnusedInTheBackupIsFrozenBecauseItMayHaveBeenUsedSince() {
-    SequenceRule tens = new SequenceRule(SequenceMode.RANGE, 1, 10, 100_000, 1, 100);
+    SequenceRule tens =
+        SequenceRule.plain(SequenceMode.RANGE, 1, 10, 100_000, new RangeSize(1, 100));
     NamespaceRecord unused = n1.put("unused", tens);
     NamespaceRecord daily =
         n1.put(
@@ -274,21 +287,31 @@ class RestorationTest {
   void aRestoreThatWouldExhaustTheIncarnationsIsRefusedWithTheRemainingCount() {
     cluster.changeNextIncarnation(IncarnationNumber.MAX - 99);
     ClusterRecord backup = cluster.cluster();
-    String refusal = new Restoration(NEW, 1, 100, cluster.nowMillis(), 0).refusal(backup);
+    String refusal =
+        new Restoration(NEW, 1, 100, new Cutoff(cluster.nowMillis(), 0), null, NamespaceBounds.NONE)
+            .refusal(backup);
     assertTrue(String.valueOf(refusal).contains("100 are left"), refusal);
-    assertNull(new Restoration(NEW, 1, 99, cluster.nowMillis(), 0).refusal(backup));
+    assertNull(
+        new Restoration(NEW, 1, 99, new Cutoff(cluster.nowMillis(), 0), null, NamespaceBounds.NONE)
+            .refusal(backup));
   }
 
   @Test
   void aBackupFromTheFutureIsRefused() {
     ClusterRecord backup = cluster.cluster();
     long now = backup.replicatedTimeMillis();
-    assertNotNull(new Restoration(NEW, 1, 1, now - 1_001, 1_000).refusal(backup));
-    assertNull(new Restoration(NEW, 1, 1, now - 1_000, 1_000).refusal(backup));
+    assertNotNull(
+        new Restoration(NEW, 1, 1, new Cutoff(now - 1_001, 1_000), null, NamespaceBounds.NONE)
+            .refusal(backup));
+    assertNull(
+        new Restoration(NEW, 1, 1, new Cutoff(now - 1_000, 1_000), null, NamespaceBounds.NONE)
+            .refusal(backup));
   }
 
   @Test
   void aBackupOfAClusterWithoutSecretIsRefused() {
-    assertNotNull(new Restoration(NEW, 1, 1, 1, 1).refusal(ClusterRecord.genesis(TestCluster.ID)));
+    assertNotNull(
+        new Restoration(NEW, 1, 1, new Cutoff(1, 1), null, NamespaceBounds.NONE)
+            .refusal(ClusterRecord.genesis(TestCluster.ID)));
   }
 }

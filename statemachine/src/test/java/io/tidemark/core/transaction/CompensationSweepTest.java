@@ -12,6 +12,9 @@ import io.tidemark.core.state.Table;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionRecord.Ending;
+import io.tidemark.core.transaction.TransactionRecord.Opening;
+import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
@@ -36,13 +39,11 @@ final class CompensationSweepTest {
             id,
             TransactionState.VOIDED,
             List.of(),
-            "",
-            1,
+            new Opening("", 1, Origin.EARLY_VOID),
             cluster.nowMillis() + keptMillis,
-            2,
-            "",
-            "",
-            saga);
+            new Ending(2, "", "", null),
+            saga,
+            List.of());
     change(
         0,
         transition -> {

@@ -24,8 +24,11 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.restore.RepeatedRestoreTest;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.restore.Restoration.Cutoff;
+import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
@@ -55,7 +58,7 @@ final class TransactionRulesTest {
   private final NamespaceRecord parcels = n1.put("parcels", SequenceRule.DEFAULT);
 
   private static SequenceRule rule(long valueMax) {
-    return new SequenceRule(SequenceMode.GAPLESS, 1, 1, valueMax, 1, 100);
+    return SequenceRule.plain(SequenceMode.GAPLESS, 1, 1, valueMax, new RangeSize(1, 100));
   }
 
   private static Wanted wanted(NamespaceRecord namespace, int count, boolean early) {
@@ -95,11 +98,11 @@ final class TransactionRulesTest {
         storedAfter(n1, reserve("a", wanted(invoices, 1, false), wanted(parcels, 3, false)));
     assertFalse(opened.items().getFirst().isNumbered());
     storedAfter(n1, reserve("b", wanted(invoices, 1, false)));
-    assertEquals(1, storedAfter(n2, commit("b", 1)).items().getFirst().range().first());
+    assertEquals(1, storedAfter(n2, commit("b", 1)).items().getFirst().numbers().range().first());
 
     TransactionRecord committed = storedAfter(n1, commit("a", 2));
-    assertEquals(new IdRange(2, 3, 1), committed.items().get(0).range());
-    assertEquals(new IdRange(1, 4, 1), committed.items().get(1).range());
+    assertEquals(new IdRange(2, 3, 1), committed.items().get(0).numbers().range());
+    assertEquals(new IdRange(1, 4, 1), committed.items().get(1).numbers().range());
     assertEquals(committed, storedAfter(n2, commit("a", 2)));
     assertEquals(
         committed,
@@ -201,7 +204,8 @@ final class TransactionRulesTest {
           RejectionReason.NUMBERS_PROMISED, () -> n1.propose(breaking));
     }
     cluster.fillUp();
-    assertEquals(new IdRange(3, 6, 1), storedAfter(n1, commit("a", 1)).items().getFirst().range());
+    assertEquals(
+        new IdRange(3, 6, 1), storedAfter(n1, commit("a", 1)).items().getFirst().numbers().range());
     n1.granted(
         NamespaceOutcome.NamespaceDeleted.class,
         new NamespaceCommand.DeleteNamespace(few.name(), Precondition.none()));
@@ -246,7 +250,11 @@ final class TransactionRulesTest {
   }
 
   private IdRange first(TestProcess node, String id) {
-    return storedAfter(node, reserve(id, wanted(invoices, 1, true))).items().getFirst().range();
+    return storedAfter(node, reserve(id, wanted(invoices, 1, true)))
+        .items()
+        .getFirst()
+        .numbers()
+        .range();
   }
 
   @Test
@@ -304,7 +312,14 @@ final class TransactionRulesTest {
         n1, TestCommands.openTransaction("over", List.of(wanted(invoices, 1, true)), "", MINUTE));
     cluster.passMillis(MINUTE);
     cluster.corrupt(
-        new Restoration(RepeatedRestoreTest.NEW, 100, 10, cluster.nowMillis(), 1_000)::applyTo);
+        new Restoration(
+                RepeatedRestoreTest.NEW,
+                100,
+                10,
+                new Cutoff(cluster.nowMillis(), 1_000),
+                null,
+                NamespaceBounds.NONE)
+            ::applyTo);
     cluster.changeVoters("n1", "n2", "n3");
     TestProcess after = cluster.start("n1");
     cluster.start("n2");
@@ -320,7 +335,8 @@ final class TransactionRulesTest {
             .orElseThrow()
             .state());
     assertEquals(
-        new IdRange(104, 105, 1), storedAfter(after, commit("late", 1)).items().getFirst().range());
+        new IdRange(104, 105, 1),
+        storedAfter(after, commit("late", 1)).items().getFirst().numbers().range());
     storedAfter(after, TestCommands.voidTransaction("early", "printed by nobody"));
     assertTrue(gaps().containsValue(GapRecord.Cause.VOIDED));
   }

@@ -65,16 +65,18 @@ public record Key(
         issued == null ? null : issued.key().reveal(),
         stored.id().value(),
         stored.tenant().value(),
-        stored.description(),
-        RoleGrant.of(stored.grants()),
-        stored.networks(),
-        new KeyLimits(Limits.toApi(stored.idsPerSecond())),
-        Conversions.time(stored.createdMillis()),
-        emptyToNull(stored.createdBy()),
-        Conversions.time(stored.endMillis()),
+        stored.terms().description(),
+        RoleGrant.of(stored.terms().grants()),
+        stored.terms().networks(),
+        new KeyLimits(Limits.toApi(stored.terms().idsPerSecond())),
+        Conversions.time(stored.lifetime().createdMillis()),
+        emptyToNull(stored.lifetime().createdBy()),
+        Conversions.time(stored.lifetime().endMillis()),
         Conversions.time(stored.usedMillis()),
-        stored.former() == null ? null : Conversions.time(stored.formerEndMillis()),
-        ClusterRoles.warnings(stored.tenant(), stored.grants()),
+        stored.secrets().former() == null
+            ? null
+            : Conversions.time(stored.secrets().formerEndMillis()),
+        ClusterRoles.warnings(stored.tenant(), stored.terms().grants()),
         issued == null ? null : Conversions.inForceOn(issued.inForce()),
         issued == null ? null : Conversions.stillHolding(issued.inForce()));
   }

@@ -83,12 +83,13 @@ public record Member(
       new Vitals(false, 0, 0, -1, 0, null, null, null, null, false);
 
   static Member of(MemberStatus member, Overview overview) {
-    long commit = overview.members().stream().mapToLong(MemberStatus::commitIndex).max().orElse(-1);
-    boolean lagKnown = member.appliedIndex() >= 0 && commit >= 0;
+    long commit =
+        overview.members().stream().mapToLong(each -> each.raft().commitIndex()).max().orElse(-1);
+    boolean lagKnown = member.raft().appliedIndex() >= 0 && commit >= 0;
     IncarnationNumber incarnation = overview.incarnations().get(member.name());
     OptionalLong median = overview.medianClockMillis();
-    boolean offsetKnown = member.clockMillis() > 0 && median.isPresent();
-    Vitals vitals = Objects.requireNonNullElse(member.vitals(), NO_VITALS);
+    boolean offsetKnown = member.process().clockMillis() > 0 && median.isPresent();
+    Vitals vitals = Objects.requireNonNullElse(member.process().vitals(), NO_VITALS);
     boolean diskKnown = vitals.diskTotalBytes() > 0;
     boolean mapKnown = vitals.mapBytes() > 0;
     TlsState tls = vitals.tls();
@@ -98,21 +99,21 @@ public record Member(
         ApiNames.of(member.role()),
         ApiNames.of(member.state()),
         member.raftAddress(),
-        member.httpAddress(),
-        member.raftRole(),
-        Unknowns.name(member.leader()),
-        Unknowns.number(member.term()),
-        Unknowns.number(member.commitIndex()),
-        Unknowns.number(member.appliedIndex()),
-        lagKnown ? Math.max(0, commit - member.appliedIndex()) : null,
-        member.version(),
+        member.process().httpAddress(),
+        member.raft().role(),
+        Unknowns.name(member.raft().leader()),
+        Unknowns.number(member.raft().term()),
+        Unknowns.number(member.raft().commitIndex()),
+        Unknowns.number(member.raft().appliedIndex()),
+        lagKnown ? Math.max(0, commit - member.raft().appliedIndex()) : null,
+        member.process().version(),
         member.ready(),
         member.isDraining(),
         member.awaitsRejoin(),
         ApiJson.emptyToNull(member.trouble()),
-        Unknowns.time(member.clockMillis()),
+        Unknowns.time(member.process().clockMillis()),
         incarnation == null ? null : Unknowns.number(incarnation.value()),
-        offsetKnown ? member.clockMillis() - median.getAsLong() : null,
+        offsetKnown ? member.process().clockMillis() - median.getAsLong() : null,
         diskKnown ? Unknowns.number(vitals.diskUsableBytes()) : null,
         diskKnown ? vitals.diskTotalBytes() : null,
         mapKnown ? Unknowns.number(vitals.mapUsedBytes()) : null,

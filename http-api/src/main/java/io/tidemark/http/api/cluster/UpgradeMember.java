@@ -34,7 +34,7 @@ public record UpgradeMember(
         status.name().value(),
         status.role().name().toLowerCase(Locale.ROOT),
         status.state().name().toLowerCase(Locale.ROOT),
-        status.version(),
+        status.process().version(),
         upgrade == null ? null : upgrade.supportedLevel(),
         upgrade == null ? null : modeOf(upgrade),
         upgrade == null ? null : upgrade.migrated());

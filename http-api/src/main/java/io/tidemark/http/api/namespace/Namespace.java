@@ -117,17 +117,17 @@ public record Namespace(
           rule.start(),
           rule.step(),
           rule.max() == SequenceRule.VALUE_MAX ? null : rule.max(),
-          rule.rangeSizeMin(),
-          rule.rangeSizeMax(),
+          rule.rangeSize().min(),
+          rule.rangeSize().max(),
           rule.template(),
-          ApiNames.of(rule.reset()),
-          rule.reset() == Reset.NONE
+          ApiNames.of(rule.periods().reset()),
+          !rule.resets()
                   && !rule.printsDocumentDate()
-                  && rule.zone().equals(SequenceRule.ZONE_DEFAULT)
+                  && rule.periods().zone().equals(SequenceRule.ZONE_DEFAULT)
               ? null
-              : rule.zone(),
-          rule.yearStart().isJanuary1() ? null : rule.yearStart().toString(),
-          duration(rule.lateMillis()),
+              : rule.periods().zone(),
+          rule.periods().yearStart().isJanuary1() ? null : rule.periods().yearStart().toString(),
+          duration(rule.periods().lateMillis()),
           duration(numbering.earlyMillis()),
           numbering.chronological() ? true : null,
           rule.hasSeries() ? ApiNames.of(counter) : null);

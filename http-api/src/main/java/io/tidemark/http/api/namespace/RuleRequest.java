@@ -9,6 +9,8 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.PeriodRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.http.json.ApiNames;
@@ -125,21 +127,23 @@ public record RuleRequest(
 
   private SequenceRule sequence(FieldErrors errors) {
     SequenceRule defaults = SequenceRule.DEFAULT;
-    long sizeMin = requireNonNullElse(rangeSizeMin, defaults.rangeSizeMin());
-    long sizeMax = requireNonNullElse(rangeSizeMax, defaults.rangeSizeMax());
+    long sizeMin = requireNonNullElse(rangeSizeMin, defaults.rangeSize().min());
+    long sizeMax = requireNonNullElse(rangeSizeMax, defaults.rangeSize().max());
     return new SequenceRule(
         ApiNames.find(SequenceMode.class, mode).orElse(defaults.mode()),
         requireNonNullElse(start, defaults.start()),
         requireNonNullElse(step, defaults.step()),
         requireNonNullElse(max, defaults.max()),
         // A default is adjusted to fit the other bound, if that was given.
-        requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
-        requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax)),
+        new RangeSize(
+            requireNonNullElse(rangeSizeMin, Math.min(sizeMin, sizeMax)),
+            requireNonNullElse(rangeSizeMax, Math.max(sizeMin, sizeMax))),
         template,
-        ApiNames.find(Reset.class, reset).orElse(defaults.reset()),
-        requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
-        yearStart(errors),
-        millis("late", late, "closes each period when it ends", errors),
+        new PeriodRule(
+            ApiNames.find(Reset.class, reset).orElse(defaults.periods().reset()),
+            requireNonNullElse(zone, SequenceRule.ZONE_DEFAULT),
+            yearStart(errors),
+            millis("late", late, "closes each period when it ends", errors)),
         numbering(errors));
   }
 

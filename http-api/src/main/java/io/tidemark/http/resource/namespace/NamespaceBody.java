@@ -82,12 +82,12 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
     SequenceRule sequence = rule.sequence();
     if (sequence != null
         && requested.has("range_size_max")
-        && sequence.rangeSizeMin() == SequenceRule.DEFAULT.rangeSizeMin()) {
+        && sequence.rangeSize().min() == SequenceRule.DEFAULT.rangeSize().min()) {
       without.add("range_size_min");
     }
     if (sequence != null
         && requested.has("range_size_min")
-        && sequence.rangeSizeMax() == SequenceRule.DEFAULT.rangeSizeMax()) {
+        && sequence.rangeSize().max() == SequenceRule.DEFAULT.rangeSize().max()) {
       without.add("range_size_max");
     }
     return without;

@@ -68,13 +68,13 @@ public final class Quotas {
   }
 
   private IdQuota ofKey(ApiKeyRecord key) {
-    return key.idsPerSecond() == 0
+    return key.terms().idsPerSecond() == 0
         ? IdQuota.UNLIMITED
         : ofKeys.compute(
             key.id(),
             (id, old) ->
-                old != null && old.perSecond() == key.idsPerSecond()
+                old != null && old.perSecond() == key.terms().idsPerSecond()
                     ? old
-                    : new RateQuota("key " + id, key.idsPerSecond(), nanos));
+                    : new RateQuota("key " + id, key.terms().idsPerSecond(), nanos));
   }
 }

@@ -42,7 +42,8 @@ public final class PeriodCalendar {
   /** Returns the calendar of a rule, or empty if this machine doesn't know its zone. */
   public static Optional<PeriodCalendar> of(SequenceRule rule) {
     try {
-      return Optional.of(new PeriodCalendar(rule.recurrence(), ZoneId.of(rule.zone()).getRules()));
+      return Optional.of(
+          new PeriodCalendar(rule.recurrence(), ZoneId.of(rule.periods().zone()).getRules()));
     } catch (DateTimeException e) {
       return Optional.empty();
     }
@@ -58,7 +59,7 @@ public final class PeriodCalendar {
     return Problem.unavailable(
         Problem.Code.RANGE_EXHAUSTED,
         "this node's time zone tables don't know %s, the zone of namespace %s; update its JDK, or use another node"
-            .formatted(rule.zone(), namespace));
+            .formatted(rule.periods().zone(), namespace));
   }
 
   /** Returns the span that contains an instant. */
@@ -90,7 +91,7 @@ public final class PeriodCalendar {
     LocalDateTime midnight = local.toLocalDate().atStartOfDay();
     Template template = rule.compiled();
     boolean hourly =
-        rule.reset() == Reset.HOURLY
+        rule.periods().reset() == Reset.HOURLY
             || (template != null && !template.printsSameDate(midnight, midnight.plusHours(1)));
     return local.toLocalDate()
         + (hourly ? (local.getHour() < 10 ? "T0" : "T") + local.getHour() : "");

@@ -1,5 +1,6 @@
 package io.tidemark.node.issue.period;
 
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicLong;
@@ -91,7 +92,7 @@ public final class PeriodClock {
     this.replicatedMillis = replicatedMillis;
     this.nanos = nanos;
     this.wall = wall;
-    this.intervalMillis = limits.clockReportMillis();
+    this.intervalMillis = limits.get(Limit.CLOCK_REPORT_MILLIS);
     long now = nanos.getAsLong();
     this.observed = new Observed(0, 0, 0, now, now, now - POLL_NANOS);
   }

@@ -10,7 +10,6 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.period.Reset;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -52,10 +51,10 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
       return Result.of(new Placement(span, new DocumentDetails(series, today), false));
     }
     boolean kept = storesDate || rule.needsDate();
-    if (rule.reset() == Reset.NONE && !kept) {
+    if (!rule.resets() && !kept) {
       return Result.failure(withoutPeriods(namespace.name()));
     }
-    if (rule.reset() == Reset.NONE && rule.numbering().chronological()) {
+    if (!rule.resets() && rule.numbering().chronological()) {
       // No period limits the date, and a mistyped year would block all later documents.
       String latest = calendar.get().dateAt(nowMillis + FUTURE_MILLIS_MAX, null, rule);
       if (date.day().isAfter(DocumentDate.parse(latest).orElseThrow().day())) {
@@ -63,7 +62,7 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
       }
     }
     PeriodSpan span =
-        rule.reset() == Reset.NONE
+        !rule.resets()
             ? PeriodSpan.ENDLESS
             : calendar.get().spanOf(rule.recurrence().periodOf(date.day(), date.hour().orElse(0)));
     return Result.of(
@@ -87,7 +86,7 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
   /** Returns the command that reserves exactly this many values. */
   public LineCommand.ReserveRange reservation(NamespaceRecord namespace, int count) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    boolean opensOthers = rule.lateMillis() > 0 || rule.numbering().earlyMillis() > 0;
+    boolean opensOthers = rule.periods().lateMillis() > 0 || rule.numbering().earlyMillis() > 0;
     return new LineCommand.ReserveRange(
         namespace.name(),
         namespace.generation(),

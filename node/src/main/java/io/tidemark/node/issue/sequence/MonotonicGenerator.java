@@ -223,7 +223,7 @@ public final class MonotonicGenerator implements IdGenerator {
             group.fewest(),
             group.count(),
             span.proposed(),
-            false,
+            /* late= */ false,
             DocumentDetails.NONE);
     return context
         .proposer()

@@ -124,7 +124,7 @@ final class MonotonicRequests {
     long fewest = Long.MAX_VALUE;
     while (!arrived.isEmpty()) {
       PendingRequest request = arrived.getFirst();
-      if (!group.isEmpty() && count + request.count > rule.rangeSizeMax()) {
+      if (!group.isEmpty() && count + request.count > rule.rangeSize().max()) {
         break;
       }
       group.add(arrived.removeFirst());

@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.issue.support.IdGenerator;
@@ -71,7 +72,8 @@ public final class RangeGenerator implements IdGenerator {
             .printing()
             .of(namespace.tenant(), namespace.name(), rule)
             .datedBy(context.periodClock()::millis, calendar, rule);
-    this.demand = new Demand(context.nanos().getAsLong(), context.limits().demandMillis());
+    this.demand =
+        new Demand(context.nanos().getAsLong(), context.limits().get(Limit.DEMAND_MILLIS));
     this.sizing = new RangeSizing(this.rule, demand);
     this.replenishment = new Replenishment(Kind.SEQUENCE, context, this::reserve);
     this.lines =
@@ -247,7 +249,7 @@ public final class RangeGenerator implements IdGenerator {
             countMin,
             wanted,
             line.span().proposed(),
-            false,
+            /* late= */ false,
             DocumentDetails.NONE);
     return context
         .proposer()

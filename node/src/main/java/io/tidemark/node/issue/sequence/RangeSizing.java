@@ -60,7 +60,7 @@ final class RangeSizing {
     // one.
     long unseen = lately < MUCH_LEFT ? 0 : 2 * CHECK_INTERVAL;
     long enough = Math.max(lately + unseen, covering - covering / 4);
-    return held < Math.min(enough, rule.rangeSizeMax());
+    return held < Math.min(enough, rule.rangeSize().max());
   }
 
   /**
@@ -72,16 +72,16 @@ final class RangeSizing {
     if (balance.missing() > left) {
       // Not all requests can be served; leave the rest for other nodes.
       long fewest = balance.fewestMissing();
-      return fewest > left ? 0 : Math.min(fewest, rule.rangeSizeMax());
+      return fewest > left ? 0 : Math.min(fewest, rule.rangeSize().max());
     }
     long spare = balance.spare();
     long ahead = isShort(spare, nowNanos) ? ahead(spare, left, nowNanos) : 0;
-    return Math.min(balance.missing() + ahead, rule.rangeSizeMax());
+    return Math.min(balance.missing() + ahead, rule.rangeSize().max());
   }
 
   private long ahead(long held, long left, long nowNanos) {
     long covering = demand.covering(nowNanos);
-    long size = covering >= rule.rangeSizeMin() / STRETCH_MAX ? rule.rangeSizeMin() : 0;
+    long size = covering >= rule.rangeSize().min() / STRETCH_MAX ? rule.rangeSize().min() : 0;
     long share = Math.max(0, left - LAST_VALUES) / SHARES;
     long room = share - held;
     return room <= share / 4 ? 0 : Math.min(Math.max(covering, size), room);

@@ -3,6 +3,7 @@ package io.tidemark.node.issue.support;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.layout.InstanceField;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.log.DiskGuard;
@@ -52,6 +53,6 @@ public record IssuingContext(
 
   /** Returns when a holding that is requested now expires. */
   public long expiryNanos() {
-    return nanos.getAsLong() + limits.holdMillisMax() * NANOS_PER_MILLI;
+    return nanos.getAsLong() + limits.get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 }

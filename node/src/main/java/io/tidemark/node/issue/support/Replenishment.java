@@ -2,6 +2,7 @@ package io.tidemark.node.issue.support;
 
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletableFuture;
@@ -255,7 +256,7 @@ public final class Replenishment {
             : Problem.unavailable(
                 Problem.Code.RANGE_EXHAUSTED,
                 "this node has used up what it held, and no more came within %d ms"
-                    .formatted(context.limits().requestMillisMax()));
+                    .formatted(context.limits().get(Limit.REQUEST_MILLIS_MAX)));
       }
       return null;
     } finally {

@@ -10,6 +10,7 @@ import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.core.window.WindowOwner;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.Replenishment;
 import io.tidemark.node.issue.support.ReservationResult;
@@ -93,7 +94,7 @@ public abstract class WindowLine {
     if (used) {
       used = false;
       kept = true;
-      keptUntilNanos = nowNanos + context.limits().holdMillisMax() * NANOS_PER_MILLI;
+      keptUntilNanos = nowNanos + context.limits().get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
     } else if (kept && nowNanos - keptUntilNanos >= 0) {
       kept = false;
     }
@@ -157,7 +158,7 @@ public abstract class WindowLine {
   /** Returns the end to request: a fixed lead over the later of the clock and replicated time. */
   final long wantedEndMillis() {
     return Math.max(context.wall().millis(), context.applied().replicatedMillis())
-        + context.limits().windowAheadMillis();
+        + context.limits().get(Limit.WINDOW_AHEAD_MILLIS);
   }
 
   /** Extends the window of an owner from the end that this process knows. */
@@ -199,11 +200,12 @@ public abstract class WindowLine {
 
   private boolean isLow(WindowHolding held, long nowMillis, long nowNanos) {
     long left = held.window().endMillis() - Math.max(nowMillis, held.window().startMillis());
-    return left <= context.limits().windowAheadMillis() / 2 || endsSoon(held, nowNanos);
+    return left <= context.limits().get(Limit.WINDOW_AHEAD_MILLIS) / 2 || endsSoon(held, nowNanos);
   }
 
   private boolean endsSoon(WindowHolding held, long nowNanos) {
-    return held.isExpired(nowNanos + context.limits().holdMillisMax() / 4 * NANOS_PER_MILLI);
+    return held.isExpired(
+        nowNanos + context.limits().get(Limit.HOLD_MILLIS_MAX) / 4 * NANOS_PER_MILLI);
   }
 
   private static ReservationResult tooFast() {

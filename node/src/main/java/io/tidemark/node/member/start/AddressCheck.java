@@ -35,18 +35,18 @@ public final class AddressCheck {
    * @throws StartRefusedException if an address differs and no move explains it
    */
   public Move check(Identity identity) throws StartRefusedException {
-    HostPort own = identity.peers().get(config.name());
+    HostPort own = identity.members().peers().get(config.name());
     boolean formed = identity.phase() == Identity.Phase.FORMED;
     Move move =
         formed && own != null && !own.equals(config.peers().get(config.name()))
-            ? config.move()
+            ? config.start().move()
             : Move.NONE;
     if (move == Move.CLUSTER) {
       return move;
     }
     for (Map.Entry<NodeName, HostPort> peer : config.peers().entrySet()) {
       NodeName name = peer.getKey();
-      HostPort recorded = identity.peers().get(name);
+      HostPort recorded = identity.members().peers().get(name);
       if (recorded == null || recorded.equals(peer.getValue())) {
         continue;
       }
@@ -58,7 +58,7 @@ public final class AddressCheck {
         throw refusal(identity, name, peer.getValue(), recorded);
       }
     }
-    if (formed && move == Move.NONE && config.move() != Move.NONE) {
+    if (formed && move == Move.NONE && config.start().move() != Move.NONE) {
       LOG.warn("this node is at its recorded address; remove the setting 'move' once it is ready");
     }
     return move;
@@ -88,7 +88,7 @@ public final class AddressCheck {
                 name,
                 recorded,
                 given,
-                StartExchange.texts(identity.peers()));
+                StartExchange.texts(identity.members().peers()));
     String ways =
         ". To move only %s, start it with --move node and run 'tidemark member move %s %s'; to move all nodes, stop them and start each with --move cluster"
             .formatted(name, name, given);

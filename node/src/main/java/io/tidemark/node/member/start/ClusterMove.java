@@ -64,7 +64,7 @@ public final class ClusterMove {
     requireAllChanged(identity);
     requireOldAddressesSilent(identity);
     SortedMap<String, String> plan = StartExchange.texts(config.peers());
-    SortedSet<NodeName> omitted = new TreeSet<>(identity.peers().keySet());
+    SortedSet<NodeName> omitted = new TreeSet<>(identity.members().peers().keySet());
     omitted.removeAll(config.peers().keySet());
     while (true) {
       SortedMap<NodeName, Probe.Response> agreeing =
@@ -72,9 +72,9 @@ public final class ClusterMove {
       long latest =
           agreeing.values().stream()
               .mapToLong(Probe.Response::membersIndex)
-              .reduce(identity.membersIndex(), Math::max);
+              .reduce(identity.members().index(), Math::max);
       // This node may have missed a removal; then a member that knows more vouches for the list.
-      if (!omitted.isEmpty() && latest == identity.membersIndex()) {
+      if (!omitted.isEmpty() && latest == identity.members().index()) {
         pause(
             "node %s can't move cluster %s without its members %s; add their new addresses to --peers on every node"
                 .formatted(config.name(), identity.clusterId(), omitted));
@@ -83,7 +83,7 @@ public final class ClusterMove {
       exchange.proposeMove();
       SortedSet<NodeName> missing = missing(config.peers(), agreeing);
       if (missing.isEmpty()) {
-        addressBook.begin(identity.peers(), config.peers(), latest);
+        addressBook.begin(identity.members().peers(), config.peers(), latest);
         updateIdentity();
         exchange.endMove();
         return;
@@ -99,7 +99,9 @@ public final class ClusterMove {
     directory.update(
         known ->
             known.withMembers(
-                addressBook.current(known.peers()), known.listeners(), known.membersIndex()));
+                addressBook.current(known.members().peers()),
+                known.members().listeners(),
+                known.members().index()));
   }
 
   /** Step 3; returns at once if no move is waiting for it. */
@@ -126,7 +128,7 @@ public final class ClusterMove {
   }
 
   private void requireAllChanged(Identity identity) throws StartRefusedException {
-    for (Map.Entry<NodeName, HostPort> member : identity.peers().entrySet()) {
+    for (Map.Entry<NodeName, HostPort> member : identity.members().peers().entrySet()) {
       if (member.getValue().equals(config.peers().get(member.getKey()))) {
         throw new StartRefusedException(
             Kind.CONFLICT,
@@ -138,7 +140,7 @@ public final class ClusterMove {
 
   private void requireOldAddressesSilent(Identity identity) throws StartRefusedException {
     for (int round = 0; round < SILENT_ROUNDS; round++) {
-      SortedMap<NodeName, Probe.Response> running = probeAll(identity.peers(), _ -> true);
+      SortedMap<NodeName, Probe.Response> running = probeAll(identity.members().peers(), _ -> true);
       if (!running.isEmpty()) {
         throw new StartRefusedException(
             Kind.CONFLICT,
@@ -146,7 +148,7 @@ public final class ClusterMove {
                 .formatted(
                     running.firstKey(),
                     identity.clusterId(),
-                    identity.peers().get(running.firstKey())));
+                    identity.members().peers().get(running.firstKey())));
       }
     }
   }

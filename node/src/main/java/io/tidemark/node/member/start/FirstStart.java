@@ -76,7 +76,7 @@ public final class FirstStart {
   public void run(StartExchange exchange, List<String> masterKeys)
       throws IOException, StartRefusedException, InterruptedException {
     SortedMap<NodeName, HostPort> peers =
-        directory.identity().map(Identity::peers).orElse(config.peers());
+        directory.identity().map(identity -> identity.members().peers()).orElse(config.peers());
     ProbeRounds rounds = new ProbeRounds(config.name(), peers, client);
     if (directory.identity().isEmpty()) {
       found = directory.formerClusterId().orElse(null);
@@ -90,7 +90,7 @@ public final class FirstStart {
         exchange.setClusterToJoin(null);
         pause(
             "node %s can't use cluster_id_file %s: %s; correct the file"
-                .formatted(config.name(), config.discovery().clusterIdFile(), e),
+                .formatted(config.name(), config.start().discovery().clusterIdFile(), e),
             JOIN_PAUSES);
         continue;
       }
@@ -113,7 +113,7 @@ public final class FirstStart {
       return null;
     }
     String join = config.clusterToJoin();
-    return join != null ? join : config.discovery().readClusterId().orElse(null);
+    return join != null ? join : config.start().discovery().readClusterId().orElse(null);
   }
 
   /** Runs one round of formation. */
@@ -176,7 +176,7 @@ public final class FirstStart {
 
   /** Reads the root key for a cluster that this node founds. Later starts don't need the file. */
   private @Nullable RootKey rootKey() throws StartRefusedException {
-    Path file = config.rootKeyFile();
+    Path file = config.start().rootKeyFile();
     try {
       return file == null ? null : ApiKeyFile.readRoot(file);
     } catch (IllegalArgumentException e) {
@@ -247,7 +247,7 @@ public final class FirstStart {
   }
 
   private String source() {
-    return "cluster_id_file " + config.discovery().clusterIdFile();
+    return "cluster_id_file " + config.start().discovery().clusterIdFile();
   }
 
   /** Waits for some round pauses, or until the node is admitted. */

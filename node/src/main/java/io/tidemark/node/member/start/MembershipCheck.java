@@ -78,18 +78,21 @@ public final class MembershipCheck {
             ? new ObservedProgress(
                 ANY_INCARNATION,
                 identity.processNonce(),
-                Math.max(lastIndex, identity.membersIndex()))
+                Math.max(lastIndex, identity.members().index()))
             : new ObservedProgress(identity.incarnation(), identity.processNonce(), lastIndex);
     this.client = client;
     this.latest =
         new Members(
-            identity.membersIndex(), identity.peers(), identity.listeners(), "this directory");
+            identity.members().index(),
+            identity.members().peers(),
+            identity.members().listeners(),
+            "this directory");
   }
 
   /** Runs one round of probes. */
   public Verdict runRound() throws IOException, StartRefusedException {
     SortedMap<NodeName, HostPort> targets = new TreeMap<>(config.peers());
-    targets.putAll(identity.peers());
+    targets.putAll(identity.members().peers());
     targets.putAll(latest.addresses());
     SortedMap<NodeName, ProbeRounds.ProbeResult> responses =
         new ProbeRounds(config.name(), targets, client).probeAll();
@@ -205,7 +208,7 @@ public final class MembershipCheck {
         ? identity
         : identity.withMembers(
             latest.addresses(),
-            identity.listeners().contains(config.name())
+            identity.members().listeners().contains(config.name())
                 ? withSelf(latest.listeners())
                 : latest.listeners(),
             latest.index());
@@ -248,7 +251,7 @@ public final class MembershipCheck {
     }
     HostPort current = latest.addresses().get(config.name());
     if (identity.phase() == Identity.Phase.FORMED
-        && !Objects.equals(current, identity.peers().get(config.name()))) {
+        && !Objects.equals(current, identity.members().peers().get(config.name()))) {
       throw new StartRefusedException(
           Kind.CONFLICT,
           "node %s of cluster %s has moved to %s, according to %s, and this directory is from before the move; start the node at its new address, with the directory that it has there"

@@ -45,7 +45,7 @@ public final class RemovalCheck {
     }
     Probe.Response latest = latest(identity);
     if (latest == null
-        || latest.membersIndex() <= identity.membersIndex()
+        || latest.membersIndex() <= identity.members().index()
         || latest.peers().containsKey(config.name().value())) {
       return false;
     }
@@ -64,7 +64,7 @@ public final class RemovalCheck {
   /** Returns the response of the member with the latest configuration; null if none responds. */
   private Probe.@Nullable Response latest(Identity identity) {
     SortedMap<NodeName, HostPort> targets = new TreeMap<>(config.peers());
-    targets.putAll(identity.peers());
+    targets.putAll(identity.members().peers());
     ProbeRounds rounds = new ProbeRounds(config.name(), targets, client);
     Probe.Response latest = null;
     for (int round = 0; round < ROUNDS_MAX && latest == null; round++) {

@@ -141,7 +141,7 @@ public final class SecondClusterGuard {
     String own = identity.clusterId();
     if (!config.mayForm()
         || identity.phase() != Identity.Phase.FORMED
-        || !identity.peers().keySet().equals(config.peers().keySet())) {
+        || !identity.members().peers().keySet().equals(config.peers().keySet())) {
       return Optional.empty();
     }
     if (formingCluster && identity.incarnation() == 0) {

@@ -120,7 +120,7 @@ public final class StartExchange implements PeerExchange {
       return fromConfig(
           moving == Move.NODE ? Probe.Phase.APPLICANT : Probe.Phase.STARTING,
           identity.clusterId(),
-          identity.membersIndex());
+          identity.members().index());
     }
     return CompletableFuture.completedFuture(
         recorded(
@@ -161,9 +161,9 @@ public final class StartExchange implements PeerExchange {
           case FORMED -> Probe.Phase.FORMED;
         },
         identity.clusterId(),
-        texts(identity.peers()),
-        new TreeSet<>(identity.listeners().stream().map(NodeName::value).toList()),
-        identity.membersIndex(),
+        texts(identity.members().peers()),
+        new TreeSet<>(identity.members().listeners().stream().map(NodeName::value).toList()),
+        identity.members().index(),
         seen,
         skips,
         text(identity.rootKey()),
@@ -248,7 +248,7 @@ public final class StartExchange implements PeerExchange {
   private boolean isRemovedForMove(Identity identity, Admit.Request request) {
     return move == Move.NODE
         && identity.phase() == Identity.Phase.FORMED
-        && request.membersIndex() > identity.membersIndex();
+        && request.membersIndex() > identity.members().index();
   }
 
   /**

@@ -3,6 +3,7 @@ package io.tidemark.node.issue.period;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class PeriodClockTest {
 
-  private static final long INTERVAL = NodeLimits.DEFAULT.clockReportMillis();
+  private static final long INTERVAL = NodeLimits.DEFAULT.get(Limit.CLOCK_REPORT_MILLIS);
   private static final long TRUST = 4_000;
 
   private final TestingTicker ticker = new TestingTicker();

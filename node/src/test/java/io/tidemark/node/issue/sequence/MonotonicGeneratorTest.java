@@ -14,6 +14,8 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -47,7 +49,7 @@ final class MonotonicGeneratorTest {
   }
 
   private static SequenceRule endingAt(long max) {
-    return new SequenceRule(SequenceMode.MONOTONIC, 1, 1, max, 1, 100);
+    return SequenceRule.plain(SequenceMode.MONOTONIC, 1, 1, max, new RangeSize(1, 100));
   }
 
   private List<LineCommand.ReserveRange> reservations() {
@@ -102,7 +104,7 @@ final class MonotonicGeneratorTest {
     CompletableFuture<Result<List<String>>> early = node.issueLater(here, 1);
     await().until(() -> node.log.held() == 1);
     // The first reservation commits after its request has timed out, so its value is unused.
-    node.ticker.advanceMillis(node.limits.requestMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
     problem(get(early));
     String elsewhere = id(node.issue(there, 1));
     CompletableFuture<Result<List<String>>> late = node.issueLater(here, 1);
@@ -160,7 +162,7 @@ final class MonotonicGeneratorTest {
     node.log.next(Fate.HOLD);
     CompletableFuture<Result<List<String>>> abandoned = node.issueLater(generator, 5);
     await().until(() -> node.log.held() == 1);
-    node.ticker.advanceMillis(node.limits.requestMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
     assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(get(abandoned)).code());
     node.log.release(0);
     assertEquals("6", id(node.issue(generator, 1)));
@@ -172,7 +174,7 @@ final class MonotonicGeneratorTest {
     MonotonicGenerator generator = generator(RULE);
     node.log.always(Fate.REFUSE);
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     for (int i = 0; i < 1_000; i++) {
       assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(generator, 1)).code());
     }

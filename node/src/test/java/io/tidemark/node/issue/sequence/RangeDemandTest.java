@@ -12,6 +12,8 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.TestingCluster;
 import io.tidemark.node.issue.TestingNode;
@@ -83,7 +85,8 @@ final class RangeDemandTest {
   void everyValueOfASmallSequenceIsAvailableOnAnyNode() {
     TestingCluster cluster = new TestingCluster();
     SequenceRule rule =
-        new SequenceRule(SequenceMode.RANGE, 1, 1, 50, 100, SequenceRule.RANGE_SIZE_MAX);
+        SequenceRule.plain(
+            SequenceMode.RANGE, 1, 1, 50, new RangeSize(100, SequenceRule.RANGE_SIZE_MAX));
     NamespaceRecord namespace = cluster.node(1).put("orders", rule);
     RangeGenerator first = generator(cluster.node(1), namespace, rule);
     for (int request = 1; request <= 20; request++) {
@@ -99,7 +102,8 @@ final class RangeDemandTest {
   void aBusyNodeLeavesMostOfALineToTheOthers() {
     RangeGenerator generator =
         generator(
-            new SequenceRule(SequenceMode.RANGE, 1, 1, 33_000, 100, SequenceRule.RANGE_SIZE_MAX));
+            SequenceRule.plain(
+                SequenceMode.RANGE, 1, 1, 33_000, new RangeSize(100, SequenceRule.RANGE_SIZE_MAX)));
     for (int batch = 0; batch < 10; batch++) {
       ids(node.issue(generator, 1_000));
     }
@@ -154,7 +158,7 @@ final class RangeDemandTest {
     TestingNode fresh = new TestingNode();
     RangeGenerator generator =
         generator(fresh, fresh.put("orders", SequenceRule.DEFAULT), SequenceRule.DEFAULT);
-    int lately = 1 + (int) (fresh.limits.demandMillis() / millisBetween);
+    int lately = 1 + (int) (fresh.limits.get(Limit.DEMAND_MILLIS) / millisBetween);
     for (int i = 0; i < counts.size(); i++) {
       fresh.ticker.advanceMillis(millisBetween);
       ids(fresh.issue(generator, counts.get(i)));
@@ -179,7 +183,7 @@ final class RangeDemandTest {
     long needed = 0;
     long ago = 0;
     int requests = 0;
-    for (int i = counts.size() - 1; i >= 0 && ago <= fresh.limits.demandMillis(); i--) {
+    for (int i = counts.size() - 1; i >= 0 && ago <= fresh.limits.get(Limit.DEMAND_MILLIS); i--) {
       needed += counts.get(i);
       ago += gaps.get(i);
       requests++;
@@ -216,7 +220,8 @@ final class RangeDemandTest {
       @ForAll @IntRange(min = 1, max = 2_000) int millisBetween) {
     TestingNode fresh = new TestingNode();
     SequenceRule rule =
-        new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 50, 1_000);
+        SequenceRule.plain(
+            SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, new RangeSize(50, 1_000));
     RangeGenerator generator = generator(fresh, fresh.put("orders", rule), rule);
     long expected = 0;
     for (int count : counts) {
@@ -234,7 +239,9 @@ final class RangeDemandTest {
   @Test
   void batchesThatArriveDuringAReservationAreCoveredByTheNext() {
     RangeGenerator generator =
-        generator(new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 100, 4_000));
+        generator(
+            SequenceRule.plain(
+                SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, new RangeSize(100, 4_000)));
     for (int request = 0; request < Demand.BUSY_REQUESTS; request++) {
       ids(node.issue(generator, 4_000));
     }

@@ -18,8 +18,10 @@ import io.tidemark.core.line.RangeRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -41,7 +43,7 @@ import org.junit.jupiter.api.Test;
 final class RangeGeneratorTest {
 
   private static final SequenceRule TENS =
-      new SequenceRule(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, 10, 10);
+      SequenceRule.plain(SequenceMode.RANGE, 1, 1, SequenceRule.VALUE_MAX, new RangeSize(10, 10));
 
   private final TestingNode node = new TestingNode();
 
@@ -55,7 +57,7 @@ final class RangeGeneratorTest {
   }
 
   private static SequenceRule endingAt(long max) {
-    return new SequenceRule(SequenceMode.RANGE, 1, 1, max, 10, 10);
+    return SequenceRule.plain(SequenceMode.RANGE, 1, 1, max, new RangeSize(10, 10));
   }
 
   /** With ranges of ten, values 1 to 5 are issued, and 6 to 15 are held. */
@@ -94,7 +96,8 @@ final class RangeGeneratorTest {
 
   @Test
   void valuesFollowOneAnotherByTheRulesStartAndStep() {
-    RangeGenerator generator = generator(new SequenceRule(SequenceMode.RANGE, 7, 5, 10_000, 3, 3));
+    RangeGenerator generator =
+        generator(SequenceRule.plain(SequenceMode.RANGE, 7, 5, 10_000, new RangeSize(3, 3)));
     assertEquals(List.of("7", "12", "17", "22"), ids(node.issue(generator, 4)));
     assertEquals(List.of("27"), ids(node.issue(generator, 1)));
   }
@@ -176,7 +179,7 @@ final class RangeGeneratorTest {
   void heldValuesAreKeptButIssuedOnlyWhileTheRuleIsConfirmed() {
     NamespaceRecord namespace = node.put("orders", TENS);
     RangeGenerator generator = busy(TENS);
-    node.ticker.advanceMillis(node.limits.holdMillisMax() - 1);
+    node.ticker.advanceMillis(node.limits.get(Limit.HOLD_MILLIS_MAX) - 1);
     assertEquals("6", id(generator.tryIssue(1)));
     node.ticker.advanceMillis(1);
     assertNull(generator.tryIssue(1));
@@ -184,7 +187,7 @@ final class RangeGeneratorTest {
     node.log.always(Fate.REFUSE);
     assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(generator, 1)).code());
     node.log.always(Fate.COMMIT);
-    node.ticker.advanceMillis(10 * node.limits.holdMillisMax());
+    node.ticker.advanceMillis(10 * node.limits.get(Limit.HOLD_MILLIS_MAX));
     assertEquals(values(7, 15), ids(node.issue(generator, 9)));
     assertEquals(RangeRecord.OPEN, node.range(namespace, 6).sealedEnd());
   }
@@ -319,7 +322,7 @@ final class RangeGeneratorTest {
     CompletableFuture<Result<List<String>>> batch = node.issueLater(generator, 30);
     await().until(() -> node.log.held() == 1);
     assertEquals(values(6, 15), ids(node.issue(generator, 10)));
-    node.ticker.advanceMillis(node.limits.requestMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.REQUEST_MILLIS_MAX));
     assertEquals(Problem.Code.RANGE_EXHAUSTED, problem(get(batch)).code());
   }
 
@@ -340,7 +343,7 @@ final class RangeGeneratorTest {
     RangeGenerator generator = busy(TENS);
     node.log.always(Fate.LOSE_ENTRY);
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertEquals(values(6, 15), ids(node.issue(generator, 10)));
 
     Problem problem = problem(node.issue(generator, 1));
@@ -361,7 +364,7 @@ final class RangeGeneratorTest {
     CompletableFuture<Result<List<String>>> waiting = node.issueLater(generator, 1);
     await().until(() -> node.log.held() == 1);
     node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.leaderlessMillisMax());
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
     assertEquals(Problem.Code.NO_QUORUM, problem(get(waiting)).code());
   }
 

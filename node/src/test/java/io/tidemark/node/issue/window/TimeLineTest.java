@@ -23,6 +23,7 @@ import io.tidemark.layout.UlidLayout;
 import io.tidemark.layout.UlidText;
 import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingCluster;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog;
@@ -160,7 +161,7 @@ final class TimeLineTest {
   @Test
   void aRejectionOutlastsTheCorrectionOfTheClockBy200MillisAtMost() {
     id(node.issue(generator, 1));
-    cluster.passMillis(node.limits.windowAheadMillis() - 100);
+    cluster.passMillis(node.limits.get(Limit.WINDOW_AHEAD_MILLIS) - 100);
     node.clock.stepMillis(HOUR);
     assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
 
@@ -279,7 +280,7 @@ final class TimeLineTest {
   void aWindowExpiresByTheMonotonicClockCountedFromBeforeItsProposal() {
     node.log.next(Fate.HOLD);
     assertNull(generator.tryIssue(1));
-    cluster.ticker.advanceMillis(node.limits.holdMillisMax() - 1);
+    cluster.ticker.advanceMillis(node.limits.get(Limit.HOLD_MILLIS_MAX) - 1);
     node.log.release(0);
     node.log.always(Fate.HOLD);
     assertNotNull(generator.tryIssue(1));
@@ -293,7 +294,7 @@ final class TimeLineTest {
     id(node.issue(generator, 1));
     node.log.always(Fate.LOSE_ENTRY);
     node.log.loseLeader();
-    cluster.passMillis(node.limits.windowAheadMillis() - 1);
+    cluster.passMillis(node.limits.get(Limit.WINDOW_AHEAD_MILLIS) - 1);
     assertNotNull(id(node.issue(generator, 1)));
     cluster.passMillis(1);
     assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(generator, 1)).code());

@@ -16,6 +16,7 @@ import io.tidemark.core.window.WorkerClass;
 import io.tidemark.core.window.WorkerKey;
 import io.tidemark.core.window.WorkerRecord;
 import io.tidemark.layout.SnowflakeLayout;
+import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingCluster;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.FakeLog.Fate;
@@ -189,7 +190,7 @@ final class WorkerLineTest {
     cluster.passMillis(5);
     TestingNode next = cluster.node(3);
     assertEquals(Problem.Code.WORKERS_EXHAUSTED, failure(next, line(next)).code());
-    cluster.passMillis(next.limits.clockReportMillis());
+    cluster.passMillis(next.limits.get(Limit.CLOCK_REPORT_MILLIS));
     List<Long> after = issue(next, line(next), 10_000);
     assertEquals(0, workerOf(after.getFirst()));
     after.forEach(id -> assertTrue(issued.add(id), "issued twice: " + id));

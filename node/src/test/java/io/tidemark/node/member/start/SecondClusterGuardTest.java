@@ -11,7 +11,7 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfig;
-import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.exchange.MemberCall;
 import io.tidemark.node.formation.ForeignCalls;
 import io.tidemark.node.identity.DataDirectory;
@@ -60,9 +60,7 @@ final class SecondClusterGuardTest {
   @BeforeEach
   void open() throws StartRefusedException {
     directory = DataDirectory.open(root, SELF);
-    NodeConfig config =
-        new NodeConfig(
-            SELF, root, new HostPort("h1", 8080), ADDRESS, peers, null, NodeLimits.DEFAULT);
+    NodeConfig config = NodeConfigs.of(SELF, root, new HostPort("h1", 8080), ADDRESS, peers, null);
     guard = new SecondClusterGuard(config, directory, calls, () -> nanos);
   }
 
