@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { Namespace, Traffic } from '#api';
-import type * as Rates from '../../http-api/src/main/resources/console/core/rates.js';
-import type * as RuleFields from '../../http-api/src/main/resources/console/pages/rule-fields.js';
+import type * as Rates from '../../../http-api/src/main/resources/console/core/rates.js';
+import type * as RuleFields from '../../../http-api/src/main/resources/console/pages/rule-fields.js';
 
 /** By its path, a file without a package.json above it would be loaded as CommonJS. */
 function load(module: string) {
