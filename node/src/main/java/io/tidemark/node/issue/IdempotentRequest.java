@@ -138,7 +138,7 @@ final class IdempotentRequest {
     }
     return switch (verdict) {
       case Finish(var result) -> result;
-      case CatchUp.TO_PROPOSE -> Result.failure(freshIds.unresolved(request));
+      case CatchUp.TO_PROPOSE -> Result.failure(withEffect(freshIds.unresolved(request)));
       case CatchUp.TO_FORMAT -> Result.failure(issuedUnderUnknownRule());
     };
   }
