@@ -69,6 +69,10 @@ public final class Tidemark implements Runnable {
    * allowed, 5 unhealthy, 6 conflict, 7 outcome unknown.
    */
   public static void main(String[] args) {
+    if (args.length > 0 && TidemarkServer.COMMANDS.contains(args[0])) {
+      TidemarkServer.main(args);
+      return;
+    }
     CommandSetup.prepareProcess();
     System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
   }
@@ -85,9 +89,6 @@ public final class Tidemark implements Runnable {
   static CommandLine commandLine(
       Member.Start start, Map<String, String> environment, String[] arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
-    if (TidemarkServer.COMMANDS.contains(first)) {
-      return TidemarkServer.commandLine(start, environment, arguments);
-    }
     boolean single = NAMES.contains(first) && !NEED_ALL_COMMANDS.contains(first);
     return withSubcommands(single ? List.of(first) : NAMES, start, environment);
   }

@@ -3,6 +3,7 @@ package io.tidemark.tools;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.server.HealthProbe;
 import io.tidemark.server.Member;
+import io.tidemark.server.TidemarkServer;
 import io.tidemark.server.Umask;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
@@ -86,10 +87,10 @@ final class TrainCommand implements Callable<Integer> {
     // A server keeps its umask, but the cache is written at exit and other users must read it.
     int umask = Umask.restrict();
     try {
-      Tidemark.commandLine(refusing, Map.of(), server).execute(server);
+      TidemarkServer.commandLine(refusing, Map.of(), server).execute(server);
       // Refused, because the name is a voter's.
       String[] issuer = {"issuer", "--name", "n1", "--peers", PEERS};
-      Tidemark.commandLine(refusing, Map.of(), issuer)
+      TidemarkServer.commandLine(refusing, Map.of(), issuer)
           .setErr(new PrintWriter(Writer.nullWriter()))
           .execute(issuer);
     } finally {

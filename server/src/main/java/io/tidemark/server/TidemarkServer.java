@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * The command line of a node. It needs nothing of the CLI, whose {@code tidemark} command hands
+ * The main class of a node. It needs nothing of the CLI, whose {@code tidemark} command hands
  * {@code server} and {@code issuer} to it.
  */
 public final class TidemarkServer {
@@ -17,11 +17,20 @@ public final class TidemarkServer {
 
   private TidemarkServer() {}
 
-  /** Returns a command line with only the command that the first argument names. */
+  /** Runs a node until it is stopped, and exits with its code. */
+  public static void main(String[] args) {
+    CommandSetup.prepareProcess();
+    System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
+  }
+
+  /** Returns a command line with only the command that the first argument names, or with both. */
   public static CommandLine commandLine(
       Member.Start start, Map<String, String> environment, String[] arguments) {
+    boolean named = arguments.length > 0 && COMMANDS.contains(arguments[0]);
     CommandLine top = new CommandLine(CommandSpec.create().name("tidemark"));
-    top.addSubcommand(subcommand(arguments[0], start, environment));
+    for (String name : named ? List.of(arguments[0]) : COMMANDS) {
+      top.addSubcommand(subcommand(name, start, environment));
+    }
     return CommandSetup.configure(top);
   }
 

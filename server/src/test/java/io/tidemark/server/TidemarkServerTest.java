@@ -26,6 +26,12 @@ final class TidemarkServerTest {
   }
 
   @Test
+  void withoutACommandBothAreListed() {
+    String err = usageError();
+    assertTrue(err.contains("  server ") && err.contains("  issuer "), err);
+  }
+
+  @Test
   void everySettingHasAFlag() {
     for (Setting<?> setting : Settings.all()) {
       String err = usageError(("server " + setting.flag() + "=\t").split(" "));
