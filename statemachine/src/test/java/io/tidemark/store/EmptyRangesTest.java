@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,9 +76,19 @@ final class EmptyRangesTest {
     return counters.getPerfContext().getInternalDeleteSkippedCount();
   }
 
+  @Test
+  void scansFindExactlyTheRowsWhateverWasRemembered() throws IOException {
+    assertScansAfterRandomWrites(1);
+  }
+
   @ParameterizedTest
-  @ValueSource(ints = {1, 2, 3})
-  void scansFindExactlyTheRowsWhateverWasRemembered(int seed) throws IOException {
+  @Tag("slow")
+  @ValueSource(ints = {2, 3})
+  void scansFindExactlyTheRowsWithMoreSeeds(int seed) throws IOException {
+    assertScansAfterRandomWrites(seed);
+  }
+
+  private void assertScansAfterRandomWrites(int seed) throws IOException {
     Random random = new Random(seed);
     write(0, 2 * KEYS, true);
     for (int step = 1; step <= 150; step++) {

@@ -60,6 +60,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,9 +110,19 @@ final class StoresAgreeTest {
     return StateHash.of(scratch);
   }
 
+  @Test
+  void anEncryptedStoreAgreesWithAClearOne(@TempDir Path directory) {
+    assertEncryptedAndClearAgree(1, directory);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
-  void anEncryptedStoreAgreesWithAClearOne(long seed, @TempDir Path directory) {
+  @Tag("slow")
+  @ValueSource(longs = {2, 3})
+  void anEncryptedStoreAgreesWithMoreSeeds(long seed, @TempDir Path directory) {
+    assertEncryptedAndClearAgree(seed, directory);
+  }
+
+  private static void assertEncryptedAndClearAgree(long seed, Path directory) {
     DataKey key = DataKey.generate(MasterKey.generate());
     try (HybridStore clear = HybridStore.openEmpty(directory.resolve("clear"), MAP_BYTES);
         HybridStore encrypted =

@@ -37,6 +37,7 @@ import java.util.Date;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,9 @@ import org.junit.jupiter.api.Test;
 final class ExternalTokensTest {
 
   private static final TokenIssuerName CORP = new TokenIssuerName("corp");
+
+  private static RSAKey firstKey;
+  private static RSAKey secondKey;
 
   private final TokenCluster cluster = new TokenCluster();
   private final Authorizer authorizer = cluster.authorizer;
@@ -64,9 +68,15 @@ final class ExternalTokensTest {
           cluster.node.ticker);
   private TestingTokenIssuer tokenIssuer;
 
+  @BeforeAll
+  static void generateKeys() throws JOSEException {
+    firstKey = TestingTokenIssuer.generateSigningKey("k1");
+    secondKey = TestingTokenIssuer.generateSigningKey("k2");
+  }
+
   @BeforeEach
-  void trust() throws IOException, JOSEException {
-    tokenIssuer = new TestingTokenIssuer();
+  void trust() throws IOException {
+    tokenIssuer = new TestingTokenIssuer(firstKey);
     assertDoesNotThrow(() -> put(tokenIssuer.address()));
   }
 
@@ -144,19 +154,19 @@ final class ExternalTokensTest {
         "yet");
     assertWrong(
         TestingTokenIssuer.sign(
-            TestingTokenIssuer.generateSigningKey("k1"), tokenIssuer.claims(now())),
+            new RSAKey.Builder(secondKey).keyID("k1").build(), tokenIssuer.claims(now())),
         "signature");
   }
 
   @Test
   void unknownKeyIdsDoNotTriggerAFetchPerRequest() throws JOSEException {
     int before = tokenIssuer.calls.get();
-    RSAKey own = TestingTokenIssuer.generateSigningKey("x");
+    // One signature serves all tokens, because it can't be checked without the key.
+    String token = TestingTokenIssuer.sign(secondKey, tokenIssuer.claims(now()));
+    String afterHeader = token.substring(token.indexOf('.'));
     for (int i = 0; i < 1_000; i++) {
-      RSAKey named = new RSAKey.Builder(own).keyID("x" + i).build();
-      Caller caller =
-          authorizer.authenticateCached(
-              present(TestingTokenIssuer.sign(named, tokenIssuer.claims(now()))));
+      JWSHeader header = new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("x" + i).build();
+      Caller caller = authorizer.authenticateCached(present(header.toBase64URL() + afterHeader));
       assertTrue(caller != null && caller.fault().contains("has not published"));
       keys.poll();
     }
@@ -172,7 +182,7 @@ final class ExternalTokensTest {
     keys.poll();
     cluster.passMillis(61_000);
     tokenIssuer.status = 500;
-    tokenIssuer.key = TestingTokenIssuer.generateSigningKey("k2");
+    tokenIssuer.key = secondKey;
     String young = tokenIssuer.sign(tokenIssuer.claims(now()));
     assertWrong(young, "has not published");
     int before = tokenIssuer.calls.get();

@@ -29,8 +29,8 @@ final class TestingTokenIssuer implements AutoCloseable {
   volatile RSAKey key;
   private final HttpServer server;
 
-  TestingTokenIssuer() throws IOException, JOSEException {
-    key = generateSigningKey("k1");
+  TestingTokenIssuer(RSAKey firstKey) throws IOException {
+    key = firstKey;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/keys",

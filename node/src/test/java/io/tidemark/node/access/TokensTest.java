@@ -170,10 +170,13 @@ final class TokensTest {
   void madeUpSigningKeysCostNoLinearizableRead() throws JOSEException, ParseException {
     JWTClaimsSet claims =
         SignedJWT.parse(token(cluster.key(0), Duration.ofHours(1)).text()).getJWTClaimsSet();
-    ECKey own = new ECKeyGenerator(Curve.P_256).generate();
+    // One signature serves all tokens, because it can't be checked without the key.
+    String token = signed(new ECKeyGenerator(Curve.P_256).generate(), claims);
+    String afterHeader = token.substring(token.indexOf('.'));
     for (int i = 0; i < 1_000; i++) {
-      ECKey named = new ECKey.Builder(own).keyID("%016d".formatted(i)).build();
-      Caller caller = authorizer.authenticateCached(present(signed(named, claims)));
+      JWSHeader header =
+          new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("%016d".formatted(i)).build();
+      Caller caller = authorizer.authenticateCached(present(header.toBase64URL() + afterHeader));
       assertNotEquals(null, caller);
       assertTrue(caller.fault().contains("never had"), caller.fault());
     }

@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,14 @@ final class ScheduledBackupTest {
   }
 
   @Test
+  @Tag("slow")
+  void aPassphraseWorksAsAKey() throws IOException {
+    Files.writeString(key, "correct horse battery staple");
+    assertTrue(schedule(key).attempt());
+    assertTrue(EncryptedBackup.isEncrypted(newest()));
+  }
+
+  @Test
   void withoutTheKeyNothingIsWritten() throws IOException {
     assertFalse(schedule(key).attempt());
     assertFalse(Files.exists(backups));
@@ -118,7 +127,7 @@ final class ScheduledBackupTest {
   void oldBackupsAreDeletedWhetherOrNotTheyAreEncrypted() throws IOException {
     assertTrue(schedule(null).attempt());
     Path clear = newest();
-    Files.writeString(key, "correct horse battery staple");
+    Files.writeString(key, "0f".repeat(32));
     for (String name : List.of("a", "b")) {
       node.put(name, SequenceRule.DEFAULT);
       assertTrue(schedule(key).attempt());

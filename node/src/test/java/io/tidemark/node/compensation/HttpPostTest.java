@@ -14,7 +14,6 @@ import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.outbound.PrivateServer;
 import io.tidemark.node.tls.TestingAuthority;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -22,9 +21,7 @@ import java.net.ProxySelector;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -34,15 +31,12 @@ import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls local servers that the test starts. */
 final class HttpPostTest {
-
-  private static final char[] PASSWORD = "password".toCharArray();
 
   private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
   private final Queue<String> received = new ConcurrentLinkedQueue<>();
@@ -156,12 +150,13 @@ final class HttpPostTest {
 
   @Test
   void theCertificateMustMatchTheHostNameNotTheAddress(@TempDir Path directory) throws Exception {
+    TestingAuthority authority = new TestingAuthority(directory);
+    HttpPost post = post(new OutboundTrust(authority.file()).context().getSocketFactory());
     for (String name : List.of("localhost", "elsewhere.example")) {
-      SSLContext tls = contextFor(name, directory);
+      SSLContext tls = contextFor(name, authority);
       HttpsServer server = HttpsServer.create();
       server.setHttpsConfigurator(new HttpsConfigurator(tls));
       started(server);
-      HttpPost post = post(tls.getSocketFactory());
       try {
         if (name.equals("localhost")) {
           assertEquals(204, post.send(address(server, "https"), Map.of(), "{}").status());
@@ -209,33 +204,12 @@ final class HttpPostTest {
     }
   }
 
-  /** Presents a certificate for a host name, and trusts that certificate. */
-  private static SSLContext contextFor(String name, Path directory) throws Exception {
-    Path file = directory.resolve(name + ".p12");
-    String command =
-        "%s/bin/keytool -genkeypair -keyalg EC -dname CN=shop -ext san=dns:%s -alias shop -keystore %s -storepass %s"
-            .formatted(System.getProperty("java.home"), name, file, new String(PASSWORD));
-    assertEquals(
-        0,
-        new ProcessBuilder(command.split(" ", -1))
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start()
-            .waitFor());
-    KeyStore keys = KeyStore.getInstance("PKCS12");
-    try (InputStream in = Files.newInputStream(file)) {
-      keys.load(in, PASSWORD);
-    }
+  /** Presents a certificate for a host name. */
+  private static SSLContext contextFor(String name, TestingAuthority authority) throws Exception {
     KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    own.init(keys, PASSWORD);
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, null);
-    trusted.setCertificateEntry("shop", keys.getCertificate("shop"));
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(trusted);
+    own.init(authority.https(name).read(), null);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(own.getKeyManagers(), trust.getTrustManagers(), null);
+    context.init(own.getKeyManagers(), null, null);
     return context;
   }
 }

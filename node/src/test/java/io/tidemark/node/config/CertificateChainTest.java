@@ -19,6 +19,7 @@ import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -91,8 +92,18 @@ final class CertificateChainTest {
 
   @Test
   void randomDamageIsAlwaysReportedWithTheNameOfTheFile() throws Exception {
+    assertDamageIsReported(30);
+  }
+
+  @Test
+  @Tag("slow")
+  void rarerDamageIsReportedWithTheNameOfTheFile() throws Exception {
+    assertDamageIsReported(300);
+  }
+
+  private void assertDamageIsReported(int seeds) throws Exception {
     int refused = 0;
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < seeds; seed++) {
       Random random = new Random(seed);
       byte[][] parts = {key.getPrivate().getEncoded(), leaf.getEncoded(), middle.getEncoded()};
       byte[] damaged = parts[random.nextInt(parts.length)];

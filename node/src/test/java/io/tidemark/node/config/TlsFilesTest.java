@@ -30,7 +30,9 @@ final class TlsFilesTest {
 
   @Test
   void keysAreReadInAllCommonFormats() throws Exception {
-    PrivateKey rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+    generator.initialize(1_024); // Quick to generate, and encoded like a longer key.
+    PrivateKey rsa = generator.generateKeyPair().getPrivate();
     assertEquals(rsa, read("PRIVATE KEY", rsa.getEncoded()));
     PrivateKeyInfo rsaInfo = PrivateKeyInfo.getInstance(rsa.getEncoded());
     assertEquals(

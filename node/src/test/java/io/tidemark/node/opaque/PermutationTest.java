@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,8 +25,19 @@ class PermutationTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 10", "2, 10", "3, 10", "4, 10", "5, 10", "3, 36", "2, 58", "2, 62", "3, 32"})
+  @CsvSource({"1, 10", "2, 10", "3, 10", "2, 32", "2, 36", "1, 58", "1, 62"})
   void everyNumberOfASmallDomainMapsToADistinctImage(int width, int radix) {
+    assertBijective(width, radix);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource({"4, 10", "5, 10", "3, 32", "3, 36", "2, 58", "2, 62"})
+  void everyNumberOfAMediumDomainMapsToADistinctImage(int width, int radix) {
+    assertBijective(width, radix);
+  }
+
+  private static void assertBijective(int width, int radix) {
     Permutation permutation = key("orders").permutation("", radix, width);
     int domain = (int) Math.pow(radix, width);
     BitSet images = new BitSet(domain);

@@ -2,6 +2,7 @@ package io.tidemark.node.random;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,12 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Random requests of all kinds together; see {@code docs/internals/random-requests.md}. */
 final class RandomRequestsTest {
+  private static final int QUICK_SEEDS = 10;
   private static final int FIXED_SEEDS_MIN = 60;
 
   /** More of the fixed seeds are run only while a command or a rule field is missing. */
@@ -32,6 +35,18 @@ final class RandomRequestsTest {
   private final Map<String, AssertionError> failures = new LinkedHashMap<>();
 
   @Test
+  void theFirstSeedsBreakNoGuarantee() throws IOException {
+    assumeTrue(SEED == null && SECONDS == null, "other seeds were chosen");
+    try (Machine machine = Machine.in(directory)) {
+      for (int seed = 1; seed <= QUICK_SEEDS; seed++) {
+        run(seed, machine);
+      }
+      assertNoFailures();
+    }
+  }
+
+  @Test
+  @Tag("slow")
   void noSequenceOfRequestsBreaksAGuarantee() throws IOException {
     try (Machine machine = Machine.in(directory)) {
       if (SECONDS != null) {
@@ -41,14 +56,18 @@ final class RandomRequestsTest {
       } else {
         runFixedSeeds(machine);
       }
-      assertAll(
-          failures.values().stream()
-              .<Executable>map(
-                  failure ->
-                      () -> {
-                        throw failure;
-                      }));
+      assertNoFailures();
     }
+  }
+
+  private void assertNoFailures() {
+    assertAll(
+        failures.values().stream()
+            .<Executable>map(
+                failure ->
+                    () -> {
+                      throw failure;
+                    }));
   }
 
   private void runFixedSeeds(Machine machine) {

@@ -50,6 +50,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Issuers' registrations, leases and limits. */
@@ -394,11 +395,21 @@ class IssuerRulesTest {
   }
 
   @Test
+  void aThousandStartsLeaveNoMoreStateThanAHundred() {
+    assertNoMoreStateThanAfterAHundred(1_000);
+  }
+
+  @Test
+  @Tag("slow")
   void tenThousandStartsLeaveNoMoreStateThanAHundred() {
+    assertNoMoreStateThanAfterAHundred(10_000);
+  }
+
+  private void assertNoMoreStateThanAfterAHundred(int starts) {
     startAndKill(100);
     Map<String, Size> hundred = sizes();
     long minute = cluster.nowMillis() / 60_000;
-    startAndKill(9_900);
+    startAndKill(starts - 100);
     long minutes = cluster.nowMillis() / 60_000 - minute;
     sizes()
         .forEach(

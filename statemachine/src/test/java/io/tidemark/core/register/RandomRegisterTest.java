@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,7 +70,17 @@ final class RandomRegisterTest {
 
   @Test
   void noNumberHasTwoOwnersAndEveryValueIsAccountedFor() {
-    for (long seed = 0; seed < 40; seed++) {
+    runSeeds(0, 10);
+  }
+
+  @Test
+  @Tag("slow")
+  void noNumberHasTwoOwnersWithMoreSeeds() {
+    runSeeds(10, 40);
+  }
+
+  private void runSeeds(long first, long end) {
+    for (long seed = first; seed < end; seed++) {
       try {
         new Run(new RegisterCluster(directory), new Random(seed)).run();
       } catch (AssertionError | RuntimeException e) {

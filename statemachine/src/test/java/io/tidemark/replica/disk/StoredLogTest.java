@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.value.LogPosition;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -204,8 +205,14 @@ class StoredLogTest {
     write("log_inprogress_" + first, segment(first, last), padding);
   }
 
+  /** Overwrites in place, because ext4 flushes a file that is emptied and written again. */
   private Path write(String name, byte[] bytes, int padding) throws IOException {
-    return Files.write(current.resolve(name), Arrays.copyOf(bytes, bytes.length + padding));
+    Path path = current.resolve(name);
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+      file.write(Arrays.copyOf(bytes, bytes.length + padding));
+      file.setLength(file.getFilePointer());
+    }
+    return path;
   }
 
   /** As Ratis writes it. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.crypto.Chunks;
+import io.tidemark.crypto.Hkdf;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import java.io.IOException;
@@ -17,7 +18,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,6 +140,26 @@ final class EncryptedBackupTest {
   }
 
   @Test
+  void aPassphraseIsCheckedWithTheIterationsInTheHeader() throws Exception {
+    String words = "correct horse battery staple";
+    int iterations = 10;
+    byte[] salt = plain(BackupHeader.SALT_BYTES);
+    byte[] derived =
+        SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+            .generateSecret(new PBEKeySpec(words.toCharArray(), salt, iterations, 256))
+            .getEncoded();
+    BackupHeader header = new BackupHeader(iterations, salt, Hkdf.idOf(derived));
+    assertEquals(
+        key("words", words).contentKey(file, header),
+        key("line", words + "\r\n").contentKey(file, header));
+
+    Files.write(file, header.bytes());
+    assertTrue(refusal(key("others", "correct horse battery")).contains("another passphrase"));
+    assertTrue(refusal(key).contains("holds a key"));
+  }
+
+  @Test
+  @Tag("slow")
   void aPassphraseWorksAsAKey() throws IOException {
     BackupKey words = key("words", "correct horse battery staple\r\n");
     encrypt(plain(100), words);

@@ -11,6 +11,7 @@ import io.tidemark.replica.RaftSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class RaftStorageFilesTest {
   }
 
   @Test
+  @Tag("slow")
   void theLastIndexIsThatOfTheLogOrOfTheNewestSnapshot() throws Exception {
     try (LocalCluster cluster = new LocalCluster(root, 1)) {
       cluster.startAll();
