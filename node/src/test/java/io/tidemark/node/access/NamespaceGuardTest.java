@@ -24,10 +24,10 @@ import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.compensation.CompensationService;
-import io.tidemark.node.config.Limit;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.request.Credential;
@@ -217,13 +217,33 @@ final class NamespaceGuardTest {
   @Test
   void aFailedLookupOfTheNamespacesFailsTheRequest() {
     RequestContext admin = caller(Role.ADMIN, "*");
-    node.log.loseLeader();
-    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
+    String voided = open();
+    String step = steps.register(OWNER, voided, CALL, ANY).id();
+    unguarded.voidTransaction(OWNER, voided, "", ANY);
+    // The lookup of a transaction needs a quorum only if this node has not seen it open.
+    assertFailsClosed(() -> transactions.commit(admin, "unseen", false, ANY));
+    assertFailsClosed(() -> transactions.voidTransaction(admin, "unseen", "", ANY));
+    assertFailsClosed(() -> transactions.cancel(admin, "unseen", ""));
+    assertFailsClosed(() -> compensations.register(admin, "unseen", CALL, ANY));
+    assertFailsClosed(() -> compensations.get(admin, step));
+    assertFailsClosed(() -> compensations.retry(admin, step));
+    assertFailsClosed(() -> compensations.dismiss(admin, step, "by hand"));
+  }
+
+  /** Only the first read times out, which is the guard's. The service could read and write. */
+  private void assertFailsClosed(Runnable operation) {
+    ReadPoint reached = node.log.readPoint(0).join();
+    node.log.reads(
+        () -> {
+          node.log.reads(() -> reached);
+          node.ticker.advanceMillis(
+              node.leaderTracker.millisUntil(node.leaderTracker.deadlineNanos()));
+          return new ReadPoint.Unreachable("the lookup timed out");
+        });
     int submitted = node.log.submitted().size();
-    assertEquals(
-        Problem.Code.NO_QUORUM,
-        problemOf(() -> transactions.commit(admin, "t", false, ANY)).code());
-    assertEquals(Problem.Code.NO_QUORUM, problemOf(() -> compensations.retry(admin, "c")).code());
+    Problem problem = problemOf(operation::run);
+    assertEquals(Problem.Code.NO_QUORUM, problem.code());
+    assertTrue(problem.detail().endsWith("the lookup timed out"), problem::detail);
     assertEquals(submitted, node.log.submitted().size());
   }
 
