@@ -1,5 +1,6 @@
 package io.tidemark.http;
 
+import static io.tidemark.http.ProblemAssertions.assertFaults;
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -159,7 +160,22 @@ final class EventsTest extends SharedServer {
 
   @Test
   void aWaitThatIsTooLongIsRefused() throws Exception {
-    assertProblem(server.get("/v1/events?wait=1h"), 422, "request_invalid");
+    assertWaitIsRefused("1h", "must be a duration of 60 s at most");
+  }
+
+  @Test
+  void aMalformedWaitIsRefusedWithTheValidForm() throws Exception {
+    for (String wait : List.of("50ms", "0s", "1.5s", "30")) {
+      assertWaitIsRefused(
+          wait, "must be a whole number of seconds, from \"1s\" to \"60s\"; omit it for no wait");
+    }
+  }
+
+  private static void assertWaitIsRefused(String wait, String detail) throws Exception {
+    Reply reply = server.get("/v1/events?wait=" + wait);
+    assertProblem(reply, 422, "request_invalid");
+    assertFaults(reply, "wait");
+    assertEquals(detail, reply.json().at("/errors/0/detail").asText());
   }
 
   @Test

@@ -92,12 +92,17 @@ public final class Requests {
 
   /** Parses the long-poll timeout from the query parameter {@code wait}. */
   public static Optional<Duration> wait(@Nullable String wait, Duration max) {
-    Optional<String> text = Optional.ofNullable(wait);
-    if (text.isEmpty()) {
+    if (wait == null) {
       return Optional.empty();
     }
-    OptionalLong millis = DurationText.parse(text.get());
-    if (millis.isEmpty() || millis.getAsLong() > max.toMillis()) {
+    OptionalLong millis = DurationText.parse(wait);
+    if (millis.isEmpty()) {
+      throw HttpProblems.invalid(
+          "wait",
+          "must be a whole number of seconds, from \"1s\" to \"%ds\"; omit it for no wait"
+              .formatted(max.toSeconds()));
+    }
+    if (millis.getAsLong() > max.toMillis()) {
       throw HttpProblems.invalid(
           "wait", "must be a duration of %d s at most".formatted(max.toSeconds()));
     }
