@@ -24,12 +24,14 @@ final class CommandsPageTest {
       """
       # Commands
 
+      <!-- CommandsPageTest generates this page from the help texts. -->
+
       ```sh
       tidemark --help
       tidemark namespace put --help
       ```
 
-      Add `--help` to any command for its arguments, options and examples. `CommandsPageTest` generates this page from the help texts.
+      Add `--help` to any command for its arguments, options and examples.
 
       | command | summary |
       | --- | --- |

@@ -20,7 +20,9 @@ final class RoutesPageTest extends SharedServer {
       """
       # Routes
 
-      `RoutesPageTest` generates this page from `/openapi.json`. For the fields of each route, open `/docs` on any node, or see the
+      <!-- RoutesPageTest generates this page from /openapi.json. -->
+
+      For the fields of each route, open `/docs` on any node, or see the
       [HTTP API](http-api.md). [Permissions](permissions.md) shows which roles can use each route.
       """;
 
