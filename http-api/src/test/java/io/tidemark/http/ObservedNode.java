@@ -13,7 +13,6 @@ import io.tidemark.node.InMemoryMember;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.ServiceSet;
-import io.tidemark.node.encryption.EncryptionService;
 import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
@@ -69,9 +68,6 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
   volatile @Nullable StateReport stateReport;
   volatile List<NodeTraffic> traffic = List.of();
 
-  /** If set, it replaces the node's own service. */
-  volatile @Nullable EncryptionService encryption;
-
   private volatile InMemoryNode real = new InMemoryNode();
 
   public InMemoryNode real() {
@@ -84,15 +80,19 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
 
   /** Continues with a new node of a new cluster. */
   void reset() {
+    reset(new InMemoryNode());
+  }
+
+  /** Continues with the node of another cluster, and closes the current one. */
+  void reset(InMemoryNode next) {
     try (InMemoryNode _ = real) {
-      real = new InMemoryNode();
+      real = next;
       keys.reset();
       issued.clear();
       issuingThreads.clear();
       gaps.clear();
       problem = null;
       fault = null;
-      encryption = null;
       waiting = null;
       waits = _ -> true;
       health = null;
@@ -154,10 +154,7 @@ public final class ObservedNode implements NodeServices, AutoCloseable {
     if (failure != null) {
       throw new ProblemException(failure);
     }
-    EncryptionService replacement = encryption;
-    return replacement == null
-        ? real.serving()
-        : Records.with(ServiceSet.class, real.serving(), "encryption", replacement);
+    return real.serving();
   }
 
   @Override

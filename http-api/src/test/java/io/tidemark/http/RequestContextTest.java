@@ -9,12 +9,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.access.Grants;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.PersonRecord;
-import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
-import io.tidemark.node.encryption.MasterKeySource;
-import io.tidemark.node.encryption.TestingEncryption;
+import io.tidemark.node.InMemoryNode;
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
 import io.tidemark.node.service.request.Problem;
@@ -89,17 +88,9 @@ final class RequestContextTest extends SharedServer {
 
   @Test
   void finishingAnUpgradeRaisesTheLevelOnBehalfOfTheCaller() throws Exception {
-    enforceAccess();
     int previous = FeatureLevel.LATEST - 1;
-    server
-        .node
-        .member()
-        .log
-        .store()
-        .writeOnly(
-            tables ->
-                tables.putCluster(
-                    Records.with(ClusterRecord.class, tables.cluster(), "featureLevel", previous)));
+    server.node.reset(new InMemoryNode(previous, MasterKeyConfig.NONE));
+    enforceAccess();
     assertEquals(
         "{\"previous_level\":%d,\"feature_level\":%d}".formatted(previous, FeatureLevel.LATEST),
         change("POST", "/v1/cluster/upgrade/finish", "").toString());
@@ -114,10 +105,9 @@ final class RequestContextTest extends SharedServer {
 
   @Test
   void encryptionIsEnabledAndRotatedOnBehalfOfTheCaller(@TempDir Path directory) throws Exception {
-    enforceAccess();
     Path keys = Files.writeString(directory.resolve("keys"), "ab".repeat(32));
-    server.node.encryption =
-        TestingEncryption.service(server.node.real(), MasterKeySource.of(keys, null));
+    server.node.reset(new InMemoryNode(FeatureLevel.LATEST, new MasterKeyConfig(keys, null)));
+    enforceAccess();
     JsonNode enabled = change("POST", "/v1/cluster/encryption/enable", "");
     assertTrue(enabled.path("enabled").asBoolean());
     JsonNode rotated =

@@ -56,7 +56,13 @@ final class RunningServer implements AutoCloseable {
 
   RunningServer(@Nullable TlsFiles tls, CorsPolicy crossOrigin, ConsoleConfig console)
       throws IOException {
-    server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin, console);
+    try {
+      server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin, console);
+    } catch (IOException | RuntimeException e) {
+      client.close();
+      node.close();
+      throw e;
+    }
   }
 
   static HttpServer.Dependencies content(NodeServices node, PrometheusMeterRegistry registry) {

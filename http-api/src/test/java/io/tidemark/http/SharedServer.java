@@ -23,7 +23,10 @@ abstract class SharedServer {
 
   private static RunningServer start() {
     try {
-      return new RunningServer();
+      RunningServer started = new RunningServer();
+      // The node that replaces the last test's has a directory to delete, too.
+      Runtime.getRuntime().addShutdownHook(new Thread(started.node::close));
+      return started;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

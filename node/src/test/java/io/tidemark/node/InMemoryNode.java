@@ -15,6 +15,8 @@ import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.Store;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
@@ -24,6 +26,7 @@ import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.encryption.MasterKeySource;
 import io.tidemark.node.log.FakeLog;
@@ -77,21 +80,54 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
   private final Scheduler scheduler = new Scheduler();
   private final InMemoryMember member;
-  private final Path directory = createDirectory();
+  private final MasterKeySource masterKeys;
+  private final Path directory;
   private final Serving serving;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
 
   public InMemoryNode() {
-    this(FakeLog.newState(), 0);
+    this(FeatureLevel.LATEST, MasterKeyConfig.NONE);
   }
 
-  private InMemoryNode(Store state, long millisSinceStart) {
+  /**
+   * @param featureLevel the cluster stays at this level until it is upgraded or restored
+   * @param masterKeys the keys that encryption can be enabled with
+   */
+  public InMemoryNode(int featureLevel, MasterKeyConfig masterKeys) {
+    this(
+        FakeLog.newState(),
+        0,
+        featureLevel,
+        MasterKeySource.of(masterKeys.file(), masterKeys.command()));
+  }
+
+  private InMemoryNode(
+      Store state, long millisSinceStart, int featureLevel, MasterKeySource masterKeys) {
+    this.masterKeys = masterKeys;
     advancedMillis.set(millisSinceStart);
     member = new InMemoryMember(state, this::nanos);
+    directory = createDirectory();
+    try {
+      serving = start(featureLevel);
+    } catch (RuntimeException | AssertionError e) {
+      release();
+      throw e;
+    }
+  }
+
+  private Serving start(int featureLevel) {
     HostPort unused = new HostPort("127.0.0.1", 1);
     NodeConfig config =
         NodeConfigs.of(
             self(), directory, unused, unused, new TreeMap<>(Map.of(self(), unused)), null);
+    if (featureLevel < FeatureLevel.LATEST) {
+      // An earlier release formed the cluster, and this one holds back the upgrade.
+      ClusterSecret secret = ClusterSecret.of(new byte[ClusterSecret.BYTES]);
+      commit(
+          RequestContext.ofNode(),
+          new IncarnationCommand.RegisterIncarnation("earlier", secret, featureLevel));
+      config = NodeConfigs.with(config, "upgrade", UpgradeMode.MANUAL);
+    }
     AppliedWatch applied = new AppliedWatch();
     // The watch ignores the position.
     member.log.onApplied(
@@ -99,17 +135,18 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     EncryptionComponents encryption =
         new EncryptionComponents(
             config,
-            new MasterKeySource(MasterKeyConfig.NONE),
+            masterKeys,
             () -> new DataKeyStatus(null, Set.of(), true, "", 0),
             () -> DataKeyStatus.Need.NOTHING);
     Environment environment =
         new Environment(new SimpleMeterRegistry(), faults::add, this::now, this::nanos);
-    serving = new Serving(config, member, encryption, applied, environment, scheduler);
-    serving.start(number -> incarnation = number);
+    Serving started = new Serving(config, member, encryption, applied, environment, scheduler);
+    started.start(number -> incarnation = number);
     Awaitility.await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
-        .until(serving::notReadyReason, String::isEmpty);
+        .until(started::notReadyReason, String::isEmpty);
+    return started;
   }
 
   private static Path createDirectory() {
@@ -152,7 +189,11 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
                 null,
                 NamespaceBounds.NONE)
             ::applyTo);
-    return new InMemoryNode(state, advancedMillis.get() + Duration.ofHours(1).toMillis());
+    return new InMemoryNode(
+        state,
+        advancedMillis.get() + Duration.ofHours(1).toMillis(),
+        FeatureLevel.LATEST,
+        masterKeys);
   }
 
   /** Loses the leader for so long that requests which need a quorum fail at once. */
@@ -223,19 +264,25 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
   public void close() {
     try {
       var _ = serving.drain(0);
-      scheduler.close();
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AssertionError("interrupted", e);
+    } finally {
+      release();
     }
     assertEquals(List.of(), List.copyOf(faults));
+  }
+
+  /** Stops the scheduler, and then deletes the directory that its tasks write to. */
+  private void release() {
+    scheduler.close();
+    try (Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Can run its periodic tasks ahead of their time. */
