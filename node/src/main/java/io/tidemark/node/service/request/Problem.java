@@ -233,6 +233,8 @@ public record Problem(
     PERSON_NOT_FOUND(404, "Person not found"),
     /** No document with that ref has a number. */
     REF_NOT_FOUND(404, "Reference not found"),
+    /** The register has no document with that ID. */
+    DOCUMENT_NOT_FOUND(404, "Document not found"),
     TOKEN_ISSUER_NOT_FOUND(404, "Token issuer not found"),
     /** The issuer's public keys can't be fetched, or are unusable. */
     ISSUER_KEYS_MISSING(422, "Issuer's keys missing"),
