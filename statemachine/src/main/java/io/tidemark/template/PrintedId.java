@@ -26,6 +26,18 @@ public record PrintedId(
     Optional<String> series,
     Optional<LocalDateTime> date) {
 
+  /** Returns the fields of a number that is printed without a template. */
+  static PrintedId plain(long number) {
+    return new PrintedId(
+        Optional.empty(),
+        number,
+        Check.ABSENT,
+        Optional.empty(),
+        OptionalLong.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
   /** The result of verifying the check digits. */
   public enum Check {
     /** The template has no check digits. */
