@@ -340,7 +340,7 @@ final class AccessTest extends SharedServer {
 
     assertEquals(
         """
-        {"principal":"key:shop000000000000","tenant":"acme","access":"enforce","root":false,"permissions":[\
+        {"principal":"key:shop000000000000","name":"shop","tenant":"acme","access":"enforce","root":false,"permissions":[\
         {"permission":"issue","namespaces":["orders*","refunds","tickets"]},\
         {"permission":"read","namespaces":["*"]},\
         {"permission":"manage","namespaces":["orders*","refunds"]}]}\

@@ -4,6 +4,7 @@ import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
 import com.nimbusds.jose.crypto.ECDSASigner;
@@ -48,7 +49,7 @@ final class CallerTokensTest extends SharedServer {
         "permissions":[{"permission":"issue","namespaces":["orders*"]}]}\
         """
             .formatted(principal),
-        call("GET", "/v1/caller", token, "").toString());
+        ((ObjectNode) call("GET", "/v1/caller", token, "")).without("name").toString());
   }
 
   private static void assertInvalid(String token) throws Exception {

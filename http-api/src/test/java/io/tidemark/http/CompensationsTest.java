@@ -103,6 +103,30 @@ final class CompensationsTest extends SharedServer {
   }
 
   @Test
+  void aCompensationIsFailingFromItsThirdFailureUntilItEnds() throws Exception {
+    String list = "/v1/compensations?failing=true";
+    ok(server.put("/v1/transactions/t1", "{\"compensations\":[{\"url\":\"%s\"}]}".formatted(url)));
+    ok(server.post("/v1/transactions/t1/void", ""));
+    assertEquals(0, ok(server.get(list)).path("compensations").size());
+
+    JsonNode page =
+        Awaitility.await()
+            .atMost(Duration.ofSeconds(15))
+            .until(
+                () -> {
+                  server.node.real().advance(Duration.ofSeconds(10));
+                  return ok(server.get(list));
+                },
+                each -> !each.path("compensations").isEmpty());
+
+    assertEquals("pending", page.at("/compensations/0/state").asText());
+    assertTrue(page.at("/compensations/0/attempts").asInt() >= 3, page::toString);
+    Awaitility.await()
+        .until(() -> server.post(pathOfFirst(page) + "/dismiss", "{}").status() == 200);
+    assertEquals(0, ok(server.get(list)).path("compensations").size());
+  }
+
+  @Test
   void aDestinationSecretIsReturnedOnlyWhenItChanges() throws Exception {
 
     Reply put =

@@ -344,11 +344,12 @@ final class ObservationTest extends SharedServer {
         List.of(new TrafficCounts.Bucket(0L, 2), new TrafficCounts.Bucket(null, 3));
     server.node.traffic =
         List.of(
-            new NodeTraffic("i1", NodeTraffic.ISSUER, 14L, new TrafficCounts(1_000, 30, 3, waits)));
+            new NodeTraffic(
+                "i1", NodeTraffic.ISSUER, 14L, new TrafficCounts(1_000, 30, 3, 2L, waits)));
 
     assertEquals(
         """
-        [{"name":"i1","role":"issuer","incarnation":14,"time":"1970-01-01T00:00:01Z","ids":30,"requests":3,\
+        [{"name":"i1","role":"issuer","incarnation":14,"time":"1970-01-01T00:00:01Z","ids":30,"requests":3,"errors":2,\
         "latency_buckets":[{"le_micros":0,"count":2},{"le_micros":null,"count":3}]}]\
         """,
         server.get("/v1/cluster/traffic").json().path("nodes").toString());
@@ -406,7 +407,8 @@ final class ObservationTest extends SharedServer {
   private static List<String> encryptionFindings(boolean encrypted) throws Exception {
     HistoryLimits limits = new HistoryLimits(100_000_000, 100_000_000, 100_000_000);
     server.node.stateReport =
-        new StateReport(new LimitService.Status(limits, 0, 0, 0), encrypted, 0, List.of());
+        new StateReport(
+            new LimitService.Status(limits, 0, 0, 0), encrypted, 0, List.of(), List.of());
     List<String> found = new ArrayList<>();
     for (JsonNode finding : server.get("/v1/cluster/findings").json().required("findings")) {
       if (finding.path("check").asText().equals("encryption")) {

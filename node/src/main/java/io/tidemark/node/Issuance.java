@@ -22,10 +22,12 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.meter.IssuingMeters;
+import io.tidemark.node.meter.MeteredIssuing;
 import io.tidemark.node.meter.ServingMeters;
 import io.tidemark.node.operate.DrainService;
 import io.tidemark.node.peer.TrafficCounts;
 import io.tidemark.node.schedule.Recurring;
+import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.request.Problem;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -84,6 +86,11 @@ final class Issuance implements DrainService.Work {
 
   TrafficCounts traffic() {
     return meters.traffic(environment.wall().millis());
+  }
+
+  /** Adds the errors of a service to the {@link #traffic}. */
+  IdIssuing metered(IdIssuing issuing) {
+    return new MeteredIssuing(issuing, meters);
   }
 
   IssuingService service() {

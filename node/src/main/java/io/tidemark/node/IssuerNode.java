@@ -203,7 +203,8 @@ public final class IssuerNode implements NodeServices {
     return new Open(
         issuance,
         access.authorizer(),
-        new GuardedIssuing(new LocalIssuing(issuance.service(), state), access.authorizer()));
+        issuance.metered(
+            new GuardedIssuing(new LocalIssuing(issuance.service(), state), access.authorizer())));
   }
 
   private static <R> R noHistory(Function<? super View, R> query) {

@@ -227,7 +227,7 @@ public final class Serving implements IdIssuing {
     this.services = createServices(config, commands, clocks, random);
     this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
     applied.setAuthorizer(access.authorizer());
-    this.guarded = new GuardedIssuing(issuance.service(), access.authorizer());
+    this.guarded = issuance.metered(new GuardedIssuing(issuance.service(), access.authorizer()));
     this.backupThread = ScheduledBackup.begin(config, state, services.backups(), wall, registry);
   }
 

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       ApiKeyCreateCommand.class,
       ApiKeyListCommand.class,
       ApiKeyGetCommand.class,
+      ApiKeyNamesCommand.class,
       ApiKeyRotateCommand.class,
       ApiKeyRevokeCommand.class
     })

@@ -47,7 +47,9 @@ public final class WhoamiCommand implements Callable<Integer> {
           case TABLE ->
               "%s in tenant %s, access: %s\n\n%s"
                   .formatted(
-                      principal,
+                      caller.name() == null
+                          ? principal
+                          : "%s (%s)".formatted(principal, caller.name()),
                       caller.tenant(),
                       caller.access(),
                       Columns.aligned(List.of("PERMISSION", "NAMESPACES"), rows));

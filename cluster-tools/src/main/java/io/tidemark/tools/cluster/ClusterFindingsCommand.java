@@ -9,6 +9,8 @@ import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -39,7 +41,11 @@ final class ClusterFindingsCommand implements Callable<Integer> {
     List<Findings.Finding> findings = response.as(Findings.class).findings();
     List<List<String>> rows = new ArrayList<>();
     for (Findings.Finding each : findings) {
-      String text = each.advice() == null ? each.message() : each.message() + ". " + each.advice();
+      Instant end = each.endsAt();
+      String text =
+          each.message()
+              + (end == null ? "" : "; expected end: " + end.truncatedTo(ChronoUnit.MINUTES))
+              + (each.advice() == null ? "" : ". " + each.advice());
       rows.add(Pages.cells(each.severity(), each.check(), text));
     }
     CommandOutput.print(

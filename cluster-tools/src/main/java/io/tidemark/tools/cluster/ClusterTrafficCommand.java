@@ -35,14 +35,17 @@ final class ClusterTrafficCommand implements Callable<Integer> {
     }
     List<List<String>> rows =
         response.as(Traffic.class).nodes().stream()
-            .map(node -> Pages.cells(node.name(), node.role(), node.ids(), node.requests()))
+            .map(
+                node ->
+                    Pages.cells(
+                        node.name(), node.role(), node.ids(), node.requests(), node.errors()))
             .toList();
     CommandOutput.print(
         spec,
         switch (client.output()) {
           case JSON -> response.text();
           case PLAIN -> Columns.tabbed(rows);
-          case TABLE -> Columns.aligned(List.of("NODE", "ROLE", "IDS", "REQUESTS"), rows);
+          case TABLE -> Columns.aligned(List.of("NODE", "ROLE", "IDS", "REQUESTS", "ERRORS"), rows);
         });
     return ExitCode.OK.code();
   }

@@ -39,6 +39,11 @@ final class CompensationListCommand implements Callable<Integer> {
       description = "List only this transaction's compensations, in registration order.")
   private @Nullable String transaction;
 
+  @Option(
+      names = "--failing",
+      description = "List only pending compensations whose call has failed at least three times.")
+  private boolean failing;
+
   @Override
   public Integer call() throws JsonProcessingException {
     List<String> query = new ArrayList<>();
@@ -47,6 +52,9 @@ final class CompensationListCommand implements Callable<Integer> {
     }
     if (transaction != null) {
       query.add("transaction=" + CompensationCommand.segment(transaction));
+    }
+    if (failing) {
+      query.add("failing=true");
     }
     String path = CompensationCommand.ALL + (query.isEmpty() ? "" : "?" + String.join("&", query));
     return Pages.print(

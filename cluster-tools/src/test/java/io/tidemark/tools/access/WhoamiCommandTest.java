@@ -10,7 +10,7 @@ final class WhoamiCommandTest {
 
   private static final String CALLER =
       """
-      {"principal":"key:a","tenant":"acme","access":"enforce","root":false,\
+      {"principal":"key:a","name":"Web shop","tenant":"acme","access":"enforce","root":false,\
       "permissions":[{"permission":"issue","namespaces":["orders*","refunds"]}]}
       """;
 
@@ -19,7 +19,7 @@ final class WhoamiCommandTest {
     try (FakeNode node = FakeNode.answering(200, CALLER)) {
       assertEquals(
           """
-          key:a in tenant acme, access: enforce
+          key:a (Web shop) in tenant acme, access: enforce
 
           PERMISSION  NAMESPACES
           issue       orders*,refunds

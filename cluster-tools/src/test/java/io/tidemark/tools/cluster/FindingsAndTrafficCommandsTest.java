@@ -33,11 +33,11 @@ final class FindingsAndTrafficCommandsTest {
   void trafficListsTheCountersOfEachNode() {
     String traffic =
         """
-        {"time":"2026-06-01T00:00:00Z","nodes":[{"name":"n1","role":"voter","ids":30,"requests":3,"latency_buckets":[]}]}
+        {"time":"2026-06-01T00:00:00Z","nodes":[{"name":"n1","role":"voter","ids":30,"requests":3,"errors":2,"latency_buckets":[]}]}
         """;
 
     assertEquals(
-        "NODE  ROLE   IDS  REQUESTS\nn1    voter  30   3\n",
+        "NODE  ROLE   IDS  REQUESTS  ERRORS\nn1    voter  30   3         2\n",
         run(traffic, "traffic", "table").out());
     assertEquals(traffic, run(traffic, "traffic", "json").out());
   }

@@ -29,7 +29,7 @@ public final class Diagnosis {
 
   private final Cluster cluster;
   private final ClusterChecks checks;
-  private final FindingList found = new FindingList();
+  private final FindingList found;
 
   /**
    * Checks the members.
@@ -39,6 +39,7 @@ public final class Diagnosis {
   public Diagnosis(Cluster cluster, @Nullable Instant httpsEnd, Instant now) {
     this.cluster = cluster;
     this.checks = new ClusterChecks(cluster);
+    this.found = new FindingList(hasQuorum());
     checkQuorum();
     checkMembers();
     checkMetrics();
@@ -48,7 +49,7 @@ public final class Diagnosis {
     checkAccess();
   }
 
-  /** Checks the replicated state. Names only the namespaces that the caller may read. */
+  /** Checks the replicated state. Names only what the caller may see. */
   public void checkState(StateReport state, Caller caller) {
     for (Measure use : checks.limitUse(FULL, LimitsReport.of(state.limits()))) {
       found.addIfBad(
@@ -60,21 +61,13 @@ public final class Diagnosis {
           use.label().equals("rows")
               ? "The state stops growing at this limit. Stop creating namespaces and series;"
                   + " deleting them frees no rows"
-              : "Make sure that the disks have room, and raise the limit: tidemark cluster limits"
-                  + " set");
+              : found.needingQuorum(
+                  "Make sure that the disks have room, and raise the limit: tidemark cluster limits set --%s NEW_LIMIT"
+                      .formatted(use.label().replace('_', '-'))));
     }
     found.otherwiseOk("limits", "The state and its history are within their limits");
     NamespaceFindings.add(found, state.risks(), caller);
-    if (state.deadLetters() > 0) {
-      found.add(
-          Severity.WARNING,
-          "compensations",
-          null,
-          "Dead letters, whose steps are not undone: " + state.deadLetters(),
-          "Fix the destination, and retry or dismiss each one. To find them: tidemark saga list"
-              + " --state dead");
-    }
-    found.otherwiseOk("compensations", "There are no dead letters");
+    CompensationFindings.add(found, state, caller);
   }
 
   /** Checks the keys of a cluster that is encrypted. */
@@ -113,8 +106,8 @@ public final class Diagnosis {
           "quorum",
           null,
           "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
-          "Start the missing voters, or repair the network. Nodes stop issuing IDs without a"
-              + " quorum");
+          "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from a backup"
+              .formatted(String.join(" and ", checks.silentVoters())));
     } else if (!hasQuorum()) {
       found.add(
           Severity.CRITICAL,
@@ -133,13 +126,12 @@ public final class Diagnosis {
         warnOf(
             name,
             "has lost its data and waits to be rejoined",
-            "Run: tidemark member rejoin " + name);
+            found.needingQuorum("Run: tidemark member rejoin " + name));
       } else if (!"up".equals(member.state())) {
         warnOf(
             name,
             "doesn't respond",
-            "Start it, or check the network to %s. If it is gone for good: tidemark member replace"
-                .formatted(member.raftAddress()));
+            "Start it, or check the network to " + member.raftAddress() + replacement(member));
       } else if (member.draining()) {
         warnOf(
             name,
@@ -160,6 +152,14 @@ public final class Diagnosis {
                     name,
                     capitalized(risk),
                     capitalized(checks.loneFounderAdvice())));
+  }
+
+  /** Membership can change only with a quorum. */
+  private String replacement(Member member) {
+    return hasQuorum()
+        ? ". If it is gone for good: tidemark member replace %s NEW_NAME NEW_RAFT_ADDRESS"
+            .formatted(member.name())
+        : "";
   }
 
   private void warnOf(String member, String condition, String advice) {
@@ -283,7 +283,7 @@ public final class Diagnosis {
           null,
           "Access control is not enforced (mode %s): anyone who reaches a node can issue IDs and change the cluster"
               .formatted(mode),
-          "Unless the network is trusted, run: tidemark access enable");
+          found.needingQuorum("Unless the network is trusted, run: tidemark access enable"));
     }
   }
 

@@ -19,6 +19,11 @@ final class FindingList {
   private final SortedMap<Severity, List<Finding>> bySeverity =
       new TreeMap<>(Comparator.reverseOrder());
   private final Set<String> reported = new HashSet<>();
+  private final boolean hasQuorum;
+
+  FindingList(boolean hasQuorum) {
+    this.hasQuorum = hasQuorum;
+  }
 
   void add(
       Severity severity,
@@ -26,10 +31,33 @@ final class FindingList {
       @Nullable String node,
       String message,
       @Nullable String advice) {
+    addAbout(Subject.node(node), severity, check, message, advice);
+  }
+
+  /** Adds a finding. A command in its advice comes last, after a colon. */
+  void addAbout(
+      Subject subject, Severity severity, String check, String message, @Nullable String advice) {
     reported.add(check);
     bySeverity
         .computeIfAbsent(severity, _ -> new ArrayList<>())
-        .add(new Finding(ApiNames.of(severity), check, node, message, advice));
+        .add(
+            new Finding(
+                ApiNames.of(severity),
+                check,
+                subject.node(),
+                subject.tenant(),
+                subject.namespace(),
+                subject.transaction(),
+                subject.compensationState(),
+                subject.end(),
+                message,
+                advice,
+                advice == null ? null : commandOf(advice)));
+  }
+
+  private static @Nullable String commandOf(String advice) {
+    int colon = advice.indexOf(": tidemark ");
+    return colon < 0 ? null : advice.substring(colon + 1).strip();
   }
 
   /** Adds a finding of the level, unless that is OK. */
@@ -50,6 +78,15 @@ final class FindingList {
     if (!reported.contains(check)) {
       add(Severity.OK, check, null, message, null);
     }
+  }
+
+  /** Returns advice that changes the cluster, which is possible only with a quorum. */
+  String needingQuorum(String advice) {
+    return hasQuorum
+        ? advice
+        : "Once there is a quorum again, "
+            + Character.toLowerCase(advice.charAt(0))
+            + advice.substring(1);
   }
 
   Findings toFindings() {

@@ -6,7 +6,6 @@ import io.tidemark.http.api.cluster.Findings.Severity;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
 import io.tidemark.node.service.request.Caller;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Describes the namespaces that need attention. */
@@ -25,18 +24,19 @@ final class NamespaceFindings {
           cause == Cause.HELD || cause == Cause.EXHAUSTED ? Severity.CRITICAL : Severity.WARNING;
       List<Risk> all = risks.stream().filter(risk -> risk.cause() == cause).toList();
       List<Risk> named =
-          all.stream().filter(risk -> mayRead(caller, risk.namespace())).limit(NAMED_MAX).toList();
+          all.stream()
+              .filter(risk -> maySeeName(caller, risk.namespace()))
+              .limit(NAMED_MAX)
+              .toList();
       for (Risk risk : named) {
-        String end =
-            risk.end()
-                .map(time -> "; expected end: " + time.truncatedTo(ChronoUnit.MINUTES))
-                .orElse("");
-        found.add(
+        Subject subject = Subject.namespace(caller, risk.namespace(), risk.end().orElse(null));
+        String name = risk.namespace().name().value();
+        found.addAbout(
+            subject,
             severity,
             CHECK,
-            null,
-            "Namespace %s is %s%s".formatted(name(caller, risk.namespace()), condition(cause), end),
-            advice(cause));
+            "Namespace %s%s is %s".formatted(name, subject.ofTenant(), condition(cause)),
+            advice(found, cause, name + subject.tenantOption()));
       }
       int others = all.size() - named.size();
       if (others > 0) {
@@ -50,21 +50,19 @@ final class NamespaceFindings {
                     named.isEmpty() ? "" : "more ",
                     others == 1 ? "namespace is" : "namespaces are",
                     condition(cause)),
-            advice(cause));
+            named.size() == NAMED_MAX
+                ? advice(found, cause, "NAME")
+                : "For the names, use a key with the role operator or root: tidemark cluster"
+                    + " findings");
       }
     }
     found.otherwiseOk(CHECK, "No namespace is on hold or near its end");
   }
 
-  private static boolean mayRead(Caller caller, NamespaceKey key) {
-    return caller.grants().isRoot()
+  /** An operator also sees the names of all tenants' namespaces in the request log. */
+  private static boolean maySeeName(Caller caller, NamespaceKey key) {
+    return caller.grants().allow(Permission.OPERATE, null)
         || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, key.name()));
-  }
-
-  private static String name(Caller caller, NamespaceKey key) {
-    return key.tenant().equals(caller.tenant())
-        ? key.name().value()
-        : "%s of tenant %s".formatted(key.name(), key.tenant());
   }
 
   private static String condition(Cause cause) {
@@ -76,11 +74,16 @@ final class NamespaceFindings {
     };
   }
 
-  private static String advice(Cause cause) {
+  private static String advice(FindingList found, Cause cause, String target) {
     return switch (cause) {
       case HELD ->
-          "Find the last numbers that were issued, and state them: tidemark namespace resume";
-      case EXHAUSTED, FEW_VALUES -> "Raise max or widen the template: tidemark namespace set";
+          found.needingQuorum(
+              "Find the last numbers that were issued, and state them: tidemark namespace resume %s --after LAST_ID"
+                  .formatted(target));
+      case EXHAUSTED, FEW_VALUES ->
+          found.needingQuorum(
+              "Raise max, and widen the template if it has too few digits: tidemark namespace set %s max=NEW_MAX"
+                  .formatted(target));
       case LAYOUT_ENDS -> "Move its clients to a namespace with another layout";
     };
   }

@@ -13,6 +13,7 @@ import io.tidemark.http.json.RecordBinder;
 import io.tidemark.http.problem.HttpProblems;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A {@link PathVariable}, {@link QueryValue} or {@link Header} is a {@code String}, an enum,
  *       a {@code boolean}, or an {@code int} with {@link Min} and {@link Max}. It is null if it is
  *       absent and has no default.
+ *   <li>A {@code List<String>} has the values of a query parameter that may repeat.
  * </ul>
  */
 final class RouteArguments {
@@ -47,6 +49,8 @@ final class RouteArguments {
             parameter.getType() == byte[].class
                 ? body
                 : Requests.bind(Requests.fields(body), parameter.getType());
+      } else if (parameter.getType() == List.class) {
+        values[i] = exchange.request().getParameters().getAll(parameter.getName());
       } else {
         values[i] = scalar(route, exchange, parameter);
       }

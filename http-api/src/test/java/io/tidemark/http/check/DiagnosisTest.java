@@ -1,6 +1,7 @@
 package io.tidemark.http.check;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -9,6 +10,7 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
+import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -16,6 +18,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Findings.Finding;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.compensation.FailingCalls.FailingCall;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.operate.StateReport.Cause;
@@ -25,6 +28,7 @@ import io.tidemark.node.service.request.IdQuota;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -79,6 +83,7 @@ final class DiagnosisTest {
             new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0),
         false,
         deadLetters,
+        List.of(),
         List.of(risks));
   }
 
@@ -191,5 +196,56 @@ final class DiagnosisTest {
         summary(of("enforce", UP, UP, NOW.plus(Duration.ofDays(29)))));
     assertEquals(
         List.of("critical certificates n1"), summary(of("enforce", UP, UP, NOW.minusSeconds(1))));
+  }
+
+  @Test
+  void adviceThatNeedsAQuorumWaitsForOne() throws IOException {
+    assertEquals(
+        "tidemark member replace n3 NEW_NAME NEW_RAFT_ADDRESS",
+        bad(of("enforce", UP, DOWN)).getFirst().command());
+
+    List<Finding> without = bad(of("enforce", DOWN, DOWN + ",'awaits_rejoin':true"));
+    assertFalse(without.toString().contains("member replace"), without::toString);
+    assertEquals(
+        "Once there is a quorum again, run: tidemark member rejoin n3", without.getLast().advice());
+  }
+
+  @Test
+  void anOperatorGetsTheNamespaceAndAWholeCommand() throws IOException {
+    StateReport state = state(0, 0, risk("acme", "orders", Cause.EXHAUSTED));
+
+    Finding found = seenBy(Role.OPERATOR, state).getFirst();
+
+    assertEquals("acme", found.tenant());
+    assertEquals("orders", found.namespace());
+    assertEquals("tidemark namespace set orders --tenant acme max=NEW_MAX", found.command());
+    assertFalse(seenBy(Role.MONITOR, state).toString().contains("orders"));
+  }
+
+  @Test
+  void compensationsThatKeepFailingAreNamedOnlyToTheirReaders() throws IOException {
+    CompensationKey key = new CompensationKey(TenantId.DEFAULT, "a".repeat(24), 1);
+    FailingCall call = new FailingCall(key, "order-7", List.of(), 9);
+    StateReport state =
+        new StateReport(state(0, 0).limits(), false, 0, Collections.nCopies(4, call), List.of());
+
+    List<Finding> found = seenBy(Role.ROOT, state);
+
+    assertEquals("order-7", found.getFirst().transaction());
+    assertEquals("tidemark saga show " + key.id(), found.getFirst().command());
+    assertEquals("1 more compensation keeps failing", found.getLast().message());
+    assertEquals(
+        List.of("4 compensations keep failing"),
+        seenBy(Role.MONITOR, state).stream().map(Finding::message).toList());
+  }
+
+  private static List<Finding> seenBy(Role role, StateReport state) throws IOException {
+    Grants grants = new Grants(List.of(new Grant(role)));
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkState(
+        state,
+        new Caller(
+            new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED));
+    return bad(diagnosis);
   }
 }

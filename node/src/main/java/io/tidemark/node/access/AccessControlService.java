@@ -35,7 +35,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -200,6 +202,22 @@ public final class AccessControlService {
                     return keys.size() < limit;
                   });
           return keys;
+        });
+  }
+
+  /**
+   * Returns the {@linkplain PrincipalNames names} of those principals that have one. Needs no
+   * quorum.
+   */
+  public Map<String, String> names(Caller caller, List<String> principals) {
+    return state.readLocal(
+        view -> {
+          Map<String, String> names = new LinkedHashMap<>();
+          for (String principal : principals) {
+            PrincipalNames.of(view, caller, new Principal(principal))
+                .ifPresent(name -> names.put(principal, name));
+          }
+          return names;
         });
   }
 

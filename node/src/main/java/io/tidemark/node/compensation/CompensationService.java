@@ -15,6 +15,7 @@ import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
@@ -104,7 +105,7 @@ public final class CompensationService {
           if (known == null) {
             throw unknown(id);
           }
-          for (NamespaceName name : namespaces(view, context, known)) {
+          for (NamespaceName name : namespaces(view, context.tenant(), known)) {
             if (permissions.stream().noneMatch(each -> context.caller().may(each, name))) {
               throw ProblemException.refused(
                   Problem.Code.NOT_ALLOWED,
@@ -131,15 +132,13 @@ public final class CompensationService {
         view ->
             CompensationKey.parse(context.tenant(), id)
                 .map(key -> view.table(CompensationRecord.TABLE).get(key))
-                .map(known -> namespaces(view, context, known))
+                .map(known -> namespaces(view, context.tenant(), known))
                 .orElse(List.of()));
   }
 
-  private static List<NamespaceName> namespaces(
-      View view, RequestContext context, CompensationRecord known) {
+  static List<NamespaceName> namespaces(View view, TenantId tenant, CompensationRecord known) {
     TransactionRecord transaction =
-        view.table(TransactionRecord.TABLE)
-            .get(new TransactionKey(context.tenant(), known.transaction()));
+        view.table(TransactionRecord.TABLE).get(new TransactionKey(tenant, known.transaction()));
     return transaction == null
         ? List.of()
         : transaction.items().stream().map(TransactionItem::namespace).distinct().toList();
@@ -150,6 +149,7 @@ public final class CompensationService {
    *
    * @param phase a filter; null for all
    * @param transaction a filter; null for all
+   * @param failing whether to list only those that {@linkplain FailingCalls keep failing}
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Page#nextPageToken}
    */
@@ -157,6 +157,7 @@ public final class CompensationService {
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,
+      boolean failing,
       int limit,
       Optional<String> pageToken) {
     Optional<CompensationKey> after =
@@ -164,7 +165,8 @@ public final class CompensationService {
     if (pageToken.isPresent() && after.isEmpty()) {
       throw ProblemException.invalidPageToken(pageToken.get());
     }
-    return state.read(view -> page(view, context.caller(), phase, transaction, limit, after));
+    return state.read(
+        view -> page(view, context.caller(), phase, transaction, failing, limit, after));
   }
 
   private static Page page(
@@ -172,12 +174,14 @@ public final class CompensationService {
       Caller caller,
       @Nullable Phase phase,
       @Nullable String transaction,
+      boolean failing,
       int limit,
       Optional<CompensationKey> after) {
     List<CompensationStatus> found = new ArrayList<>();
     BiPredicate<CompensationKey, CompensationRecord> visitor =
         (key, known) -> {
-          if (after.filter(last -> last.compareTo(key) >= 0).isEmpty()) {
+          if (after.filter(last -> last.compareTo(key) >= 0).isEmpty()
+              && (!failing || FailingCalls.isFailing(known))) {
             CompensationStatus status = status(view, key, known, true);
             if ((phase == null || status.phase() == phase) && isVisibleTo(view, caller, known)) {
               found.add(status);
@@ -195,6 +199,8 @@ public final class CompensationService {
       if (stored != null && !stored.saga().isEmpty()) {
         CompensationRecord.scan(view, caller.tenant(), stored.saga(), visitor);
       }
+    } else if (failing) {
+      FailingCalls.scan(view, caller.tenant(), visitor);
     } else if (phase == Phase.DEAD) {
       view.table(CompensationRecord.DEAD)
           .scanGroup(
@@ -215,7 +221,7 @@ public final class CompensationService {
   }
 
   private static boolean isVisibleTo(View view, Caller caller, CompensationRecord known) {
-    return namespaces(view, new RequestContext(caller, ""), known).stream()
+    return namespaces(view, caller.tenant(), known).stream()
         .allMatch(namespace -> caller.may(Permission.READ, namespace));
   }
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Metrics for issued IDs, reservations and request waits. */
 public final class IssuingMeters implements IssuingMetrics {
@@ -20,6 +21,7 @@ public final class IssuingMeters implements IssuingMetrics {
   public static final long COLLECT_MILLIS = 1_000;
 
   private final WaitHistogram waits = new WaitHistogram();
+  private final LongAdder errors = new LongAdder();
   private final Map<Kind, IssuedTally> issued = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> granted = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> failed = new EnumMap<>(Kind.class);
@@ -89,6 +91,11 @@ public final class IssuingMeters implements IssuingMetrics {
     waits.add(nanos);
   }
 
+  /** Records a request that failed for a reason on the server. */
+  void error() {
+    errors.increment();
+  }
+
   /** Keeps the counts of IDs from overflowing. */
   public void collect() {
     issued.values().forEach(IssuedTally::collect);
@@ -102,6 +109,7 @@ public final class IssuingMeters implements IssuingMetrics {
         clockMillis,
         totals.stream().mapToLong(IssuedTally.Totals::ids).sum(),
         requests,
+        errors.sum(),
         waits.buckets(requests));
   }
 

@@ -1,6 +1,7 @@
 package io.tidemark.node.operate;
 
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.compensation.FailingCalls.FailingCall;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,11 +11,16 @@ import java.util.Optional;
  *
  * @param encrypted whether encryption at rest is enabled
  * @param deadLetters how many compensations need an operator
+ * @param failingCalls the compensations that keep failing; as old as the risks
  * @param risks the namespaces that need attention, the most urgent first; possibly a few minutes
  *     old
  */
 public record StateReport(
-    LimitService.Status limits, boolean encrypted, long deadLetters, List<Risk> risks) {
+    LimitService.Status limits,
+    boolean encrypted,
+    long deadLetters,
+    List<FailingCall> failingCalls,
+    List<Risk> risks) {
 
   /**
    * A namespace that can't issue IDs, now or soon.

@@ -6,6 +6,8 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.compensation.FailingCalls;
+import io.tidemark.node.compensation.FailingCalls.FailingCall;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.namespace.NamespaceService;
@@ -55,7 +57,7 @@ public final class StateSurvey {
   private final ReentrantLock scanning = new ReentrantLock();
   private @Nullable Scan last;
 
-  private record Scan(List<Risk> risks, long untilNanos) {}
+  private record Scan(List<Risk> risks, List<FailingCall> failingCalls, long untilNanos) {}
 
   public StateSurvey(
       StateReader state,
@@ -72,15 +74,16 @@ public final class StateSurvey {
 
   /** Returns the report, unless the node is stopping. Blocks if it has to scan the namespaces. */
   public Optional<StateReport> report() {
-    return recentScan().map(scan -> state.read(view -> report(view, scan.risks())));
+    return recentScan().map(scan -> state.read(view -> report(view, scan)));
   }
 
-  private static StateReport report(View view, List<Risk> risks) {
+  private static StateReport report(View view, Scan scan) {
     return new StateReport(
         LimitService.status(view, HistoryLimits.of(view)),
         EncryptionRecord.of(view) != null,
         view.table(CompensationRecord.DEAD).rows(),
-        risks);
+        scan.failingCalls(),
+        scan.risks());
   }
 
   private Optional<Scan> recentScan() {
@@ -111,10 +114,11 @@ public final class StateSurvey {
     } while (next.isPresent() && !scans.isClosed());
     risks.sort(
         Comparator.comparing(Risk::cause).thenComparing(risk -> risk.end().orElse(Instant.MAX)));
+    List<FailingCall> failingCalls = scans.isClosed() ? List.of() : state.read(FailingCalls::find);
     long ended = nanos.getAsLong();
     long reuse =
         Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
-    return new Scan(List.copyOf(risks), ended + reuse);
+    return new Scan(List.copyOf(risks), failingCalls, ended + reuse);
   }
 
   /** Adds the risks of some namespaces, and returns where to continue. */

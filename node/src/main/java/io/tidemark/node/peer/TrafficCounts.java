@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clockMillis its wall-clock time when it read the counters
  * @param requests the requests that got IDs
+ * @param errors the requests that failed for a reason on the server; null from an earlier release
  * @param waits the requests by how long they waited for the cluster, in ascending order
  */
-public record TrafficCounts(long clockMillis, long ids, long requests, List<Bucket> waits) {
+public record TrafficCounts(
+    long clockMillis, long ids, long requests, @Nullable Long errors, List<Bucket> waits) {
 
   /**
    * The number of requests that waited no longer than a bound.

@@ -143,7 +143,7 @@ final class CompensationCallsTest {
   }
 
   private Page list(@Nullable Phase phase) {
-    return service.list(CONTEXT, phase, null, 100, Optional.empty());
+    return service.list(CONTEXT, phase, null, false, 100, Optional.empty());
   }
 
   private void scanUntil(Phase phase, int count) {
@@ -301,11 +301,12 @@ final class CompensationCallsTest {
   void listPagesAreConsecutive() {
     undo("a", "stock", "payment");
     undo("b", "stock");
-    Page first = service.list(CONTEXT, Phase.PENDING, null, 2, Optional.empty());
-    Page second = service.list(CONTEXT, null, null, 2, first.nextPageToken());
+    Page first = service.list(CONTEXT, Phase.PENDING, null, false, 2, Optional.empty());
+    Page second = service.list(CONTEXT, null, null, false, 2, first.nextPageToken());
     assertEquals(2, first.compensations().size());
     assertEquals(1, second.compensations().size());
     assertEquals(Optional.empty(), second.nextPageToken());
-    assertEquals(2, service.list(CONTEXT, null, "a", 5, Optional.empty()).compensations().size());
+    assertEquals(
+        2, service.list(CONTEXT, null, "a", false, 5, Optional.empty()).compensations().size());
   }
 }

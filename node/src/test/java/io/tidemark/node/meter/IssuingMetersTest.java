@@ -4,7 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.issue.IssuingService;
+import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.peer.TrafficCounts;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -52,5 +62,27 @@ final class IssuingMetersTest {
 
     meters.committed(1);
     assertEquals(2, buckets().get("0"), "a counter must not decrease");
+  }
+
+  @Test
+  void onlyFailuresOfTheServerCountAsErrors() {
+    TestingNode node = new TestingNode();
+    IssuingService service = new IssuingService(node.limits, node.leaderTracker, node.log);
+    IdIssuing metered = new MeteredIssuing(service, meters);
+    IssueRequest request =
+        new IssueRequest(
+            new RequestContext(Caller.ANYONE, ""),
+            new IssueRequest.Source.OfNamespace(new NamespaceName("orders")),
+            1);
+
+    for (Problem.Code code : List.of(Problem.Code.NO_QUORUM, Problem.Code.NOT_ALLOWED)) {
+      Problem problem = Problem.refused(code, "no");
+      service.close(problem);
+      assertEquals(Result.failure(problem), metered.tryIssue(request, new IdText()));
+      assertEquals(
+          Result.failure(problem),
+          metered.issue(request, IdIssuing.BlockingRunner.CALLING_THREAD).join());
+      assertEquals(2L, meters.traffic(0).errors());
+    }
   }
 }

@@ -65,7 +65,7 @@ record Reads(Client client) {
         TransactionService.Page::nextPageToken);
     pages(
         "compensations",
-        token -> node.compensations.list(context, null, null, PAGE, token),
+        token -> node.compensations.list(context, null, null, false, PAGE, token),
         CompensationService.Page::nextPageToken);
     pages(
             "namespaces",

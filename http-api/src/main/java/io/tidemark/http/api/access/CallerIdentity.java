@@ -1,5 +1,6 @@
 package io.tidemark.http.api.access;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Grants;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param principal {@code key:ID} for a key and its tokens, {@code token:ISSUER:SUBJECT} for an
  *     external token; null without a credential
+ * @param name the description of the key, if it has one
  * @param tenant the tenant that the request acts in: that of the credential, {@code default}
  *     without one, or the one that a root key names in the query
  * @param access the cluster's access mode
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record CallerIdentity(
     @Nullable String principal,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String name,
     String tenant,
     @Schema(oneOf = AccessMode.class) String access,
     boolean root,
@@ -42,10 +45,11 @@ public record CallerIdentity(
       @Schema(oneOf = Permission.class) String permission, List<String> namespaces) {}
 
   /** Converts an authenticated caller. */
-  public static CallerIdentity of(Caller caller, AccessMode mode) {
+  public static CallerIdentity of(Caller caller, @Nullable String name, AccessMode mode) {
     Grants effective = caller.open() ? Grants.ROOT : caller.grants();
     return new CallerIdentity(
         caller.isAnonymous() ? null : caller.principal().text(),
+        name,
         caller.tenant().value(),
         mode.word(),
         caller.grants().isRoot(),

@@ -13,10 +13,12 @@ import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.ServiceSet;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.ProblemException;
+import java.util.List;
 
 /** {@code GET /v1/caller}: the identity and the permissions behind a credential. */
 @Controller(consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -40,7 +42,7 @@ final class CallerResource {
   @SecurityRequirement(name = "bearer")
   @Errors({Code.CREDENTIALS_REQUIRED, Code.CREDENTIALS_INVALID})
   CallerIdentity getCaller(Exchange exchange) {
-    var _ = services.open(); // A starting node doesn't know any credential yet.
+    ServiceSet open = services.open(); // A starting node doesn't know any credential yet.
     Caller caller = admission.authenticate(contexts.credential(exchange)).orThrow();
     if (!caller.fault().isEmpty()) {
       throw ProblemException.refused(Code.CREDENTIALS_INVALID, caller.fault());
@@ -54,6 +56,8 @@ final class CallerResource {
     if (tenant != null) {
       caller = admission.switchTenant(caller, Requests.tenant("tenant", tenant)).orThrow();
     }
-    return CallerIdentity.of(caller, admission.mode());
+    String principal = caller.principal().text();
+    String name = open.access().names(caller, List.of(principal)).get(principal);
+    return CallerIdentity.of(caller, name, admission.mode());
   }
 }

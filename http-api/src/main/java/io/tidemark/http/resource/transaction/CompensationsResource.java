@@ -43,6 +43,7 @@ final class CompensationsResource {
    *
    * @param state only compensations in this state
    * @param transaction only compensations of this transaction
+   * @param failing only pending compensations whose call has failed at least three times
    * @param limit the maximum number of items to return
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    */
@@ -53,11 +54,18 @@ final class CompensationsResource {
       Exchange exchange,
       @QueryValue @Nullable Phase state,
       @QueryValue @Nullable String transaction,
+      @QueryValue(defaultValue = "false") boolean failing,
       @QueryValue(defaultValue = "100") @Min(1) @Max(CompensationService.PAGE_MAX) int limit,
       @QueryValue("page_token") @Nullable String pageToken) {
     CompensationService.Page page =
         compensations()
-            .list(exchange.context(), state, transaction, limit, Optional.ofNullable(pageToken));
+            .list(
+                exchange.context(),
+                state,
+                transaction,
+                failing,
+                limit,
+                Optional.ofNullable(pageToken));
     return new CompensationPage(
         page.compensations().stream().map(CompensationResponse::of).toList(),
         page.nextPageToken().orElse(null));

@@ -62,8 +62,9 @@ public final class GuardedCompensations {
       RequestContext context,
       @Nullable Phase phase,
       @Nullable String transaction,
+      boolean failing,
       int limit,
       Optional<String> pageToken) {
-    return compensations.list(context, phase, transaction, limit, pageToken);
+    return compensations.list(context, phase, transaction, failing, limit, pageToken);
   }
 }

@@ -1,0 +1,54 @@
+package io.tidemark.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Permission;
+import io.tidemark.access.Role;
+import io.tidemark.core.value.TenantId;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class PrincipalsTest extends SharedServer {
+
+  private static void create(String name, TenantId tenant, Role role) {
+    server.node.keys.create(name, tenant, new Grants(List.of(new Grant(role))));
+  }
+
+  private static List<String> names(String caller, String... keys) throws Exception {
+    String query =
+        Stream.of(keys)
+            .map(key -> "&principal=key:" + NamedKeys.key(key).id())
+            .collect(Collectors.joining());
+    return ok(server.get("/v1/principals?principal=token:corp:ann" + query, "X-API-Key", caller))
+        .findValuesAsText("name");
+  }
+
+  @Test
+  void everyRoleSeesItsOwnNameAndReadersThoseOfTheirTenant() throws Exception {
+    create("shop", TenantId.DEFAULT, Role.ISSUER);
+    create("foreign", new TenantId("acme"), Role.READER);
+    create("revoked", TenantId.DEFAULT, Role.ISSUER);
+    server.node.keys.revoke("revoked");
+
+    for (Role role : Role.values()) {
+      String own = role.word();
+      create(own, TenantId.DEFAULT, role);
+      assertEquals(
+          role.permissions().contains(Permission.READ) ? List.of(own, "shop") : List.of(own),
+          names(own, own, "shop", "shop", "foreign", "revoked"));
+    }
+    assertEquals(List.of(), names("foreign", "shop", "root"));
+  }
+
+  @Test
+  void tooManyPrincipalsAreRefused() throws Exception {
+    String most = "/v1/principals?" + "principal=key%3A4k2j9x0s7dq1mzbe&".repeat(100);
+
+    assertEquals(200, server.get(most).status());
+    assertEquals(422, server.get(most + "principal=a").status());
+  }
+}

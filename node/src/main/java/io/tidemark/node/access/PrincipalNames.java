@@ -1,0 +1,33 @@
+package io.tidemark.node.access;
+
+import io.tidemark.access.Permission;
+import io.tidemark.access.Principal;
+import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.state.View;
+import io.tidemark.node.service.request.Caller;
+import java.util.Optional;
+
+/**
+ * Names principals by the descriptions of their keys.
+ *
+ * <p>Every caller sees its own name. A caller that may read, and so sees who issued a document,
+ * also sees the names of its tenant's keys. It must know a key's id: listing keys needs {@code
+ * audit}.
+ */
+public final class PrincipalNames {
+
+  private PrincipalNames() {}
+
+  /** Returns a principal's name; empty if it has none, or the caller may not see it. */
+  public static Optional<String> of(View view, Caller caller, Principal principal) {
+    return principal
+        .key()
+        .map(id -> view.table(ApiKeyRecord.TABLE).get(id))
+        .filter(
+            key ->
+                principal.equals(caller.principal())
+                    || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, null)))
+        .map(key -> key.terms().description())
+        .filter(name -> !name.isBlank());
+  }
+}
