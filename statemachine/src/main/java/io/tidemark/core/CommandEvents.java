@@ -28,6 +28,7 @@ import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.transaction.TransactionEvents;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -67,7 +68,7 @@ final class CommandEvents {
       case IdempotentOutcome.RefBound o when !o.replayed() ->
           IdEvents.bound(transition, actor, envelope, o);
       case TransactionOutcome.TransactionStored o when !o.replayed() ->
-          IdEvents.transaction(transition, actor, o);
+          TransactionEvents.record(transition, actor, o.transaction());
       case CompensationOutcome o -> compensation(transition, actor, envelope.command(), o);
       case LimitOutcome.LimitsSet(HistoryLimits limits) -> {
         EventText facts =

@@ -3,6 +3,7 @@ package io.tidemark.core;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.EventFacts;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefRecord;
@@ -19,10 +20,6 @@ import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.transaction.TransactionItem;
-import io.tidemark.core.transaction.TransactionOutcome;
-import io.tidemark.core.transaction.TransactionRecord;
-import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
@@ -30,9 +27,8 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
-/** Derives the audit events of IDs, documents and transactions; see {@link CommandEvents}. */
+/** Derives the audit events of IDs and documents; see {@link CommandEvents}. */
 final class IdEvents {
 
   private static final long MINUTE_MILLIS = 60_000;
@@ -89,7 +85,7 @@ final class IdEvents {
             reserved.namespace().value(),
             reserved.first() == ReservedRecord.NO_VALUE
                 ? new EventText().put("count", reserved.count())
-                : values(
+                : EventFacts.values(
                     reserved.series(),
                     key.line().label(),
                     reserved.first(),
@@ -212,66 +208,15 @@ final class IdEvents {
                   c.namespace(), ReservedRecord.NO_VALUE, ReservedRecord.NO_VALUE, 1));
       case IdempotentCommand.CancelRef c ->
           EventChain.add(
-              transition, actor, "document.cancelled", c.namespace().value(), document(ref));
+              transition,
+              actor,
+              "document.cancelled",
+              c.namespace().value(),
+              EventFacts.document(ref));
       case IdempotentCommand.EraseRef c ->
-          EventChain.add(transition, actor, "ref.erased", c.namespace().value(), document(ref));
+          EventChain.add(
+              transition, actor, "ref.erased", c.namespace().value(), EventFacts.document(ref));
       default -> {}
     }
-  }
-
-  private static EventText document(RefRecord ref) {
-    return ref.entry().id().isEmpty()
-        ? new EventText()
-            .putIfAny("series", ref.details().series())
-            .putIfAny("period", ref.label().value())
-            .put("number", ref.value())
-        : new EventText().put("id", ref.entry().id());
-  }
-
-  static void transaction(
-      Transition transition, Actor actor, TransactionOutcome.TransactionStored outcome) {
-    TransactionRecord transaction = outcome.transaction();
-    List<EventText> numbers =
-        transaction.items().stream()
-            .filter(TransactionItem::isAssigned)
-            .map(
-                item ->
-                    new EventText().put("namespace", item.namespace().value()).putAll(ids(item)))
-            .toList();
-    String action =
-        transaction.state() == TransactionState.OPEN
-            ? "opened"
-            : transaction.state().name().toLowerCase(Locale.ROOT);
-    EventChain.add(
-        transition,
-        actor,
-        "transaction." + action,
-        transaction.id(),
-        numbers.isEmpty() ? new EventText() : new EventText().put("numbers", numbers));
-  }
-
-  private static EventText ids(TransactionItem item) {
-    IdRange range = item.numbers().range();
-    return item.isNumbered()
-        ? values(
-            item.numbers().details().series(),
-            item.numbers().label(),
-            range.first(),
-            range.end() - range.step(),
-            range.count())
-        : new EventText()
-            .put("first_id", item.ids().getFirst())
-            .put("last_id", item.ids().getLast())
-            .put("count", item.count());
-  }
-
-  private static EventText values(
-      String series, PeriodLabel label, long first, long last, long count) {
-    return new EventText()
-        .putIfAny("series", series)
-        .putIfAny("period", label.value())
-        .put("first", first)
-        .put("last", last)
-        .put("count", count);
   }
 }

@@ -13,6 +13,8 @@ import java.util.function.Function;
 record Codec<T>(BiConsumer<CborWriter, T> writer, Function<CborReader, T> reader) {
 
   static final Codec<Long> NUMBER = new Codec<>(CborWriter::number, CborReader::number);
+  static final Codec<Integer> INTEGER =
+      new Codec<>((out, value) -> out.number(value), CborReader::smallNumber);
   static final Codec<Boolean> FLAG = new Codec<>(CborWriter::flag, CborReader::flag);
   static final Codec<String> TEXT = new Codec<>(CborWriter::text, CborReader::text);
 

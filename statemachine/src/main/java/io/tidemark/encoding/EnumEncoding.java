@@ -195,6 +195,9 @@ final class EnumEncoding {
                 case REF_NOT_FOUND -> "ref_not_found";
                 case REF_CONFLICT -> "ref_conflict";
                 case IMPORT_CONFLICT -> "import_conflict";
+                case DOCUMENT_NOT_FOUND -> "document_not_found";
+                case PART_OF_TRANSACTION -> "part_of_transaction";
+                case NOT_A_GAP -> "not_a_gap";
                 case SUPERSEDED_INCARNATION -> "superseded_incarnation";
                 case NOT_A_MEMBER -> "not_a_member";
                 case BAD_COMMAND -> "bad_command";

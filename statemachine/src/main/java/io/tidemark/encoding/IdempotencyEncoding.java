@@ -14,6 +14,7 @@ import static io.tidemark.encoding.ValueEncoding.WINDOW;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.Cancellation;
 import io.tidemark.core.document.IdempotentCommand.BindId;
 import io.tidemark.core.document.IdempotentCommand.BindRef;
 import io.tidemark.core.document.IdempotentCommand.CancelRef;
@@ -66,6 +67,9 @@ final class IdempotencyEncoding {
                   f.number(IdempotencyRecord::epoch),
                   f.field(OutcomeEncoding.OUTCOME, IdempotencyRecord::outcome)));
 
+  private static final Codec<Cancellation> CANCELLATION =
+      inline(f -> new Cancellation(f.number(Cancellation::millis), f.text(Cancellation::by)));
+
   private static final Codec<RegisterEntry> ENTRY =
       array(
           f ->
@@ -75,7 +79,8 @@ final class IdempotencyEncoding {
                   f.text(RegisterEntry::transaction),
                   f.text(RegisterEntry::by),
                   f.number(RegisterEntry::serial),
-                  f.nullable(TEXT, RegisterEntry::cancelReason)));
+                  f.nullable(TEXT, RegisterEntry::cancelReason),
+                  f.ifPresent(CANCELLATION, RegisterEntry::cancellation)));
 
   private static final Codec<RefRecord> REF =
       versioned(
@@ -157,7 +162,12 @@ final class IdempotencyEncoding {
     union.add(
         "bind_id",
         BindId.class,
-        f -> new BindId(f.text(BindId::ref), f.field(NAME, BindId::namespace), f.text(BindId::id)));
+        f ->
+            new BindId(
+                f.text(BindId::ref),
+                f.field(NAME, BindId::namespace),
+                f.text(BindId::id),
+                f.ifPresent(ValueEncoding.DOCUMENT_ID, BindId::corrects)));
     union.add(
         "cancel_ref",
         CancelRef.class,

@@ -1,6 +1,9 @@
 package io.tidemark.encoding;
 
+import static io.tidemark.encoding.Codec.FLAG;
+import static io.tidemark.encoding.Codec.INTEGER;
 import static io.tidemark.encoding.Codec.NUMBER;
+import static io.tidemark.encoding.Codec.TEXT;
 import static io.tidemark.encoding.Codec.array;
 import static io.tidemark.encoding.Codec.inline;
 import static io.tidemark.encoding.Codec.versioned;
@@ -14,9 +17,11 @@ import static io.tidemark.encoding.ValueEncoding.WINDOW;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.DocumentLink;
 import io.tidemark.core.document.IdKey;
+import io.tidemark.core.document.RefKey;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.SeriesKey;
@@ -30,18 +35,25 @@ import io.tidemark.core.namespace.ResumeRecord;
 import io.tidemark.core.namespace.UnusedSequences;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.Position;
+import io.tidemark.core.register.RegisterCommand.CancelId;
+import io.tidemark.core.register.RegisterCommand.CancelValue;
+import io.tidemark.core.register.RegisterCommand.ExplainGap;
 import io.tidemark.core.register.RegisterCommand.Import;
 import io.tidemark.core.register.RegisterCommand.Resume;
+import io.tidemark.core.register.RegisterOutcome.Amended;
 import io.tidemark.core.register.RegisterOutcome.Imported;
 import io.tidemark.core.register.RegisterOutcome.Resumed;
 import io.tidemark.core.register.RetentionSweep;
 import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceKey;
 
-/** Encodes the commands, outcomes and tables of series, imports, holds and retention. */
+/**
+ * Encodes the commands, outcomes and tables of series, imports, corrections, holds and retention.
+ */
 final class RegisterEncoding {
 
   private static final Codec<ForeignValue> FOREIGN =
@@ -61,7 +73,8 @@ final class RegisterEncoding {
                   f.number(ImportRow::epoch),
                   f.text(ImportRow::ref),
                   f.text(ImportRow::transaction),
-                  f.field(EnumEncoding.IMPORT_STATE, ImportRow::state)));
+                  f.field(EnumEncoding.IMPORT_STATE, ImportRow::state),
+                  f.optional(TEXT, ImportRow::reason, "")));
 
   private static final Codec<NamespacePattern> NAMESPACES =
       array(
@@ -101,6 +114,12 @@ final class RegisterEncoding {
                   f.nullable(HASH, DocumentLink::ref),
                   f.text(DocumentLink::transaction),
                   f.integer(DocumentLink::item)));
+
+  private static final Codec<Corrections.Item> CORRECTION =
+      array(
+          f ->
+              new Corrections.Item(
+                  f.field(LINK, Corrections.Item::document), f.integer(Corrections.Item::count)));
 
   private static final Codec<Long> ONE_NUMBER = versioned(f -> f.number(Long::longValue));
 
@@ -154,6 +173,12 @@ final class RegisterEncoding {
   static final TableEncoding<NamespaceKey, OneRow> SWEPT =
       new TableEncoding<>(RetentionSweep.QUEUED, RowKeys.NAMESPACE, NO_FIELDS);
 
+  static final TableEncoding<RefKey, Corrections> CORRECTIONS =
+      new TableEncoding<>(
+          Corrections.TABLE,
+          RowKeys.REF,
+          versioned(f -> new Corrections(f.list(CORRECTION, Corrections::items))));
+
   private RegisterEncoding() {}
 
   static void addCommands(Union<Command> union) {
@@ -164,7 +189,9 @@ final class RegisterEncoding {
             new Import(
                 f.field(NAME, Import::namespace),
                 f.number(Import::generation),
-                f.list(ROW, Import::rows)));
+                f.list(ROW, Import::rows),
+                f.optional(FLAG, Import::update, false),
+                f.optional(TransactionEncoding.SCOPE, Import::scope, IssueScope.UNSTATED)));
     union.add(
         "resume",
         Resume.class,
@@ -173,13 +200,48 @@ final class RegisterEncoding {
                 f.field(NAME, Resume::namespace),
                 f.number(Resume::generation),
                 f.list(FOREIGN, Resume::marks)));
+    union.add(
+        "cancel_value",
+        CancelValue.class,
+        f ->
+            new CancelValue(
+                f.field(NAME, CancelValue::namespace),
+                f.text(CancelValue::series),
+                f.field(LABEL, CancelValue::label),
+                f.number(CancelValue::value),
+                f.text(CancelValue::reason)));
+    union.add(
+        "cancel_id",
+        CancelId.class,
+        f ->
+            new CancelId(
+                f.field(NAME, CancelId::namespace),
+                f.text(CancelId::id),
+                f.text(CancelId::reason)));
+    union.add(
+        "explain_gap",
+        ExplainGap.class,
+        f ->
+            new ExplainGap(
+                f.field(NAME, ExplainGap::namespace),
+                f.text(ExplainGap::series),
+                f.field(LABEL, ExplainGap::label),
+                f.number(ExplainGap::first),
+                f.number(ExplainGap::last),
+                f.text(ExplainGap::reason)));
   }
 
   static void addOutcomes(Union<Outcome> union) {
     union.add(
         "imported",
         Imported.class,
-        f -> new Imported(f.integer(Imported::imported), f.integer(Imported::unchanged)));
+        f ->
+            new Imported(
+                f.integer(Imported::imported),
+                f.integer(Imported::unchanged),
+                f.optional(INTEGER, Imported::updated, 0),
+                f.optional(INTEGER, Imported::updatable, 0)));
     union.add("resumed", Resumed.class, f -> new Resumed(f.flag(Resumed::wasHeld)));
+    union.add("amended", Amended.class, f -> new Amended(f.flag(Amended::replayed)));
   }
 }

@@ -19,6 +19,7 @@ import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
+import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,9 @@ final class RuleEncoding {
               new Numbering(
                   f.number(Numbering::earlyMillis),
                   f.flag(Numbering::chronological),
-                  f.flag(Numbering::sharedCounter)));
+                  f.flag(Numbering::sharedCounter),
+                  f.optional(ValueEncoding.TEXTS, Numbering::allowedSeries, List.of()),
+                  f.optional(Codec.INTEGER, Numbering::maxLength, 0)));
 
   private static final Codec<YearStart> YEAR_START =
       TEXT.map(RuleEncoding::parseYearStart, YearStart::toString);

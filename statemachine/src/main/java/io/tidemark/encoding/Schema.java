@@ -63,7 +63,8 @@ public final class Schema {
               EncryptionEncoding.ENCRYPTION,
               IssuerEncoding.ISSUERS,
               IssuerEncoding.PACE,
-              RegisterEncoding.UNUSED));
+              RegisterEncoding.UNUSED,
+              RegisterEncoding.CORRECTIONS));
 
   private static final int ABSENT = -1;
 

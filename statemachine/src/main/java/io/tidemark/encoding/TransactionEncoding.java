@@ -49,8 +49,7 @@ import java.util.List;
 /** Encodes the commands, outcomes and records of transactions. */
 final class TransactionEncoding {
 
-  private static final Codec<IssueScope> SCOPE =
-      PATTERN.list().map(IssueScope::new, IssueScope::patterns);
+  static final Codec<IssueScope> SCOPE = PATTERN.list().map(IssueScope::new, IssueScope::patterns);
 
   private static final Codec<Place> PLACE =
       array(

@@ -15,6 +15,7 @@ import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -60,13 +61,18 @@ final class ValueEncoding {
       tuple(
           f -> new TimeWindow(f.number(TimeWindow::startMillis), f.number(TimeWindow::endMillis)));
 
+  static final Codec<DocumentId> DOCUMENT_ID =
+      tuple(f -> new DocumentId(f.field(NAME, DocumentId::namespace), f.text(DocumentId::id)));
+
   static final Codec<DocumentDetails> DETAILS =
       tuple(
           f ->
               new DocumentDetails(
                   f.text(DocumentDetails::series),
                   f.text(DocumentDetails::date),
-                  f.integer(DocumentDetails::templateVersion)));
+                  f.integer(DocumentDetails::templateVersion),
+                  f.optional(TEXT, DocumentDetails::statedDate, ""),
+                  f.ifPresent(DOCUMENT_ID, DocumentDetails::corrects)));
 
   static final Codec<IdRange> ID_RANGE =
       tuple(

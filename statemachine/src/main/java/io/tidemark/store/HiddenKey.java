@@ -2,6 +2,7 @@ package io.tidemark.store;
 
 import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.compensation.DestinationRecord;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.lease.LeaseEnd;
@@ -30,6 +31,7 @@ record HiddenKey(int numberBytes, int trailingBytes) {
   private static final Map<Integer, HiddenKey> BY_TAG =
       Map.ofEntries(
           Map.entry(RefRecord.TABLE.tag(), AFTER_NUMBER),
+          Map.entry(Corrections.TABLE.tag(), AFTER_NUMBER),
           Map.entry(SeriesRecord.TABLE.tag(), AFTER_NUMBER),
           Map.entry(SeriesRecord.RESERVED_CAPACITY.tag(), AFTER_NUMBER),
           Map.entry(DocumentIndex.BY_ID.tag(), new HiddenKey(0, Long.BYTES)),

@@ -1,5 +1,6 @@
 package io.tidemark.store;
 
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
@@ -35,6 +36,7 @@ final class HistoryTables {
           SeriesRecord.TABLE,
           DocumentIndex.IN_ORDER,
           DocumentIndex.BY_ID,
+          Corrections.TABLE,
           EventRecord.TABLE,
           IdempotencyBatch.TABLE,
           IdempotencyIndex.REQUESTS,

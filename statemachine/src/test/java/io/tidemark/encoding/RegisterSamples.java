@@ -217,7 +217,7 @@ final class RegisterSamples {
                 9,
                 5,
                 DETAILS,
-                new RegisterEntry(3, ID, "t-1", "key:k1", 41, "wrong customer"))),
+                new RegisterEntry(3, ID, "t-1", "key:k1", 41, "wrong customer", null))),
         new Extended<>(
             "with-details",
             TransactionEncoding.GAPS,

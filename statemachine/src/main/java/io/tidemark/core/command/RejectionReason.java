@@ -78,8 +78,14 @@ public enum RejectionReason {
   /** The date is before that of the line's last document. */
   DATE_OUT_OF_ORDER,
   REF_NOT_FOUND,
-  /** The ref belongs to a document of another series. */
+  /** The ref belongs to a document of another series, or one that corrects another document. */
   REF_CONFLICT,
   /** An imported row contradicts what the cluster has or may issue. */
-  IMPORT_CONFLICT
+  IMPORT_CONFLICT,
+  /** The register has no document with that ID. */
+  DOCUMENT_NOT_FOUND,
+  /** Only its whole transaction can cancel the document. */
+  PART_OF_TRANSACTION,
+  /** The numbers were not skipped, or their reason can't be replaced. */
+  NOT_A_GAP
 }

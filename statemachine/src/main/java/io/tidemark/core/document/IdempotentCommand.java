@@ -2,6 +2,7 @@ package io.tidemark.core.document;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
@@ -74,10 +75,16 @@ public sealed interface IdempotentCommand extends Command {
    *
    * @param ref as in {@link BindRef}
    */
-  record BindId(String ref, NamespaceName namespace, String id) implements IdempotentCommand {
+  record BindId(String ref, NamespaceName namespace, String id, @Nullable DocumentId corrects)
+      implements IdempotentCommand {
+    /** For a document that corrects no other. */
+    public BindId(String ref, NamespaceName namespace, String id) {
+      this(ref, namespace, id, null);
+    }
+
     @Override
     public int featureLevel() {
-      return FeatureLevel.REGISTER;
+      return corrects == null ? FeatureLevel.REGISTER : FeatureLevel.CORRECTIONS;
     }
   }
 

@@ -49,4 +49,16 @@ public record RefRecord(
   RefRecord withEntry(RegisterEntry other) {
     return new RefRecord(ref, label, period, value, boundMillis, epoch, details, other);
   }
+
+  /** Returns a record for some of the values of a sequence's document that is not cancelled. */
+  RefRecord part(IdRange values) {
+    RegisterEntry part =
+        RegisterEntry.of((int) values.count(), "", entry.transaction(), entry.by());
+    return new RefRecord(ref, label, period, values.first(), boundMillis, epoch, details, part);
+  }
+
+  RefRecord amended(String otherRef, DocumentDetails otherDetails, String reason) {
+    RegisterEntry next = isCancelled() ? entry.cancelled(reason, entry.cancellation()) : entry;
+    return new RefRecord(otherRef, label, period, value, boundMillis, epoch, otherDetails, next);
+  }
 }

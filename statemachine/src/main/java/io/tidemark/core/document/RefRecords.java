@@ -12,6 +12,9 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.RequestHash;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,16 +80,23 @@ public final class RefRecords {
   }
 
   /**
-   * Stores a new document, in place of an expired one with the same ref. Returns what was stored.
+   * Stores a new document, in place of an expired one with the same ref. If it has a serial number,
+   * it keeps that place in the order of issue. Returns what was stored.
    */
   public static RefRecord add(
       Transition transition, NamespaceRecord namespace, RefKey key, RefRecord record) {
     if (transition.view().table(RefRecord.TABLE).get(key) != null) {
       delete(transition, namespace, key);
     }
-    long serial =
-        DocumentIndex.append(
-            transition, namespace, DocumentLink.toRef(namespace.name(), key.ref()));
+    DocumentLink link = DocumentLink.toRef(namespace.name(), key.ref());
+    Corrections.add(
+        transition, key.tenant(), record.details().corrects(), link, record.entry().count());
+    long serial = record.entry().serial();
+    if (serial == DocumentIndex.NO_SERIAL) {
+      serial = DocumentIndex.append(transition, namespace, link);
+    } else {
+      transition.put(DocumentIndex.IN_ORDER, DocumentIndex.keyOf(namespace, serial), link);
+    }
     RefRecord added =
         serial == DocumentIndex.NO_SERIAL
             ? record
@@ -111,7 +121,11 @@ public final class RefRecords {
     if (known.isCancelled()) {
       return known;
     }
-    RefRecord cancelled = known.withEntry(known.entry().cancelled(reason));
+    Cancellation when =
+        transition.featureLevel() < FeatureLevel.CANCEL_BY_ID
+            ? null
+            : new Cancellation(transition.replicatedTimeMillis(), by);
+    RefRecord cancelled = known.withEntry(known.entry().cancelled(reason, when));
     transition.put(RefRecord.TABLE, key, cancelled);
     SequenceRule rule = namespace.rule().sequence();
     if (rule != null) {
@@ -145,7 +159,69 @@ public final class RefRecords {
         namespace,
         known.entry().serial(),
         rule == null ? List.of(known.entry().id()) : List.of());
+    Corrections.remove(
+        transition,
+        key.tenant(),
+        known.details().corrects(),
+        DocumentLink.toRef(namespace.name(), key.ref()));
     transition.delete(RefRecord.TABLE, key, known);
+  }
+
+  /**
+   * Gives one value of a batch a record of its own, so that it can change alone, and returns its
+   * key. Where serial numbers order the documents, all parts but the first move to the end.
+   */
+  public static RefKey isolate(
+      Transition transition, NamespaceRecord namespace, RefKey key, long value) {
+    RefRecord known = stored(transition.view(), key);
+    if (known.entry().count() == 1) {
+      return key;
+    }
+    IdRange all = known.range(namespace.sequenceAt(namespace.templateVersion()));
+    LineKey line = lineOf(transition.view(), namespace, known);
+    delete(transition, namespace, key);
+    long first = all.first();
+    long serial = known.entry().serial();
+    for (long end : List.of(value, value + all.step(), all.end())) {
+      if (first < end) {
+        RefRecord part = known.part(new IdRange(first, end, all.step()));
+        add(
+            transition,
+            namespace,
+            keyWithoutRef(namespace, line, first),
+            part.withEntry(part.entry().withSerial(serial)));
+        serial = DocumentIndex.NO_SERIAL;
+      }
+      first = end;
+    }
+    return keyWithoutRef(namespace, line, value);
+  }
+
+  /**
+   * Changes the document of a sequence.
+   *
+   * @param ref a ref that no other document has; empty to keep the key
+   * @param reason ignored unless the document is cancelled
+   */
+  public static void amend(
+      Transition transition,
+      NamespaceRecord namespace,
+      RefKey key,
+      String ref,
+      DocumentDetails details,
+      String reason) {
+    RefRecord known = stored(transition.view(), key);
+    delete(transition, namespace, key);
+    add(
+        transition,
+        namespace,
+        ref.isEmpty() ? key : RefKey.of(namespace, ref),
+        known.amended(ref.isEmpty() ? known.ref() : ref, details, reason));
+    GapRecord.amend(
+        transition,
+        new RangeKey(lineOf(transition.view(), namespace, known), known.value()),
+        reason,
+        details);
   }
 
   private static RangeKey lastValue(

@@ -12,6 +12,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
@@ -43,7 +44,7 @@ final class RefRules {
         RefRecords.live(transition.view(), namespace, key, transition.replicatedTimeMillis());
     if (known != null) {
       return known.details().series().equals(reservation.details().series())
-          ? new IdempotentOutcome.RefBound(namespace.number(), known, true)
+          ? replay(namespace, known, reservation.details().corrects())
           : Rejected.of(
               RejectionReason.REF_CONFLICT,
               "this ref has a number in series '%s' of namespace %s; a ref is unique across all series, so give each document its own"
@@ -54,6 +55,10 @@ final class RefRules {
             transition,
             command.ref(),
             reservation.countMin() == 1 && reservation.countWanted() == 1);
+    if (refusal == null) {
+      refusal =
+          Corrections.refusal(transition.view(), key.tenant(), reservation.details().corrects(), 1);
+    }
     Outcome outcome =
         refusal != null ? refusal : LineRules.reserveForOne(transition, envelope, reservation);
     if (!(outcome instanceof LineOutcome.RangeReserved reserved)) {
@@ -81,9 +86,12 @@ final class RefRules {
     RefRecord known =
         RefRecords.live(transition.view(), namespace, key, transition.replicatedTimeMillis());
     if (known != null) {
-      return new IdempotentOutcome.RefBound(namespace.number(), known, true);
+      return replay(namespace, known, command.corrects());
     }
     Rejected refusal = refusal(transition, command.ref(), true);
+    if (refusal == null) {
+      refusal = Corrections.refusal(transition.view(), key.tenant(), command.corrects(), 1);
+    }
     if (refusal == null) {
       refusal =
           DocumentIndex.addIds(
@@ -103,7 +111,7 @@ final class RefRules {
             0,
             transition.replicatedTimeMillis(),
             transition.cluster().epoch(),
-            DocumentDetails.NONE,
+            DocumentDetails.NONE.withCorrects(command.corrects()),
             RegisterEntry.of(1, command.id(), "", envelope.principal()));
     return new IdempotentOutcome.RefBound(
         namespace.number(), RefRecords.add(transition, namespace, key, record), false);
@@ -123,9 +131,17 @@ final class RefRules {
         || transition.featureLevel() < FeatureLevel.REGISTER) {
       return outcome;
     }
-    Rejected full = RefRecords.noRoom(transition);
-    if (full != null) {
-      return full;
+    Rejected refusal = RefRecords.noRoom(transition);
+    if (refusal == null) {
+      refusal =
+          Corrections.refusal(
+              transition.view(),
+              namespace.tenant(),
+              command.details().corrects(),
+              reserved.range().count());
+    }
+    if (refusal != null) {
+      return refusal;
     }
     LineKey line = new LineKey(namespace.tenant(), reserved.namespaceNumber(), reserved.label());
     RefKey key = RefRecords.keyWithoutRef(namespace, line, reserved.range().first());
@@ -181,6 +197,17 @@ final class RefRules {
       transition.put(RefRecord.TABLE, key, nameless);
     }
     return new IdempotentOutcome.RefBound(namespace.number(), nameless, erased);
+  }
+
+  /** A retry may leave out what the document corrects, but may not name another document. */
+  private static Outcome replay(
+      NamespaceRecord namespace, RefRecord known, @Nullable DocumentId corrects) {
+    return corrects == null || corrects.equals(known.details().corrects())
+        ? new IdempotentOutcome.RefBound(namespace.number(), known, true)
+        : Rejected.of(
+            RejectionReason.REF_CONFLICT,
+            "this ref has a document in namespace %s that does not correct %s; give each correction its own ref"
+                .formatted(namespace.name(), corrects.id()));
   }
 
   private static @Nullable Rejected refusal(Transition transition, String ref, boolean hasOneId) {

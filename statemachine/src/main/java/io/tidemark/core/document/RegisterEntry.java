@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param serial its place in the {@linkplain DocumentIndex order of issue}, or {@link
  *     DocumentIndex#NO_SERIAL}
  * @param cancelReason null unless it is cancelled
+ * @param cancellation null unless it was cancelled at feature level 7 or above
  */
 public record RegisterEntry(
     int count,
@@ -19,22 +20,23 @@ public record RegisterEntry(
     String transaction,
     String by,
     long serial,
-    @Nullable String cancelReason) {
+    @Nullable String cancelReason,
+    @Nullable Cancellation cancellation) {
 
   /** The entry of a document that was numbered below feature level 6. */
   public static final RegisterEntry NONE =
-      new RegisterEntry(1, "", "", "", DocumentIndex.NO_SERIAL, null);
+      new RegisterEntry(1, "", "", "", DocumentIndex.NO_SERIAL, null, null);
 
   /** Creates the entry of a new document. */
   public static RegisterEntry of(int count, String id, String transaction, String by) {
-    return new RegisterEntry(count, id, transaction, by, DocumentIndex.NO_SERIAL, null);
+    return new RegisterEntry(count, id, transaction, by, DocumentIndex.NO_SERIAL, null, null);
   }
 
   RegisterEntry withSerial(long other) {
-    return new RegisterEntry(count, id, transaction, by, other, cancelReason);
+    return new RegisterEntry(count, id, transaction, by, other, cancelReason, cancellation);
   }
 
-  RegisterEntry cancelled(String reason) {
-    return new RegisterEntry(count, id, transaction, by, serial, reason);
+  RegisterEntry cancelled(String reason, @Nullable Cancellation when) {
+    return new RegisterEntry(count, id, transaction, by, serial, reason, when);
   }
 }

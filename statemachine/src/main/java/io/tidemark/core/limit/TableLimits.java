@@ -1,5 +1,6 @@
 package io.tidemark.core.limit;
 
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
@@ -35,7 +36,9 @@ public final class TableLimits {
       return table.userRowsMax();
     }
     HistoryLimits limits = HistoryLimits.of(view);
-    if (table.equals(DocumentIndex.IN_ORDER) || table.equals(DocumentIndex.BY_ID)) {
+    if (table.equals(DocumentIndex.IN_ORDER)
+        || table.equals(DocumentIndex.BY_ID)
+        || table.equals(Corrections.TABLE)) {
       return limits.documents() + limits.transactions() * TransactionCommand.ITEMS_MAX;
     }
     if (table.equals(RefRecord.TABLE) || table.equals(RefOfValue.TABLE)) {

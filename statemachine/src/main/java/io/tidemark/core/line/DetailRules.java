@@ -3,6 +3,7 @@ package io.tidemark.core.line;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
@@ -54,6 +55,33 @@ public final class DetailRules {
     } else {
       detail = "must have 1 to 64 letters, digits, dots, dashes or underscores";
     }
+    return invalidSeries(detail);
+  }
+
+  /**
+   * Returns a rejection if the rule gives no new numbers to a well-formed series, or null. Replays
+   * and commits are exempt.
+   */
+  public static @Nullable Rejected restrictedSeries(
+      NamespaceRecord namespace, String series, long epoch) {
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule == null || series.isEmpty()) {
+      return null;
+    }
+    Numbering numbering = rule.numbering();
+    if (!numbering.allows(series)) {
+      return invalidSeries(
+          "'%s' is not among the allowed_series of namespace %s: %s"
+              .formatted(series, namespace.name(), String.join(", ", numbering.allowedSeries())));
+    }
+    return rule.bounded(series, epoch).max() < rule.start()
+        ? invalidSeries(
+            "'%s' is too long for the max_length of namespace %s, %d characters per ID"
+                .formatted(series, namespace.name(), numbering.maxLength()))
+        : null;
+  }
+
+  private static Rejected invalidSeries(String detail) {
     return new Rejected(
         RejectionReason.SERIES_INVALID,
         "series " + detail,
@@ -67,6 +95,12 @@ public final class DetailRules {
    */
   public static @Nullable Rejected dateRefusal(
       SequenceRule rule, PeriodLabel label, DocumentDetails details, boolean required) {
+    if (!details.statedDate().isEmpty()
+        && !details.isDateUnknown()
+        && !isValid(details.documentDateTime())) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND, "'%s' is not a date".formatted(details.statedDate()));
+    }
     if (details.date().isEmpty()) {
       return required
           ? Rejected.of(
@@ -75,9 +109,8 @@ public final class DetailRules {
           : null;
     }
     LocalDateTime date = details.dateTime();
-    boolean valid = date != null && date.getYear() >= YEAR_MIN && date.getYear() <= YEAR_MAX;
     return date != null
-            && valid
+            && isValid(date)
             && (!rule.resets()
                 || rule.recurrence()
                     .periodOf(date.toLocalDate(), date.getHour())
@@ -87,6 +120,10 @@ public final class DetailRules {
         : Rejected.of(
             RejectionReason.BAD_COMMAND,
             "'%s' is not a date of period '%s'".formatted(details.date(), label));
+  }
+
+  private static boolean isValid(@Nullable LocalDateTime date) {
+    return date != null && date.getYear() >= YEAR_MIN && date.getYear() <= YEAR_MAX;
   }
 
   /**

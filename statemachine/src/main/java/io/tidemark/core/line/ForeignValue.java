@@ -6,14 +6,11 @@ import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.ReadableTable;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +29,7 @@ public record ForeignValue(
     if (details.templateVersion() < 0 || details.templateVersion() > namespace.templateVersion()) {
       return "the namespace has no template of version " + details.templateVersion();
     }
-    SequenceRule rule = namespace.sequenceAt(details.templateVersion()).bounded();
+    SequenceRule rule = namespace.sequenceAt(details.templateVersion()).printable();
     Rejected refusal = DetailRules.seriesRefusal(namespace, details.series());
     if (refusal == null) {
       refusal = PeriodRules.refusalOfGapless(rule, label, period, nowMillis);
@@ -49,6 +46,19 @@ public record ForeignValue(
         : null;
   }
 
+  /** Returns why the rule's allowed series or maximum length exclude a valid value, or null. */
+  public @Nullable String restrictedIn(NamespaceRecord namespace, long epoch) {
+    Rejected refusal = DetailRules.restrictedSeries(namespace, details.series(), epoch);
+    if (refusal != null) {
+      return refusal.detail();
+    }
+    SequenceRule rule = namespace.sequenceAt(details.templateVersion());
+    return value > rule.bounded(details.series(), epoch).max()
+        ? "is longer than the namespace's max_length of %d characters"
+            .formatted(rule.numbering().maxLength())
+        : null;
+  }
+
   /** Returns whether this cluster has given the value to no document and to no transaction. */
   public boolean isFree(View view, NamespaceRecord namespace) {
     LineKey key = Lines.key(view, namespace, details.series(), label);
@@ -56,12 +66,15 @@ public record ForeignValue(
     return key == null
         || line == null
         || value >= line.highWaterMark()
-        || skippedSpan(view, key) != null;
+        || SkippedSpans.containing(view, key, value) != null;
   }
 
   /** Returns whether recording the value would leave too few for the open transactions. */
   public boolean takesReservedCapacity(View view, NamespaceRecord namespace) {
-    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion()).bounded();
+    SequenceRule rule =
+        namespace
+            .sequenceAt(namespace.templateVersion())
+            .bounded(details.series(), view.cluster().epoch());
     return rule.remainingFrom(value + rule.step())
         < Lines.reservedCapacity(view, namespace, details.series());
   }
@@ -120,37 +133,12 @@ public record ForeignValue(
   }
 
   private void split(Transition transition, LineKey line, long end) {
-    Map.Entry<RangeKey, GapRecord> span = skippedSpan(transition.view(), line);
+    Map.Entry<RangeKey, GapRecord> span = SkippedSpans.containing(transition.view(), line, value);
     if (span == null) {
       throw new BrokenInvariantException("value %d of %s is not free".formatted(value, line));
     }
     transition.delete(GapRecord.TABLE, span.getKey(), span.getValue());
     LineRules.passOver(transition, line, span.getKey().first(), span.getValue().withEnd(value));
     LineRules.passOver(transition, line, end, span.getValue());
-  }
-
-  /** Returns the skipped span that contains the value, or null. */
-  private Map.@Nullable Entry<RangeKey, GapRecord> skippedSpan(View view, LineKey line) {
-    ReadableTable<RangeKey, GapRecord> gaps = view.table(GapRecord.TABLE);
-    List<Map.Entry<RangeKey, GapRecord>> last = new ArrayList<>(1);
-    GapRecord exact = gaps.get(new RangeKey(line, value));
-    if (exact != null) {
-      last.add(Map.entry(new RangeKey(line, value), exact));
-    }
-    // Tables are scanned forward only, so search ever further back for the nearest gap.
-    for (long from = value; last.isEmpty() && from > 0; ) {
-      from = Math.max(0, from - Math.max(1, value - from));
-      gaps.scanGroup(
-          new RangeKey(line, from),
-          key -> key.line().equals(line) && key.first() <= value,
-          (key, gap) -> {
-            last.clear();
-            return last.add(Map.entry(key, gap));
-          });
-    }
-    return last.stream()
-        .filter(gap -> value < gap.getValue().end() && gap.getValue().cause().isSkip())
-        .findFirst()
-        .orElse(null);
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.core.line;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 
@@ -23,10 +24,33 @@ public record GapRecord(
     String transaction,
     DocumentDetails details) {
 
+  /** A gap outlives its document, so it doesn't keep what that corrected. */
+  public GapRecord {
+    details = details.corrects() == null ? details : details.withCorrects(null);
+  }
+
   /** A gap whose IDs print only their period and value. */
   public GapRecord(
       long end, Cause cause, String reason, long timeMillis, String by, String transaction) {
     this(end, cause, reason, timeMillis, by, transaction, DocumentDetails.NONE);
+  }
+
+  /** Returns false for numbers that an import skipped, until someone gives a reason. */
+  public boolean isExplained() {
+    return cause != Cause.NOT_IMPORTED || !reason.isEmpty();
+  }
+
+  /** Changes the reason and the details of the gap at a key, if there is one. */
+  public static void amend(
+      Transition transition, RangeKey key, String reason, DocumentDetails details) {
+    GapRecord gap = transition.view().table(TABLE).get(key);
+    if (gap != null) {
+      transition.put(
+          TABLE,
+          key,
+          new GapRecord(
+              gap.end, gap.cause, reason, gap.timeMillis, gap.by, gap.transaction, details));
+    }
   }
 
   /** Returns a copy that ends elsewhere. */

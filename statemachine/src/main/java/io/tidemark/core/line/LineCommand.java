@@ -45,7 +45,7 @@ public sealed interface LineCommand extends Command {
     @Override
     public int featureLevel() {
       if (!details.equals(DocumentDetails.NONE)) {
-        return FeatureLevel.REGISTER;
+        return details.featureLevel();
       }
       return late ? NamespaceRule.STATUTORY_LEVEL : period.equals(TimeWindow.EMPTY) ? 1 : 2;
     }

@@ -105,7 +105,7 @@ public final class LineRules {
     String series = command.details().series();
     Rejected refusal = inadmissible(transition, namespace, rule, command, needsDate);
     if (refusal == null && purpose != Purpose.RESERVED_CAPACITY) {
-      refusal = Lines.noRoomForSeries(transition, namespace, series);
+      refusal = Lines.seriesRefusal(transition, namespace, series);
     }
     if (refusal != null) {
       return refusal;
@@ -127,7 +127,15 @@ public final class LineRules {
             : orFresh(transition, key, stored, namespace, rule, command.period());
     return line == null
         ? NamespaceRules.full()
-        : reserve(transition, envelope, command, purpose, key, line, namespace, rule.bounded());
+        : reserve(
+            transition,
+            envelope,
+            command,
+            purpose,
+            key,
+            line,
+            namespace,
+            rule.bounded(series, transition.cluster().epoch()));
   }
 
   private static Outcome reserve(
@@ -146,7 +154,13 @@ public final class LineRules {
     if (remaining < command.countMin()) {
       return Rejected.of(
           RejectionReason.SEQUENCE_EXHAUSTED,
-          rule.shortage(namespace.name(), remaining, reservedCapacity, command.countMin()));
+          rule.shortage(
+              namespace.name(),
+              command.details().series(),
+              transition.cluster().epoch(),
+              remaining,
+              reservedCapacity,
+              command.countMin()));
     }
     long count = Math.min(remaining, command.countWanted());
     // There can be millions of series, so their lines have no history of ranges.

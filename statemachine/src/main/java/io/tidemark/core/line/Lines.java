@@ -8,9 +8,12 @@ import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the number lines of a namespace, and the capacity that is reserved on them. */
@@ -33,11 +36,48 @@ public final class Lines {
       Transition transition, NamespaceRecord namespace, String series, PeriodLabel label) {
     LineKey known = key(transition.view(), namespace, series, label);
     if (known != null) {
+      recordSharedSeries(transition, namespace, series);
       return known;
     }
     SeriesRecord created = new SeriesRecord(series, transition.takeNamespaceNumber());
     transition.put(SeriesRecord.TABLE, keyOf(namespace, series), created);
     return new LineKey(namespace.tenant(), created.number(), label);
+  }
+
+  /** A series that shares the namespace's counter has a row only so that it can be listed. */
+  private static void recordSharedSeries(
+      Transition transition, NamespaceRecord namespace, String series) {
+    if (series.isEmpty()
+        || areBySeries(namespace)
+        || transition.featureLevel() < FeatureLevel.SHARED_SERIES) {
+      return;
+    }
+    SeriesKey key = keyOf(namespace, series);
+    if (transition.view().table(SeriesRecord.TABLE).get(key) == null
+        && !transition.isNearlyFull(SeriesRecord.TABLE)) {
+      transition.put(SeriesRecord.TABLE, key, new SeriesRecord(series, namespace.number()));
+    }
+  }
+
+  /** Returns a rejection if the rule excludes the series or there is no room for it, or null. */
+  static @Nullable Rejected seriesRefusal(
+      Transition transition, NamespaceRecord namespace, String series) {
+    Rejected restricted =
+        DetailRules.restrictedSeries(namespace, series, transition.cluster().epoch());
+    return restricted != null ? restricted : noRoomForSeries(transition, namespace, series);
+  }
+
+  /** Returns the periods in which a series' counter has a line, oldest first. */
+  public static List<PeriodLabel> periods(View view, NamespaceRecord namespace, String series) {
+    LineKey first = key(view, namespace, series, PeriodLabel.NONE);
+    List<PeriodLabel> labels = new ArrayList<>();
+    if (first != null) {
+      view.table(LineRecord.TABLE)
+          .scanKeys(
+              first,
+              key -> key.namespaceNumber() == first.namespaceNumber() && labels.add(key.label()));
+    }
+    return labels;
   }
 
   /** Returns a rejection if the series is new and there is no room for it, or null. */

@@ -9,7 +9,9 @@ import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.template.Template;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,7 @@ public final class ReservedCapacity {
       refusal = LineRules.inadmissible(transition, namespace, rule, later, rule.needsDate());
     }
     if (refusal == null) {
-      refusal = Lines.noRoomForSeries(transition, namespace, series);
+      refusal = Lines.seriesRefusal(transition, namespace, series);
     }
     if (refusal != null) {
       return refusal;
@@ -60,7 +62,7 @@ public final class ReservedCapacity {
       mark = Math.max(mark, highestMark(transition.view(), key, _ -> true));
     }
     long left =
-        rule.bounded().remainingFrom(mark)
+        rule.bounded(series, transition.cluster().epoch()).remainingFrom(mark)
             - Lines.reservedCapacity(transition.view(), namespace, series);
     if (left < later.countMin()) {
       return Rejected.of(
@@ -79,12 +81,18 @@ public final class ReservedCapacity {
     if (rule == null) {
       return Long.MAX_VALUE; // Other kinds have no capacity to hold back.
     }
-    SequenceRule bounded = rule.bounded();
-    if (rule.hasSeriesLines()) {
-      // There may be millions of lines, so any reduction waits until no transaction is open.
-      return bounded.max() >= stored.sequenceAt(stored.templateVersion()).bounded().max()
-          ? Long.MAX_VALUE
-          : 0;
+    long epoch = transition.cluster().epoch();
+    SequenceRule bounded = rule.bounded("", epoch);
+    if (rule.hasSeriesLines() || (rule.hasSeries() && rule.numbering().maxLength() > 0)) {
+      // There may be millions of series, so any reduction waits until no transaction is open.
+      SequenceRule before = stored.sequenceAt(stored.templateVersion());
+      boolean reduces =
+          IntStream.rangeClosed(1, Template.SERIES_LENGTH_MAX)
+              .mapToObj("0"::repeat)
+              .anyMatch(
+                  series ->
+                      rule.bounded(series, epoch).max() < before.bounded(series, epoch).max());
+      return reduces ? 0 : Long.MAX_VALUE;
     }
     LineKey first = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
     if (!rule.resets()) {

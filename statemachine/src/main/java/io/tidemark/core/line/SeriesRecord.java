@@ -10,15 +10,17 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A series that has its own number lines.
+ * A series that has been used.
  *
  * @param number takes the place of the namespace's number in the keys of its lines, so that no rule
- *     ever scans the lines of another series. Namespaces and series draw from the same numbers
+ *     ever scans the lines of another series. Namespaces and series draw from the same numbers. On
+ *     a shared counter, it is the namespace's number
  */
 public record SeriesRecord(String name, long number) {
 
   /**
-   * Where these records are stored. Each series has a line, so the limit of rows bounds them too.
+   * Where these records are stored. The limit of lines bounds those with their own counter. The
+   * others are recorded from {@link FeatureLevel#SHARED_SERIES} on, while there is room.
    */
   public static final TableId<SeriesKey, SeriesRecord> TABLE =
       new TableId<>("series", 46, FeatureLevel.REGISTER, 10_000_000);

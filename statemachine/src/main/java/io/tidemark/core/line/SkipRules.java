@@ -66,12 +66,18 @@ public final class SkipRules {
     if (unbounded == null) {
       return LineRules.wrongKind(namespace);
     }
-    SequenceRule rule = unbounded.bounded();
-    String series = rule.numbering().sharedCounter() ? "" : command.series();
+    String series = unbounded.numbering().sharedCounter() ? "" : command.series();
+    // The lost cluster may have had a laxer rule, and what it issued must be skipped anyway.
+    boolean restores = command.cause() == GapRecord.Cause.RESTORED;
+    SequenceRule rule =
+        restores ? unbounded.printable() : unbounded.bounded(series, transition.cluster().epoch());
     Rejected refusal =
         rule.numbering().sharedCounter() ? null : DetailRules.seriesRefusal(namespace, series);
     if (refusal == null) {
-      refusal = Lines.noRoomForSeries(transition, namespace, series);
+      refusal =
+          restores
+              ? Lines.noRoomForSeries(transition, namespace, series)
+              : Lines.seriesRefusal(transition, namespace, series);
     }
     if (refusal != null) {
       return refusal;

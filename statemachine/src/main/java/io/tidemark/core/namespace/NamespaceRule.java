@@ -161,7 +161,7 @@ public record NamespaceRule(
    */
   public int featureLevel() {
     if (retentionMillis != 0) {
-      return FeatureLevel.RETENTION;
+      return Math.max(FeatureLevel.RETENTION, sequence == null ? 1 : sequence.featureLevel());
     }
     return switch (kind) {
       case UUID7, UUID4, ULID, SNOWFLAKE -> form.equals(Form.standardOf(kind)) ? 1 : levelOfForm();

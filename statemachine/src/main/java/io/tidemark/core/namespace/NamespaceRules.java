@@ -15,6 +15,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.period.Period;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ public final class NamespaceRules {
         stored == null ? 0 : ReservedCapacityRecord.count(transition.view(), stored.key());
     List<String> formerTemplates = stored == null ? List.of() : stored.pastUse().formerTemplates();
     if (stored != null && (stored.isFrozen() || reservedCapacity > 0)) {
-      List<String> changed = stored.rule().frozenFieldsChangedBy(command.rule());
+      List<String> changed = frozenFieldsChanged(transition, stored.rule(), command.rule());
       if (changed.equals(List.of("template"))
           && transition.featureLevel() >= FeatureLevel.TEMPLATE_CHANGES
           && TemplateChanges.isSafe(stored, command.rule())) {
@@ -106,10 +107,11 @@ public final class NamespaceRules {
       String detail =
           "leaves fewer values than the %d that open transactions need; commit or void them first"
               .formatted(reservedCapacity);
+      String field = maxLength(stored.rule()) == maxLength(command.rule()) ? "max" : "max_length";
       return new Rejected(
           RejectionReason.NUMBERS_PROMISED,
-          "max of namespace %s %s".formatted(command.namespace(), detail),
-          List.of(new FieldFault("max", detail)));
+          "%s of namespace %s %s".formatted(field, command.namespace(), detail),
+          List.of(new FieldFault(field, detail)));
     }
     boolean known = stored != null && stored.pastUse().neverIssued();
     boolean declaredNeverIssued =
@@ -152,6 +154,18 @@ public final class NamespaceRules {
             now);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
+  }
+
+  private static List<String> frozenFieldsChanged(
+      Transition transition, NamespaceRule stored, NamespaceRule next) {
+    SequenceRule sequence = stored.sequence();
+    List<String> changed = new ArrayList<>(stored.frozenFieldsChangedBy(next));
+    if (sequence != null
+        && sequence.mayGetZone()
+        && transition.featureLevel() >= FeatureLevel.ZONE_WITHOUT_RESET) {
+      changed.remove("zone");
+    }
+    return changed;
   }
 
   public static Outcome delete(
@@ -327,6 +341,11 @@ public final class NamespaceRules {
     return !stored.pastUse().reserved() || young || lateMillis(next) <= late
         ? stored.pastUse().closedMillis()
         : Math.max(stored.pastUse().closedMillis(), time - late);
+  }
+
+  private static int maxLength(NamespaceRule rule) {
+    SequenceRule sequence = rule.sequence();
+    return sequence == null ? 0 : sequence.numbering().maxLength();
   }
 
   private static long lateMillis(NamespaceRule rule) {

@@ -1,8 +1,10 @@
 package io.tidemark.core.namespace;
 
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.template.Template;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a sequence that numbers documents.
@@ -10,10 +12,36 @@ import java.util.List;
  * @param earlyMillis how long before it begins a period is open for requests that name it; frozen
  * @param chronological whether a date before that of the line's last document is refused
  * @param sharedCounter whether all series count on one line; frozen
+ * @param allowedSeries the only series that get new numbers; empty for any
+ * @param maxLength the most characters that a new ID may have; 0 for no limit
  */
-public record Numbering(long earlyMillis, boolean chronological, boolean sharedCounter) {
+public record Numbering(
+    long earlyMillis,
+    boolean chronological,
+    boolean sharedCounter,
+    List<String> allowedSeries,
+    int maxLength) {
 
   public static final Numbering DEFAULT = new Numbering(0, false, false);
+
+  /** The maximum number of allowed series. */
+  public static final int ALLOWED_SERIES_MAX = 200;
+
+  /** Their maximum total length, which keeps the namespace's row small. */
+  private static final int ALLOWED_SERIES_LENGTH_MAX = 2_048;
+
+  public Numbering {
+    allowedSeries = List.copyOf(allowedSeries);
+  }
+
+  /** Creates options that allow any series and any length. */
+  public Numbering(long earlyMillis, boolean chronological, boolean sharedCounter) {
+    this(earlyMillis, chronological, sharedCounter, List.of(), 0);
+  }
+
+  public boolean allows(String series) {
+    return allowedSeries.isEmpty() || allowedSeries.contains(series);
+  }
 
   /**
    * Validates these options as part of a rule.
@@ -41,6 +69,29 @@ public record Numbering(long earlyMillis, boolean chronological, boolean sharedC
       faults.add(
           new FieldFault("series_counter", "is only for a template with {series}; leave it out"));
     }
+    String invalid = allowedSeries.isEmpty() ? null : invalidSeries(hasSeries);
+    if (invalid != null) {
+      faults.add(new FieldFault("allowed_series", invalid));
+    }
+    if (maxLength < 0 || maxLength > Template.ID_LENGTH_MAX) {
+      faults.add(
+          new FieldFault(
+              "max_length", "%d is not within 1..%d".formatted(maxLength, Template.ID_LENGTH_MAX)));
+    }
     return faults;
+  }
+
+  private @Nullable String invalidSeries(boolean hasSeries) {
+    if (!hasSeries) {
+      return "is only for a template with {series}; leave it out";
+    }
+    if (allowedSeries.size() > ALLOWED_SERIES_MAX
+        || allowedSeries.stream().mapToInt(String::length).sum() > ALLOWED_SERIES_LENGTH_MAX) {
+      return "has more than %d series, or more than %d characters in all"
+          .formatted(ALLOWED_SERIES_MAX, ALLOWED_SERIES_LENGTH_MAX);
+    }
+    return allowedSeries.stream().allMatch(Template::isSeries)
+        ? null
+        : "must list series of 1 to 64 letters, digits, dots, dashes or underscores";
   }
 }

@@ -42,8 +42,8 @@ public record SequenceRule(
    * When the periods of a sequence begin and close.
    *
    * @param reset how often the values restart; frozen
-   * @param zone the IANA time zone of the periods; {@link #ZONE_DEFAULT} without reset; frozen.
-   *     Only its syntax is checked here, because time zone data differs between machines
+   * @param zone the IANA time zone of periods and dates; frozen, but see {@link #mayGetZone}. Only
+   *     its syntax is checked here, because time zone data differs between machines
    * @param yearStart the day on which years start, which also aligns quarters; frozen
    * @param lateMillis how long after its end a period stays open for requests that name it
    */
@@ -122,6 +122,20 @@ public record SequenceRule(
     return periods.reset() != Reset.NONE;
   }
 
+  /** Returns whether its zone is not the default. {@code Etc/UTC} names UTC explicitly. */
+  public boolean namesZone() {
+    return !periods.zone().equals(ZONE_DEFAULT);
+  }
+
+  /** Returns whether a zone can be added while it is in use, because no ID depends on it. */
+  boolean mayGetZone() {
+    return !namesZone() && printsNoDate();
+  }
+
+  private boolean printsNoDate() {
+    return !resets() && !templateUses(Template::printsDocumentDate);
+  }
+
   /** Returns whether requests name a series. */
   public boolean hasSeries() {
     Template compiled = compiled();
@@ -151,6 +165,12 @@ public record SequenceRule(
 
   /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
+    if (!numbering.allowedSeries().isEmpty() || numbering.maxLength() != 0) {
+      return FeatureLevel.ID_RESTRICTIONS;
+    }
+    if (namesZone() && !numbering.chronological() && printsNoDate()) {
+      return FeatureLevel.ZONE_WITHOUT_RESET;
+    }
     if (!numbering.equals(Numbering.DEFAULT) || templateUses(Template::usesRegisterSyntax)) {
       return FeatureLevel.REGISTER;
     }
@@ -215,38 +235,65 @@ public record SequenceRule(
   }
 
   /** Returns this rule with {@code max} capped at the largest value that the template can print. */
-  public SequenceRule bounded() {
+  public SequenceRule printable() {
     Template compiled = compiled();
-    return compiled == null || compiled.valueMax() >= max
-        ? this
-        : new SequenceRule(
-            mode, start, step, compiled.valueMax(), rangeSize, template, periods, numbering);
+    return compiled == null ? this : cappedAt(compiled.valueMax());
   }
 
-  /** Explains that too few values are left, and whether the template or {@code max} limits them. */
+  /** As {@link #bounded(String, long)}, for the shortest series and epoch. */
+  public SequenceRule bounded() {
+    return bounded("", 0);
+  }
+
+  /**
+   * Returns this rule with {@code max} capped at the largest value that a new ID can have, given
+   * the template and the maximum length. That may be below {@code start}.
+   */
+  public SequenceRule bounded(String series, long epoch) {
+    return printable().cappedAt(LengthLimit.valueMax(this, series.length(), epoch));
+  }
+
+  private SequenceRule cappedAt(long value) {
+    return value >= max
+        ? this
+        : new SequenceRule(mode, start, step, value, rangeSize, template, periods, numbering);
+  }
+
+  /** As the other {@code shortage}, for the shortest series and epoch. */
   public String shortage(NamespaceName namespace, long left, long reservedCapacity, long wanted) {
+    return shortage(namespace, "", 0, left, reservedCapacity, wanted);
+  }
+
+  /**
+   * Explains that too few values are left, and which field of this {@link #bounded} rule limits
+   * them.
+   */
+  public String shortage(
+      NamespaceName namespace,
+      String series,
+      long epoch,
+      long left,
+      long reservedCapacity,
+      long wanted) {
     Template compiled = compiled();
-    boolean byWidth = compiled != null && compiled.valueMax() <= max;
-    String limit =
-        compiled != null && byWidth
-            ? "%d, the most that fits the width in its template %s"
-                .formatted(compiled.valueMax(), template)
-            : "its max " + max;
+    String limit = "its max " + max;
+    String advice = "";
+    String either = resets() ? "; wait for the next period, or " : "; ";
+    if (compiled != null && compiled.valueMax() <= max) {
+      limit =
+          "%d, the most that fits the width in its template %s"
+              .formatted(compiled.valueMax(), template);
+      advice = either + "widen the template, for example with {seq:N+}";
+    } else if (LengthLimit.valueMax(this, series.length(), epoch) <= max) {
+      limit = "its max_length of %d characters".formatted(numbering.maxLength());
+      advice = either + "raise max_length, or shorten the template";
+    }
+    String promised =
+        reservedCapacity == 0
+            ? ""
+            : ", and %d more for open transactions".formatted(reservedCapacity);
     return "namespace %s has %d values left up to %s%s, %d were asked for%s"
-        .formatted(
-            namespace,
-            left,
-            limit,
-            reservedCapacity == 0
-                ? ""
-                : ", and %d more for open transactions".formatted(reservedCapacity),
-            wanted,
-            !byWidth
-                ? ""
-                : !resets()
-                    ? "; widen the template, for example with {seq:N+}"
-                    : "; wait for the next period, or widen the template, for example with"
-                        + " {seq:N+}");
+        .formatted(namespace, left, limit, promised, wanted, advice);
   }
 
   /** Validates the rule. Returns an empty list if it can be stored. */

@@ -51,7 +51,22 @@ final class SequenceRuleCheck {
                   .formatted(size.max(), size.min(), SequenceRule.RANGE_SIZE_MAX)));
     }
     faults.addAll(formatFaults(rule));
-    return List.copyOf(faults);
+    return faults.isEmpty() && rule.numbering().maxLength() > 0
+        ? lengthFaults(rule)
+        : List.copyOf(faults);
+  }
+
+  private static List<FieldFault> lengthFaults(SequenceRule rule) {
+    Numbering numbering = rule.numbering();
+    int longestSeries = numbering.allowedSeries().stream().mapToInt(String::length).max().orElse(1);
+    int length = LengthLimit.length(rule, rule.start(), longestSeries, 0);
+    return length <= numbering.maxLength()
+        ? List.of()
+        : List.of(
+            new FieldFault(
+                "max_length",
+                "is %d, but the first ID can already have %d characters"
+                    .formatted(numbering.maxLength(), length)));
   }
 
   private static List<FieldFault> formatFaults(SequenceRule rule) {
@@ -59,12 +74,12 @@ final class SequenceRuleCheck {
     PeriodRule periods = rule.periods();
     String template = rule.template();
     boolean hasSeries = false;
-    boolean dated = rule.numbering().chronological();
+
     if (template != null) {
       try {
         Template compiled = Template.compile(template, rule.recurrence());
         hasSeries = compiled.hasSeries();
-        dated |= compiled.printsDocumentDate();
+
         if (rule.mode() == SequenceMode.GAPLESS && !compiled.isRepeatable()) {
           faults.add(
               new FieldFault(
@@ -94,8 +109,6 @@ final class SequenceRuleCheck {
       faults.add(
           new FieldFault(
               "zone", "'%s' is not the name of an IANA time zone".formatted(periods.zone())));
-    } else if (!rule.resets() && !dated && !periods.zone().equals(SequenceRule.ZONE_DEFAULT)) {
-      faults.add(new FieldFault("zone", "is only for a rule with reset; leave it out"));
     }
     if (periods.lateMillis() < 0 || periods.lateMillis() > SequenceRule.LATE_MILLIS_MAX) {
       faults.add(

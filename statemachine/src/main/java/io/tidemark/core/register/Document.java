@@ -1,5 +1,6 @@
 package io.tidemark.core.register;
 
+import io.tidemark.core.document.Cancellation;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RegisterEntry;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param ref empty if it has none, or after erasure
  * @param transaction empty if it has none
  * @param reason why it was cancelled; may be empty
+ * @param cancellation as far as its own record has it; see {@link Register#cancellation}
  * @param issuedMillis replicated time
  * @param by the principal as stored, to be resolved with {@link PersonRecord}; may be empty
  * @param key the key of its {@link RefRecord}; null if only its transaction records it
@@ -40,6 +42,7 @@ public record Document(
     String transaction,
     boolean cancelled,
     String reason,
+    @Nullable Cancellation cancellation,
     long issuedMillis,
     String by,
     @Nullable RefKey key) {
@@ -62,6 +65,7 @@ public record Document(
         entry.transaction(),
         record.isCancelled(),
         Objects.requireNonNullElse(entry.cancelReason(), ""),
+        entry.cancellation(),
         record.boundMillis(),
         entry.by(),
         key);
@@ -69,6 +73,8 @@ public record Document(
 
   /** Returns the document of an item, or null unless its transaction was committed. */
   static @Nullable Document of(TransactionRecord transaction, TransactionItem item) {
+    boolean cancelled = transaction.state() == TransactionState.CANCELLED;
+    TransactionRecord.Ending ending = transaction.ending();
     return transaction.hasDocuments()
         ? new Document(
             item.numbers().label(),
@@ -78,8 +84,9 @@ public record Document(
             item.numbers().epoch(),
             "",
             transaction.id(),
-            transaction.state() == TransactionState.CANCELLED,
-            transaction.ending().reason(),
+            cancelled,
+            ending.reason(),
+            cancelled ? new Cancellation(ending.millis(), ending.by()) : null,
             transaction.committed().millis(),
             transaction.committed().by(),
             null)

@@ -2,6 +2,7 @@ package io.tidemark.core.register;
 
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecords;
@@ -9,13 +10,14 @@ import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.ImportedTransactions;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
-import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FieldFault;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,33 +31,27 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImportCheck {
 
-  /** What importing a row would do. */
-  sealed interface Verdict {
-    /** Its value is free, and becomes a document. */
-    record New() implements Verdict {}
+  /** The result of a dry run. The counts are as in {@link RegisterOutcome.Imported}. */
+  public record Findings(List<FieldFault> faults, int unchanged, int updated, int updatable) {}
 
-    /** It is already recorded. */
-    record Unchanged() implements Verdict {}
+  private final View view;
+  private final NamespaceRecord namespace;
+  private final long nowMillis;
+  private final int featureLevel;
+  private final RowComparison comparison;
 
-    /** It has an early number of a transaction that was open in a backup, which is committed. */
-    record Settles(TransactionRecord transaction) implements Verdict {}
-
-    /** It contradicts the state in one of its fields. */
-    record Conflict(String field, String detail) implements Verdict {
-      FieldFault at(int row) {
-        return new FieldFault("documents[%d].%s".formatted(row, field), detail);
-      }
-    }
+  ImportCheck(
+      View view,
+      NamespaceRecord namespace,
+      RegisterCommand.Import command,
+      long nowMillis,
+      int featureLevel) {
+    this.view = view;
+    this.namespace = namespace;
+    this.nowMillis = nowMillis;
+    this.featureLevel = featureLevel;
+    this.comparison = new RowComparison(view, namespace, command, featureLevel);
   }
-
-  /**
-   * The result of a dry run.
-   *
-   * @param unchanged how many rows are already recorded
-   */
-  public record Findings(List<FieldFault> faults, int unchanged) {}
-
-  private ImportCheck() {}
 
   /** Returns a rejection if nothing can be imported into the namespace, or null. */
   public static @Nullable Rejected refusal(NamespaceRecord namespace) {
@@ -77,24 +73,35 @@ public final class ImportCheck {
    * Checks each row on its own against the state of a gapless sequence. The caller must check that
    * the rows don't contradict one another.
    */
-  public static Findings faults(View view, NamespaceRecord namespace, List<ImportRow> rows) {
-    long now = view.cluster().replicatedTimeMillis();
-    int featureLevel = view.cluster().featureLevel();
+  public static Findings faults(
+      View view, NamespaceRecord namespace, RegisterCommand.Import command) {
+    ClusterRecord cluster = view.cluster();
+    ImportCheck check =
+        new ImportCheck(
+            view, namespace, command, cluster.replicatedTimeMillis(), cluster.featureLevel());
     List<FieldFault> faults = new ArrayList<>();
-    int unchanged = 0;
-    for (int i = 0; i < rows.size(); i++) {
-      Verdict verdict = verdict(view, namespace, rows.get(i), now, featureLevel);
-      if (verdict instanceof Verdict.Conflict conflict) {
-        faults.add(conflict.at(i));
-      } else if (verdict instanceof Verdict.Unchanged) {
-        unchanged++;
+    List<Verdict.Known> recorded = new ArrayList<>();
+    for (int i = 0; i < command.rows().size(); i++) {
+      switch (check.verdict(command.rows().get(i))) {
+        case Verdict.Conflict conflict -> faults.add(conflict.at(i));
+        case Verdict.Known known -> recorded.add(known);
+        case Verdict.New _, Verdict.Settles _ -> {}
       }
     }
-    return new Findings(faults, unchanged);
+    int updated = (int) recorded.stream().filter(Verdict.Known::changes).count();
+    int updatable = (int) recorded.stream().filter(Verdict.Known::updatable).count();
+    return new Findings(faults, recorded.size() - updated, updated, updatable);
   }
 
-  static Verdict verdict(
-      View view, NamespaceRecord namespace, ImportRow row, long nowMillis, int featureLevel) {
+  /** Checks an import without update. */
+  public static Findings faults(View view, NamespaceRecord namespace, List<ImportRow> rows) {
+    return faults(
+        view,
+        namespace,
+        new RegisterCommand.Import(namespace.name(), namespace.generation(), rows));
+  }
+
+  Verdict verdict(ImportRow row) {
     ForeignValue number = row.number();
     String invalid = number.invalidIn(namespace, nowMillis);
     if (invalid != null) {
@@ -110,12 +117,35 @@ public final class ImportCheck {
           "must have 1 to %d letters, digits, dots, dashes or underscores"
               .formatted(TransactionKey.ID_LENGTH_MAX));
     }
-    if (!number.isFree(view, namespace)) {
-      return ofTaken(view, namespace, row);
+    if (row.reason().length() > IdempotentCommand.CancelRef.REASON_LENGTH_MAX) {
+      return new Verdict.Conflict(
+          "reason",
+          "has more than %d characters".formatted(IdempotentCommand.CancelRef.REASON_LENGTH_MAX));
     }
-    if (!row.ref().isEmpty()
-        && RefRecords.live(view, namespace, RefKey.of(namespace, row.ref()), nowMillis) != null) {
+    return number.isFree(view, namespace) ? ofFree(row) : ofTaken(row);
+  }
+
+  /** Returns why a document can't get this ref or this link, or null. */
+  private @Nullable Verdict unavailable(String ref, @Nullable DocumentId corrects) {
+    if (!ref.isEmpty()
+        && RefRecords.live(view, namespace, RefKey.of(namespace, ref), nowMillis) != null) {
       return new Verdict.Conflict("ref", "already belongs to a document with another number");
+    }
+    Rejected refusal = Corrections.refusal(view, namespace.tenant(), corrects, 1);
+    return refusal == null
+        ? null
+        : new Verdict.Conflict("corrects", "is refused: " + refusal.detail());
+  }
+
+  private Verdict ofFree(ImportRow row) {
+    ForeignValue number = row.number();
+    String restricted = number.restrictedIn(namespace, Math.max(0, row.epoch()));
+    if (restricted != null) {
+      return new Verdict.Conflict("id", restricted);
+    }
+    Verdict unavailable = unavailable(row.ref(), number.details().corrects());
+    if (unavailable != null) {
+      return unavailable;
     }
     String obstacle =
         row.transaction().isEmpty()
@@ -136,14 +166,17 @@ public final class ImportCheck {
         : new Verdict.New();
   }
 
-  private static Verdict ofTaken(View view, NamespaceRecord namespace, ImportRow row) {
+  private Verdict ofTaken(ImportRow row) {
     ForeignValue number = row.number();
     LineKey line =
         Objects.requireNonNull(
             Lines.key(view, namespace, number.details().series(), number.label()));
     Document known = Register.byValue(view, namespace, line, number.value());
     if (known != null) {
-      return compared(namespace, row, known);
+      Verdict verdict = comparison.verdict(row, line, known);
+      return verdict instanceof Verdict.Known(_, Amendment taken, _)
+          ? Objects.requireNonNullElse(unavailable(taken.ref(), taken.corrects()), verdict)
+          : verdict;
     }
     TransactionRecord owner = TransactionOfValues.of(view, line, number.value());
     if (owner == null || owner.hasDocuments()) {
@@ -157,46 +190,11 @@ public final class ImportCheck {
           "belongs to transaction %s, which is %s"
               .formatted(owner.id(), owner.state().name().toLowerCase(Locale.ROOT)));
     }
-    return row.state() == ImportRow.State.CANCELLED
+    return row.state() == ImportRow.State.CANCELLED && !comparison.mayCancel(row, owner)
         ? new Verdict.Conflict(
             "state",
             "is cancelled, but transaction %s is undecided here; commit and cancel it first"
                 .formatted(owner.id()))
         : new Verdict.Settles(owner);
-  }
-
-  private static Verdict compared(NamespaceRecord namespace, ImportRow row, Document known) {
-    DocumentDetails details = row.number().details();
-    if (!details.series().equals(known.details().series())) {
-      return new Verdict.Conflict(
-          "id", "has the number of a document of series " + known.details().series());
-    }
-    boolean sameTransaction = row.transaction().equals(known.transaction());
-    if (!row.transaction().isEmpty() && !sameTransaction) {
-      return new Verdict.Conflict(
-          "transaction", "differs from that of the document that has this number");
-    }
-    // The ref of a transaction is only a note, which the books may or may not have.
-    boolean isNote = known.key() == null && sameTransaction;
-    if (!row.ref().isEmpty() && !isNote && !RefKey.of(namespace, row.ref()).equals(known.key())) {
-      return new Verdict.Conflict("ref", "differs from that of the document that has this number");
-    }
-    if (!details.date().isEmpty()
-        && !known.details().date().isEmpty()
-        && !details.day().equals(known.details().day())) {
-      return new Verdict.Conflict(
-          "date",
-          "differs from %s, the date of the document that has this number"
-              .formatted(known.details().day()));
-    }
-    if (row.state() != ImportRow.State.UNSTATED
-        && known.cancelled() != (row.state() == ImportRow.State.CANCELLED)) {
-      return new Verdict.Conflict(
-          "state",
-          known.cancelled()
-              ? "is issued, but the document is cancelled here"
-              : "is cancelled, but the document is not cancelled here; cancel it first");
-    }
-    return new Verdict.Unchanged();
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.core.register;
 
 import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.value.FeatureLevel;
 
 /**
  * A document that another system, or the cluster before a restore, has issued.
@@ -8,9 +9,21 @@ import io.tidemark.core.line.ForeignValue;
  * @param epoch the epoch that its ID prints; any epoch if the template prints none
  * @param ref may be empty
  * @param transaction may be empty
+ * @param reason why it was cancelled; may be empty, and is ignored unless the document is cancelled
  */
 public record ImportRow(
-    ForeignValue number, long epoch, String ref, String transaction, State state) {
+    ForeignValue number, long epoch, String ref, String transaction, State state, String reason) {
+
+  /** Creates a row without a reason. */
+  public ImportRow(ForeignValue number, long epoch, String ref, String transaction, State state) {
+    this(number, epoch, ref, transaction, state, "");
+  }
+
+  int featureLevel() {
+    return Math.max(
+        number.details().featureLevel(),
+        reason.isEmpty() ? FeatureLevel.REGISTER : FeatureLevel.IMPORT_UPDATES);
+  }
 
   /** What the row says about the document's fate. */
   public enum State {

@@ -1,5 +1,7 @@
 package io.tidemark.core.register;
 
+import io.tidemark.core.document.Cancellation;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.DocumentLink;
 import io.tidemark.core.document.IdKey;
@@ -7,8 +9,10 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RefRecords;
 import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionItem;
@@ -49,6 +53,9 @@ public final class Register {
       @Nullable Document document,
       @Nullable TransactionRecord transaction) {}
 
+  /** A document that corrects another. */
+  public record Correction(NamespaceRecord namespace, Document document) {}
+
   private Register() {}
 
   /**
@@ -65,17 +72,9 @@ public final class Register {
       @Nullable PeriodLabel label,
       Position from,
       Visitor visitor) {
-    Visitor filtering =
-        (position, document) ->
-            visitor.visit(
-                position,
-                document != null
-                        && (series == null || series.equals(document.details().series()))
-                        && (label == null || label.equals(document.label()))
-                    ? unlessExpired(view, namespace, document)
-                    : null);
+    Visitor filtering = filtering(view, namespace, series, label, visitor);
     RegisterScan scan = new RegisterScan(view, namespace);
-    if (DocumentIndex.covers(namespace) && (series == null || !Lines.areBySeries(namespace))) {
+    if (isBySerial(namespace, series)) {
       scan.inOrder(from, filtering);
       return;
     }
@@ -87,6 +86,74 @@ public final class Register {
           label == null || from.label().equals(label) ? from : new Position(label, 0),
           filtering);
     }
+  }
+
+  /** As {@link #scan}, but visits the documents at or before a position, newest first. */
+  public static void scanBackward(
+      View view,
+      NamespaceRecord namespace,
+      @Nullable String series,
+      @Nullable PeriodLabel label,
+      Position from,
+      Visitor visitor) {
+    BackwardScan scan =
+        new BackwardScan(view, namespace, filtering(view, namespace, series, label, visitor));
+    if (isBySerial(namespace, series)) {
+      scan.inOrder(from);
+    } else {
+      scan.byValue(series == null ? "" : series, label, from);
+    }
+  }
+
+  private static boolean isBySerial(NamespaceRecord namespace, @Nullable String series) {
+    return DocumentIndex.covers(namespace) && (series == null || !Lines.areBySeries(namespace));
+  }
+
+  private static Visitor filtering(
+      View view,
+      NamespaceRecord namespace,
+      @Nullable String series,
+      @Nullable PeriodLabel label,
+      Visitor visitor) {
+    return (position, document) ->
+        visitor.visit(
+            position,
+            document != null
+                    && (series == null || series.equals(document.details().series()))
+                    && (label == null || label.equals(document.label()))
+                ? unlessExpired(view, namespace, document)
+                : null);
+  }
+
+  /** Returns the documents that correct a printed ID, including cancelled ones. */
+  public static List<Correction> correctionsOf(View view, NamespaceRecord namespace, String id) {
+    List<Correction> found = new ArrayList<>();
+    for (Corrections.Item item : Corrections.of(view, namespace, id)) {
+      NamespaceRecord own = namespaceOf(view, namespace.tenant(), item.document());
+      Document document = own.deleted() ? null : resolve(view, own, item.document());
+      // After a restore, an item of a committed transaction can still lack its numbers.
+      if (document != null && document.count() > 0 && unlessExpired(view, own, document) != null) {
+        found.add(new Correction(own, document));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns when and by whom a document was cancelled; null if it wasn't, or that is not recorded.
+   */
+  public static @Nullable Cancellation cancellation(
+      View view, NamespaceRecord namespace, Document document) {
+    if (!document.cancelled() || document.cancellation() != null || !document.ids().isEmpty()) {
+      return document.cancellation();
+    }
+    // Below feature level 7, only its gap recorded that.
+    LineKey line = Lines.key(view, namespace, document.details().series(), document.label());
+    GapRecord gap =
+        line == null
+            ? null
+            : view.table(GapRecord.TABLE).get(new RangeKey(line, document.range().first()));
+    return gap == null ? null : new Cancellation(gap.timeMillis(), gap.by());
   }
 
   /** Returns the document that has this ref, or null. */
@@ -122,9 +189,7 @@ public final class Register {
             (_, link) -> links.add(link));
     List<Owner> owners = new ArrayList<>(1);
     for (DocumentLink link : links) {
-      NamespaceRecord namespace =
-          Objects.requireNonNull(
-              view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, link.namespace())));
+      NamespaceRecord namespace = namespaceOf(view, tenant, link);
       Document document = resolve(view, namespace, link);
       if (document == null || unlessExpired(view, namespace, document) != null) {
         owners.add(
@@ -135,6 +200,11 @@ public final class Register {
       }
     }
     return owners;
+  }
+
+  private static NamespaceRecord namespaceOf(View view, TenantId tenant, DocumentLink link) {
+    return Objects.requireNonNull(
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, link.namespace())));
   }
 
   static @Nullable Document resolve(View view, NamespaceRecord namespace, DocumentLink link) {

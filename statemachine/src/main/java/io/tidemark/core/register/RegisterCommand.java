@@ -2,12 +2,21 @@ package io.tidemark.core.register;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
 import java.util.List;
 
-/** Commands that record what was issued outside this cluster, decided by {@link RegisterRules}. */
+/** Commands that complete and correct the register, decided by {@link RegisterRules}. */
 public sealed interface RegisterCommand extends Command {
+
+  NamespaceName namespace();
+
+  /** Returns the reason that the caller gave; may be empty. */
+  default String reason() {
+    return "";
+  }
 
   @Override
   default int featureLevel() {
@@ -19,8 +28,16 @@ public sealed interface RegisterCommand extends Command {
    * repeated.
    *
    * @param generation the namespace generation that the proposer expects; a mismatch is rejected
+   * @param update whether to also apply cancellations to recorded documents, and to fill in what
+   *     they lack. A held namespace takes cancellations and reasons anyway
+   * @param scope the other namespaces in which the caller may change a transaction; all if unstated
    */
-  record Import(NamespaceName namespace, long generation, List<ImportRow> rows)
+  record Import(
+      NamespaceName namespace,
+      long generation,
+      List<ImportRow> rows,
+      boolean update,
+      IssueScope scope)
       implements RegisterCommand {
 
     /** The maximum number of rows. */
@@ -28,6 +45,17 @@ public sealed interface RegisterCommand extends Command {
 
     public Import {
       rows = List.copyOf(rows);
+    }
+
+    /** Creates an import without update, for a caller that may issue in every namespace. */
+    public Import(NamespaceName namespace, long generation, List<ImportRow> rows) {
+      this(namespace, generation, rows, false, IssueScope.UNSTATED);
+    }
+
+    @Override
+    public int featureLevel() {
+      int own = update || scope.isStated() ? FeatureLevel.IMPORT_UPDATES : FeatureLevel.REGISTER;
+      return rows.stream().mapToInt(ImportRow::featureLevel).reduce(own, Math::max);
     }
   }
 
@@ -45,6 +73,45 @@ public sealed interface RegisterCommand extends Command {
 
     public Resume {
       marks = List.copyOf(marks);
+    }
+  }
+
+  /** Cancels the document that has a value of a sequence. It can be repeated. */
+  record CancelValue(
+      NamespaceName namespace, String series, PeriodLabel label, long value, String reason)
+      implements RegisterCommand {
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.CANCEL_BY_ID;
+    }
+  }
+
+  /** Cancels the document that has an ID which is not from a sequence. It can be repeated. */
+  record CancelId(NamespaceName namespace, String id, String reason) implements RegisterCommand {
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.CANCEL_BY_ID;
+    }
+  }
+
+  /**
+   * Gives a reason for values that were all skipped. It can be repeated.
+   *
+   * @param series ignored unless series have their own lines
+   * @param last inclusive
+   * @param reason 1 to 255 characters
+   */
+  record ExplainGap(
+      NamespaceName namespace,
+      String series,
+      PeriodLabel label,
+      long first,
+      long last,
+      String reason)
+      implements RegisterCommand {
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.GAP_REASONS;
     }
   }
 }

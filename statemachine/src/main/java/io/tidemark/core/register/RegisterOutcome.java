@@ -5,8 +5,21 @@ import io.tidemark.core.command.Outcome;
 /** The result of a successful {@link RegisterCommand}. */
 public sealed interface RegisterOutcome extends Outcome {
 
-  /** How many rows were new, and how many were already recorded. */
-  record Imported(int imported, int unchanged) implements RegisterOutcome {}
+  /**
+   * What became of the rows. Each counts as imported, unchanged or updated.
+   *
+   * @param updatable how many rows an update would change further
+   */
+  record Imported(int imported, int unchanged, int updated, int updatable)
+      implements RegisterOutcome {
+    /** For rows that add nothing to recorded documents. */
+    public Imported(int imported, int unchanged) {
+      this(imported, unchanged, 0, 0);
+    }
+  }
+
+  /** The document is cancelled, or the gap explained. If it was already, this is a replay. */
+  record Amended(boolean replayed) implements RegisterOutcome {}
 
   /** The namespace is not held. */
   record Resumed(boolean wasHeld) implements RegisterOutcome {}

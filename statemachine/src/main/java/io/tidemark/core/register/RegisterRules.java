@@ -4,11 +4,8 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
-import io.tidemark.core.document.DocumentIndex;
-import io.tidemark.core.document.RefKey;
-import io.tidemark.core.document.RefRecord;
-import io.tidemark.core.document.RefRecords;
-import io.tidemark.core.document.RegisterEntry;
+import io.tidemark.core.document.EventFacts;
+import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.event.EventText;
@@ -16,189 +13,112 @@ import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRules;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.SkipRules;
+import io.tidemark.core.line.SkippedSpans;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.ResumeRecord;
-import io.tidemark.core.register.ImportCheck.Verdict;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.transaction.ImportedTransactions;
-import io.tidemark.core.transaction.TransactionItem;
-import io.tidemark.core.transaction.TransactionItem.Numbers;
-import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionLimits;
-import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/** Decides imports, and the end of a hold. */
+/** Decides the commands on the register. */
 public final class RegisterRules {
 
   private RegisterRules() {}
 
   public static Outcome decide(Transition transition, Envelope envelope, RegisterCommand command) {
+    NamespaceRecord namespace =
+        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+    if (namespace == null) {
+      return NamespaceRules.notFound(command.namespace());
+    }
+    if (command.reason().length() > IdempotentCommand.CancelRef.REASON_LENGTH_MAX) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "the reason has more than %d characters"
+              .formatted(IdempotentCommand.CancelRef.REASON_LENGTH_MAX));
+    }
     return switch (command) {
-      case RegisterCommand.Import c -> importRows(transition, envelope, c);
-      case RegisterCommand.Resume c -> resume(transition, envelope, c);
+      case RegisterCommand.Import c -> new ImportRules(transition, envelope, c).decide();
+      case RegisterCommand.Resume c -> resume(transition, envelope, namespace, c);
+      case RegisterCommand.CancelValue c -> CancelRules.byValue(transition, envelope, namespace, c);
+      case RegisterCommand.CancelId c -> CancelRules.byId(transition, envelope, namespace, c);
+      case RegisterCommand.ExplainGap c -> explain(transition, envelope, namespace, c);
     };
   }
 
-  private static Outcome importRows(
-      Transition transition, Envelope envelope, RegisterCommand.Import command) {
-    NamespaceRecord namespace =
-        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
-    Rejected refusal =
-        NamespaceRules.outdated(namespace, command.namespace(), command.generation());
-    if (namespace == null || refusal != null) {
-      return Objects.requireNonNull(refusal);
+  private static Outcome explain(
+      Transition transition,
+      Envelope envelope,
+      NamespaceRecord namespace,
+      RegisterCommand.ExplainGap command) {
+    SequenceRule rule = namespace.rule().sequence();
+    if (rule == null) {
+      return LineRules.wrongKind(namespace);
     }
-    refusal =
-        command.rows().size() > RegisterCommand.Import.ROWS_MAX
-            ? tooMany()
-            : ImportCheck.refusal(namespace);
+    if (command.reason().isBlank() || command.first() > command.last()) {
+      return Rejected.of(
+          RejectionReason.BAD_COMMAND,
+          "give a reason, and a last number that is not before the first");
+    }
+    for (long value : List.of(command.first(), command.last())) {
+      if (value < 0 || value > SequenceRule.VALUE_MAX || rule.alignUp(value) != value) {
+        return SkippedSpans.notSkipped(value);
+      }
+    }
+    LineKey line = Lines.key(transition.view(), namespace, command.series(), command.label());
+    if (line == null) {
+      return SkippedSpans.notSkipped(command.first());
+    }
+    IdRange values = new IdRange(command.first(), command.last() + rule.step(), rule.step());
+    int written = transition.written();
+    long gaps = transition.view().table(GapRecord.TABLE).rows();
+    Rejected refusal =
+        SkippedSpans.explain(transition, line, values, command.reason(), envelope.principal());
     if (refusal != null) {
       return refusal;
     }
-    List<FieldFault> faults = new ArrayList<>();
-    List<ImportRow> imported = new ArrayList<>();
-    for (int i = 0; i < command.rows().size(); i++) {
-      ImportRow row = command.rows().get(i);
-      // The first row freezes the rule, which changes the record.
-      namespace =
-          Objects.requireNonNull(
-              NamespaceRules.live(transition, envelope.tenant(), command.namespace()));
-      switch (ImportCheck.verdict(
-          transition.view(),
-          namespace,
-          row,
-          transition.replicatedTimeMillis(),
-          transition.featureLevel())) {
-        case Verdict.Conflict conflict -> faults.add(conflict.at(i));
-        case Verdict.Unchanged _ -> {}
-        case Verdict.Settles(TransactionRecord unknown) -> {
-          ImportedTransactions.settle(
-              transition, envelope, new TransactionKey(envelope.tenant(), unknown.id()), unknown);
-          imported.add(row);
-        }
-        case Verdict.New _ -> {
-          refusal = add(transition, envelope, namespace, row);
-          if (refusal != null) {
-            return refusal;
-          }
-          imported.add(row);
-        }
-      }
+    if (transition.written() == written) {
+      return new RegisterOutcome.Amended(true);
     }
-    if (!faults.isEmpty()) {
-      return new Rejected(
-          RejectionReason.IMPORT_CONFLICT,
-          "%d of %d documents can't be imported into namespace %s, so none was"
-              .formatted(faults.size(), command.rows().size(), namespace.name()),
-          faults);
-    }
-    recordImport(transition, envelope, namespace, imported);
-    return new RegisterOutcome.Imported(imported.size(), command.rows().size() - imported.size());
-  }
-
-  private static @Nullable Rejected add(
-      Transition transition, Envelope envelope, NamespaceRecord namespace, ImportRow row) {
-    Rejected full = RefRecords.noRoom(transition);
-    if (full != null) {
-      return full;
-    }
-    if (!row.transaction().isEmpty() && TransactionLimits.isFull(transition)) {
+    if (transition.view().table(GapRecord.TABLE).rows() > gaps
+        && TransactionLimits.hasTooManyGaps(transition)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
-          "the cluster has reached its limit of transactions; "
+          "the cluster has reached its limit of gap records; explain the whole gap, or else "
               + HistoryLimits.advice(transition.view()));
     }
-    ForeignValue number = row.number();
-    LineKey line = number.take(transition, envelope, namespace);
-    if (line == null) {
-      return NamespaceRules.full();
-    }
-    RefKey key =
-        row.ref().isEmpty()
-            ? RefRecords.keyWithoutRef(namespace, line, number.value())
-            : RefKey.of(namespace, row.ref());
-    RefRecord record =
-        new RefRecord(
-            row.ref(),
-            number.label(),
-            number.period(),
-            number.value(),
-            transition.replicatedTimeMillis(),
-            row.epoch(),
-            number.details(),
-            RegisterEntry.of(1, "", row.transaction(), envelope.principal()));
-    RefRecords.add(transition, namespace, key, record);
-    boolean cancelled = row.state() == ImportRow.State.CANCELLED;
-    if (cancelled) {
-      RefRecords.cancel(transition, namespace, key, "", envelope.principal());
-    }
-    if (!row.transaction().isEmpty()) {
-      IdRange range = record.range(namespace.sequenceAt(namespace.templateVersion()));
-      ImportedTransactions.add(
-          transition,
-          envelope,
-          new TransactionKey(namespace.tenant(), row.transaction()),
-          new TransactionItem(
-              namespace.name(),
-              line.namespaceNumber(),
-              1,
-              false,
-              new Numbers(number.label(), number.period(), range, row.epoch(), number.details()),
-              List.of(),
-              DocumentIndex.NO_SERIAL),
-          cancelled);
-    }
-    return null;
-  }
-
-  /** Records one event for each series and period. */
-  private static void recordImport(
-      Transition transition, Envelope envelope, NamespaceRecord namespace, List<ImportRow> rows) {
-    Map<List<String>, LongSummaryStatistics> lines = new LinkedHashMap<>();
-    for (ImportRow row : rows) {
-      ForeignValue number = row.number();
-      lines
-          .computeIfAbsent(
-              List.of(number.details().series(), number.label().value()),
-              _ -> new LongSummaryStatistics())
-          .accept(number.value());
-    }
-    lines.forEach(
-        (line, values) ->
-            EventChain.add(
-                transition,
-                EventRules.actor(transition, envelope),
-                "documents.imported",
-                namespace.name().value(),
-                new EventText()
-                    .putIfAny("series", line.getFirst())
-                    .putIfAny("period", line.getLast())
-                    .put("first", values.getMin())
-                    .put("last", values.getMax())
-                    .put("count", values.getCount())));
+    EventChain.add(
+        transition,
+        EventRules.actor(transition, envelope),
+        "gap.explained",
+        namespace.name().value(),
+        EventFacts.values(
+            rule.hasSeriesLines() ? command.series() : "",
+            command.label(),
+            command.first(),
+            command.last(),
+            values.count()));
+    return new RegisterOutcome.Amended(false);
   }
 
   private static Outcome resume(
-      Transition transition, Envelope envelope, RegisterCommand.Resume command) {
-    NamespaceRecord namespace =
-        NamespaceRules.live(transition, envelope.tenant(), command.namespace());
+      Transition transition,
+      Envelope envelope,
+      NamespaceRecord namespace,
+      RegisterCommand.Resume command) {
     Rejected refusal =
         NamespaceRules.outdated(namespace, command.namespace(), command.generation());
-    if (namespace == null || refusal != null) {
-      return Objects.requireNonNull(refusal);
+    if (refusal != null) {
+      return refusal;
     }
     if (command.marks().size() > RegisterCommand.Resume.MARKS_MAX) {
       return tooMany();
@@ -252,7 +172,7 @@ public final class RegisterRules {
     return new RegisterOutcome.Resumed(true);
   }
 
-  private static Rejected tooMany() {
+  static Rejected tooMany() {
     return Rejected.of(RejectionReason.BAD_COMMAND, "the command has too many rows");
   }
 }

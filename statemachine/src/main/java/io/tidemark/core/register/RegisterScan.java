@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RegisterScan(View view, NamespaceRecord namespace) {
 
-  private static final int CHUNK_ROWS = 128;
+  static final int CHUNK_ROWS = 128;
 
   /** Scans the {@linkplain DocumentIndex#IN_ORDER order of issue}. */
   void inOrder(Position from, Register.Visitor visitor) {

@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 
 /** Maintains the gap records for the numbers of transactions. */
@@ -32,6 +33,13 @@ final class GapRules {
             by,
             transaction.id(),
             item.numbers().details()));
+  }
+
+  /** Returns whether a committed item was cancelled on its own, with a reason that must stay. */
+  static boolean keepsOwnCancellation(
+      Transition transition, TransactionKey transaction, TransactionItem item) {
+    return transition.featureLevel() >= FeatureLevel.CANCEL_BY_ID
+        && transition.view().table(GapRecord.TABLE).get(first(transaction, item)) != null;
   }
 
   /** Deletes the gap, because the transaction's numbers now belong to documents. */

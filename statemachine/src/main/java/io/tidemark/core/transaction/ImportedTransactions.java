@@ -58,7 +58,7 @@ public final class ImportedTransactions {
         };
     return accepts
         ? null
-        : "transaction %s is %s here, without this number"
+        : "%s is %s here, without this number"
             .formatted(key.id(), state.name().toLowerCase(Locale.ROOT));
   }
 

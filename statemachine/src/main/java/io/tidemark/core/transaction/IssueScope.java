@@ -56,7 +56,7 @@ public record IssueScope(List<NamePattern> patterns) {
     return !patterns.isEmpty();
   }
 
-  boolean includes(NamespaceName namespace) {
+  public boolean includes(NamespaceName namespace) {
     return patterns.stream().anyMatch(pattern -> pattern.matches(namespace.value()));
   }
 

@@ -69,6 +69,13 @@ public sealed interface TransactionCommand extends Command {
       this(label, window, DocumentDetails.NONE, false, List.of());
     }
 
+    /** Returns the lowest feature level that supports it. */
+    public int featureLevel() {
+      return Math.max(
+          details.featureLevel(),
+          isExtended() ? FeatureLevel.EXTENDED_ITEMS : FeatureLevel.TRANSACTIONS);
+    }
+
     /** Returns whether it has more than a period, which needs feature level 6. */
     public boolean isExtended() {
       return dated || !ids.isEmpty() || !details.equals(DocumentDetails.NONE);
@@ -100,9 +107,10 @@ public sealed interface TransactionCommand extends Command {
 
     @Override
     public int featureLevel() {
-      return wanted.isEmpty() || wanted.stream().anyMatch(item -> item.place().isExtended())
-          ? FeatureLevel.EXTENDED_ITEMS
-          : FeatureLevel.TRANSACTIONS;
+      return wanted.stream()
+          .mapToInt(item -> item.place().featureLevel())
+          .max()
+          .orElse(FeatureLevel.EXTENDED_ITEMS);
     }
 
     boolean isWithinBounds() {
@@ -130,6 +138,8 @@ public sealed interface TransactionCommand extends Command {
                 && item.count() == wanted.get(i).count()
                 && item.early() == wanted.get(i).early()
                 && item.numbers().details().series().equals(place.details().series())
+                && (place.details().corrects() == null
+                    || place.details().corrects().equals(item.numbers().details().corrects()))
                 && (!place.dated()
                     || item.numbers().details().date().equals(place.details().date()));
       }
@@ -164,9 +174,9 @@ public sealed interface TransactionCommand extends Command {
       if (scope.isStated()) {
         return FeatureLevel.SCOPED_COMMANDS;
       }
-      return places.stream().anyMatch(Place::isExtended)
-          ? FeatureLevel.EXTENDED_ITEMS
-          : TransactionAttempts.featureLevel(attempt);
+      return places.stream()
+          .mapToInt(Place::featureLevel)
+          .reduce(TransactionAttempts.featureLevel(attempt), Math::max);
     }
   }
 

@@ -154,6 +154,7 @@ public final class TransactionEnds {
             item.ids());
       }
     }
+    TransactionItems.unlink(transition, key, known.items(), List.of());
     CompensationRules.deleteAll(transition, key.tenant(), known.saga());
     deleteDeadline(transition, key, known);
     transition.delete(TransactionRecord.TABLE, key, known);
@@ -201,6 +202,8 @@ public final class TransactionEnds {
             List.of());
     deleteDeadline(transition, key, known);
     put(transition, key, next);
+    TransactionItems.unlink(
+        transition, key, known.items(), next.hasDocuments() ? items : List.of());
     return next;
   }
 

@@ -6,6 +6,7 @@ import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -54,7 +55,8 @@ public record TransactionItem(
   static TransactionItem of(NamespaceRecord namespace, TransactionCommand.Wanted wanted) {
     TransactionCommand.Place place = wanted.place();
     DocumentDetails details =
-        new DocumentDetails(place.details().series(), place.dated() ? place.details().date() : "");
+        new DocumentDetails(place.details().series(), place.dated() ? place.details().date() : "")
+            .withCorrects(place.details().corrects());
     return new TransactionItem(
         namespace.name(),
         namespace.number(),
@@ -90,6 +92,17 @@ public record TransactionItem(
             reserved.label(), reserved.period(), reserved.range(), epochNow, reserved.details());
     return new TransactionItem(
         namespace, reserved.namespaceNumber(), count, early, assigned, ids, serial);
+  }
+
+  TransactionItem withCorrects(DocumentId target) {
+    Numbers linked =
+        new Numbers(
+            numbers.label,
+            numbers.period,
+            numbers.range,
+            numbers.epoch,
+            numbers.details.withCorrects(target));
+    return new TransactionItem(namespace, namespaceNumber, count, early, linked, ids, serial);
   }
 
   TransactionItem withIds(List<String> other) {

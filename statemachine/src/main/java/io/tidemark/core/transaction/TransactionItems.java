@@ -4,6 +4,7 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.DocumentLink;
 import io.tidemark.core.document.IdempotentCommand;
@@ -21,6 +22,7 @@ import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionCommand.Wanted;
 import io.tidemark.core.transaction.TransactionItem.Numbers;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import java.util.ArrayList;
@@ -54,6 +56,12 @@ final class TransactionItems {
     }
     TransactionItem item = TransactionItem.of(namespace, wanted);
     Place place = wanted.place();
+    DocumentId corrects = place.details().corrects();
+    Rejected refusal = Corrections.refusal(transition.view(), key.tenant(), corrects, item.count());
+    if (refusal != null) {
+      return refusal;
+    }
+    Corrections.add(transition, key.tenant(), corrects, linkToNext(item), item.count());
     if (namespace.rule().sequence() == null
         && transition.featureLevel() >= FeatureLevel.EXTENDED_ITEMS) {
       return openGenerated(namespace, item, place);
@@ -63,7 +71,7 @@ final class TransactionItems {
       items.add(item);
       return ReservedCapacity.reserve(transition, namespace, reservation);
     }
-    Rejected refusal = number(item, LineRules.reserveForOne(transition, envelope, reservation));
+    refusal = number(item, LineRules.reserveForOne(transition, envelope, reservation));
     if (refusal == null) {
       GapRules.explain(
           transition, key, items.getLast(), GapRecord.Cause.OPEN, "", envelope.principal());
@@ -74,7 +82,7 @@ final class TransactionItems {
   private @Nullable Rejected openGenerated(
       NamespaceRecord namespace, TransactionItem item, Place place) {
     if (item.count() > IdempotentCommand.KeepIds.IDS_MAX
-        || !place.details().equals(DocumentDetails.NONE)) {
+        || !place.details().withCorrects(null).equals(DocumentDetails.NONE)) {
       return Rejected.of(
           RejectionReason.BAD_COMMAND,
           "namespace %s is not a sequence, so an item has at most %d IDs, and no series or date"
@@ -103,7 +111,7 @@ final class TransactionItems {
       }
     }
     TransactionItem assigned = items.removeLast();
-    DocumentLink link = DocumentLink.toTransaction(item.namespace(), key.id(), items.size());
+    DocumentLink link = linkToNext(item);
     items.add(
         assigned.withSerial(
             DocumentIndex.append(transition, namespaceOf(transition, key, item), link)));
@@ -128,7 +136,8 @@ final class TransactionItems {
             ? new Place(
                 place.label(),
                 place.window(),
-                new DocumentDetails(numbers.details().series(), place.details().date()),
+                new DocumentDetails(numbers.details().series(), place.details().date())
+                    .withCorrects(numbers.details().corrects()),
                 false,
                 List.of())
             : new Place(numbers.label(), numbers.period(), numbers.details(), true, List.of());
@@ -153,9 +162,37 @@ final class TransactionItems {
           RejectionReason.STALE_GENERATION,
           "the transaction or its namespace has changed; retry the request");
     }
-    DocumentLink link = DocumentLink.toTransaction(item.namespace(), key.id(), items.size());
+    DocumentLink link = linkToNext(item);
     items.add(item.withIds(ids));
     return DocumentIndex.addIds(transition, namespace, ids, link);
+  }
+
+  private DocumentLink linkToNext(TransactionItem item) {
+    return DocumentLink.toTransaction(item.namespace(), key.id(), items.size());
+  }
+
+  /**
+   * Removes items from the index of corrections.
+   *
+   * @param kept the items that take their places; empty if the transaction has no documents
+   */
+  static void unlink(
+      Transition transition,
+      TransactionKey key,
+      List<TransactionItem> items,
+      List<TransactionItem> kept) {
+    for (int i = 0; i < items.size(); i++) {
+      TransactionItem item = items.get(i);
+      DocumentId target = item.numbers().details().corrects();
+      if (target != null
+          && (i >= kept.size() || !target.equals(kept.get(i).numbers().details().corrects()))) {
+        Corrections.remove(
+            transition,
+            key.tenant(),
+            target,
+            DocumentLink.toTransaction(item.namespace(), key.id(), i));
+      }
+    }
   }
 
   /** Makes a numbered item findable by its values, and returns it. */

@@ -27,7 +27,7 @@ public final class TransactionLimits {
     return rows(transition) >= transition.limits().transactions();
   }
 
-  static boolean hasTooManyGaps(Transition transition) {
+  public static boolean hasTooManyGaps(Transition transition) {
     return transition.view().table(GapRecord.TABLE).rows()
         >= gapsMax(transition.limits(), transition.featureLevel());
   }

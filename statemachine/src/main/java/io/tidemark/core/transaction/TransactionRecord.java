@@ -107,6 +107,17 @@ public record TransactionRecord(
     return new TransactionRecord(id, state, items, opening, millis, ending, saga, voidScopes);
   }
 
+  /** Returns a copy with what an import has filled in. */
+  TransactionRecord amended(List<TransactionItem> otherItems, String reason) {
+    Ending next = new Ending(ending.millis(), reason, ending.by(), ending.commit());
+    return new TransactionRecord(id, state, otherItems, opening, endMillis, next, saga, voidScopes);
+  }
+
+  /** Returns how many IDs it has or waits for. */
+  public int idCount() {
+    return items.stream().mapToInt(TransactionItem::count).sum();
+  }
+
   /** Returns a copy with another origin. */
   TransactionRecord withOrigin(Origin other) {
     Opening next = new Opening(opening.ref(), opening.millis(), other);

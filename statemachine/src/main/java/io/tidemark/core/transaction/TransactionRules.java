@@ -208,7 +208,7 @@ public final class TransactionRules {
     return end(transition, envelope, key, known, TransactionState.VOIDED, known.items(), reason);
   }
 
-  private static Outcome cancel(
+  static Outcome cancel(
       Transition transition,
       Envelope envelope,
       TransactionKey key,
@@ -221,7 +221,7 @@ public final class TransactionRules {
       return ended(known);
     }
     for (TransactionItem item : known.items()) {
-      if (item.isNumbered()) {
+      if (item.isNumbered() && !GapRules.keepsOwnCancellation(transition, key, item)) {
         GapRules.explain(
             transition, key, item, GapRecord.Cause.CANCELLED, reason, envelope.principal());
       }

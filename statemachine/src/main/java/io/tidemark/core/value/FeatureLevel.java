@@ -132,6 +132,27 @@ public final class FeatureLevel {
   /** Enables importing a transaction as cancelled. */
   public static final int CANCELLED_IMPORTS = 7;
 
+  /** Enables imports that complete recorded documents, and reasons and stated dates in rows. */
+  public static final int IMPORT_UPDATES = 7;
+
+  /** Enables cancelling a document by its ID, and recording when and by whom it was cancelled. */
+  public static final int CANCEL_BY_ID = 7;
+
+  /** Enables documents that correct another. */
+  public static final int CORRECTIONS = 7;
+
+  /** Enables giving a reason for skipped numbers. */
+  public static final int GAP_REASONS = 7;
+
+  /** Enables a rule's allowed series and maximum length. */
+  public static final int ID_RESTRICTIONS = 7;
+
+  /** Enables a time zone for a sequence that has no periods and prints no date. */
+  public static final int ZONE_WITHOUT_RESET = 7;
+
+  /** Enables the record of series that share a counter. */
+  public static final int SHARED_SERIES = 7;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 7;
 

@@ -80,7 +80,7 @@ public record SequencePrinting(
   public String masked(
       NamespaceRecord namespace, PeriodLabel label, long value, DocumentDetails details) {
     SequenceRule rule = namespace.sequenceAt(details.templateVersion());
-    if (value > rule.bounded().max()) {
+    if (value > rule.printable().max()) {
       rule = namespace.sequenceAt(namespace.templateVersion());
     }
     Template template = rule.compiled();

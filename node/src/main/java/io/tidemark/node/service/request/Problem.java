@@ -107,6 +107,9 @@ public record Problem(
       case REF_CONFLICT -> Code.REF_CONFLICT;
       case IMPORT_CONFLICT -> Code.IMPORT_CONFLICT;
       case REF_NOT_FOUND -> Code.REF_NOT_FOUND;
+      case DOCUMENT_NOT_FOUND -> Code.DOCUMENT_NOT_FOUND;
+      case PART_OF_TRANSACTION -> Code.WRONG_KIND;
+      case NOT_A_GAP -> Code.ID_INVALID;
       case STALE_GENERATION, WINDOW_CONFLICT, NOT_OWNER -> Code.NO_QUORUM;
     };
   }

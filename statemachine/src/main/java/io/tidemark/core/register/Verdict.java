@@ -1,0 +1,33 @@
+package io.tidemark.core.register;
+
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.value.FieldFault;
+
+/** What importing a row would do. */
+sealed interface Verdict {
+
+  /** Its value is free, and becomes a document. */
+  record New() implements Verdict {}
+
+  /**
+   * It is already recorded.
+   *
+   * @param taken what this import adds to the document
+   * @param updatable whether an update would add more
+   */
+  record Known(Document document, Amendment taken, boolean updatable) implements Verdict {
+    boolean changes() {
+      return !taken.equals(Amendment.NONE);
+    }
+  }
+
+  /** It has an early number of a transaction that was open in a backup, which is committed. */
+  record Settles(TransactionRecord transaction) implements Verdict {}
+
+  /** It contradicts the state in one of its fields. */
+  record Conflict(String field, String detail) implements Verdict {
+    FieldFault at(int row) {
+      return new FieldFault("documents[%d].%s".formatted(row, field), detail);
+    }
+  }
+}
