@@ -11,8 +11,10 @@ import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.encryption.EncryptionService;
 import io.tidemark.node.event.EventService;
+import io.tidemark.node.gap.GapService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.line.LineService;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.operate.LimitService;
@@ -21,7 +23,6 @@ import io.tidemark.node.operate.OperationsService;
 import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.search.SearchService;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.node.transaction.GapService;
 
 /**
  * The services of a serving node, one per subject. Their methods can block, so call them from a
@@ -33,6 +34,7 @@ import io.tidemark.node.transaction.GapService;
 public record ServiceSet(
     NamespaceService namespaces,
     MarkService marks,
+    LineService lines,
     DecodingService decoding,
     DocumentService documents,
     ImportService imports,

@@ -29,11 +29,13 @@ import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.event.BackupRecorder;
 import io.tidemark.node.event.EventService;
+import io.tidemark.node.gap.GapService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.line.LineService;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.LeaderTracker;
@@ -72,7 +74,6 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.transaction.GapService;
 import io.tidemark.node.transaction.TransactionService;
 import io.tidemark.replica.Trial;
 import java.security.SecureRandom;
@@ -244,11 +245,12 @@ public final class Serving implements IdIssuing {
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
         new MarkService(commands, peers, cluster, wall, printing),
+        new LineService(cluster, scans, printing),
         decoding,
         new DocumentService(commands, cluster, printing),
         new ImportService(commands, cluster, shares, disk, printing),
         new GuardedTransactions(transactions, access.authorizer()),
-        new GapService(cluster, printing),
+        new GapService(commands, cluster, scans, printing),
         new LeaseService(commands, cluster, shares, clocks, nanos),
         new EventService(commands, cluster, access.tokens()::signCheckpoint, nanos),
         new SearchService(cluster, scans, decoding, printing),

@@ -8,6 +8,8 @@ import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -281,6 +283,32 @@ public final class Template {
    */
   public Optional<PrintedId> read(String id) {
     return TemplateReading.read(tokens, dates, id).filter(this::isPrinted);
+  }
+
+  /**
+   * Parses what {@link #printMasked} printed with a mask; returns empty unless the rest identifies
+   * the period and the value.
+   */
+  public Optional<PrintedId> readMasked(String id) {
+    Predicate<Token> series = token -> token instanceof Token.Series;
+    Predicate<Token> date =
+        token -> token instanceof Token.Date part && !dates.isConstant(part.field());
+    return Stream.of(series, date, series.or(date))
+        .filter(masked -> tokens.stream().anyMatch(masked))
+        .flatMap(
+            masked -> readMasked(id, masked.or(token -> token instanceof Token.Check)).stream())
+        .findFirst();
+  }
+
+  private Optional<PrintedId> readMasked(String id, Predicate<Token> masked) {
+    Token mask = new Token.Literal(String.valueOf(MASK));
+    List<Token> rest = tokens.stream().map(token -> masked.test(token) ? mask : token).toList();
+    try {
+      UniquenessProof.require(rest, recurrence);
+    } catch (MalformedTemplateException e) {
+      return Optional.empty();
+    }
+    return new Template(text, recurrence, rest).read(id);
   }
 
   /**

@@ -40,6 +40,8 @@ final class CommandHints {
     commands.put("POST " + NAMESPACE + "/resume", "namespace resume $1");
     commands.put("POST " + NAMESPACE + "/preview", "namespace preview $1");
     commands.put("GET " + NAMESPACE + "/gaps", "gaps $1");
+    commands.put("POST " + NAMESPACE + "/gaps/explain", "gaps explain $1 FIRST LAST --reason TEXT");
+    commands.put("GET " + NAMESPACE + "/series", "namespace series $1");
     commands.put("PUT " + NAMESPACE, "namespace put $1 kind=KIND");
     commands.put("PATCH " + NAMESPACE, "namespace set $1 FIELD=VALUE");
     commands.put("DELETE " + NAMESPACE, "namespace delete $1");

@@ -18,6 +18,8 @@ import picocli.CommandLine.Command;
       NamespaceContinueCommand.class,
       NamespaceResumeCommand.class,
       NamespacePreviewCommand.class,
+      NamespaceSeriesCommand.class,
+      NamespacePeriodsCommand.class,
       NamespaceRefCommand.class
     })
 public final class NamespaceCommand {}

@@ -1,9 +1,9 @@
 package io.tidemark.tools.namespace;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.ContinueRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -19,9 +19,14 @@ import picocli.CommandLine.Spec;
     description = {
       "Continue after the last ID that another system issued.",
       "Only that ID's period and series are affected. The gap report shows the earlier values as"
-          + " external."
+          + " external. This can't be undone, so check the next ID with --dry-run first."
     },
-    footer = {"", "Example:", "  tidemark namespace continue invoices --after 2026-0347"})
+    footer = {
+      "",
+      "Examples:",
+      "  tidemark namespace continue invoices --after 2026-0347 --dry-run",
+      "  tidemark namespace continue invoices --after 2026-0347"
+    })
 final class NamespaceContinueCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -42,11 +47,16 @@ final class NamespaceContinueCommand implements Callable<Integer> {
       description = "A note for the gap report, such as the other system's name.")
   private @Nullable String reason;
 
+  @Option(names = "--dry-run", description = "Only print the next ID; change nothing.")
+  private boolean dryRun;
+
   @Override
-  public Integer call() {
+  public Integer call() throws JsonProcessingException {
     ApiCall call =
         ApiCall.idempotent(
-            "POST", NamespacePath.of(name) + "/continue", new ContinueRequest(after, reason));
-    return Fields.print(spec, client, client.call(call));
+            "POST",
+            NamespacePath.of(name) + "/continue",
+            new ContinueRequest(after, reason, dryRun ? true : null));
+    return RuleOutput.print(spec, client, client.call(call));
   }
 }

@@ -1,9 +1,9 @@
 package io.tidemark.tools.namespace;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import io.tidemark.http.api.namespace.RaiseRequest;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
-import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -50,13 +50,17 @@ final class NamespaceRaiseCommand implements Callable<Integer> {
       description = "Why the values are skipped, for the gap report.")
   private @Nullable String reason;
 
+  @Option(names = "--dry-run", description = "Only print the next ID; change nothing.")
+  private boolean dryRun;
+
   @Override
-  public Integer call() {
+  public Integer call() throws JsonProcessingException {
+    String path = NamespacePath.of(name) + "/raise";
+    RaiseRequest request = new RaiseRequest(to, period, series, reason, dryRun ? true : null);
     ApiCall call =
-        ApiCall.mutation(
-            "POST",
-            NamespacePath.of(name) + "/raise",
-            new RaiseRequest(to, period, series, reason));
-    return Fields.print(spec, client, client.call(call));
+        dryRun
+            ? ApiCall.idempotent("POST", path, request)
+            : ApiCall.mutation("POST", path, request);
+    return RuleOutput.print(spec, client, client.call(call));
   }
 }

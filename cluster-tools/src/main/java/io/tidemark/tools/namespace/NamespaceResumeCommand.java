@@ -44,7 +44,8 @@ import picocli.CommandLine.Spec;
       "  tidemark namespace resume invoices --after INV-2026-000412 --yes"
     })
 final class NamespaceResumeCommand implements Callable<Integer> {
-  private static final List<String> HEADER = List.of("SERIES", "PERIOD", "LAST ID", "NEXT VALUE");
+  private static final List<String> HEADER =
+      List.of("SERIES", "PERIOD", "LAST ID", "NEXT VALUE", "NEXT ID");
 
   private static final String WARNING =
       """
@@ -71,6 +72,11 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   @Option(names = "--list", description = "Only print the last ID of every line; don't resume.")
   private boolean list;
 
+  @Option(
+      names = "--dry-run",
+      description = "Only check --after and show the next IDs; don't resume.")
+  private boolean dryRun;
+
   @Override
   public Integer call() throws JsonProcessingException {
     if (list) {
@@ -87,12 +93,18 @@ final class NamespaceResumeCommand implements Callable<Integer> {
         return CommandOutput.print(spec, result);
       }
       show(hold, checked.as(Resumed.class).lines());
+      if (dryRun) {
+        return Fields.print(spec, client, checked);
+      }
       if (!consent.confirm("%s will issue IDs again.".formatted(name), name)) {
         return ExitCode.FAILED.code();
       }
     } else {
       spec.commandLine().getErr().println("%s is not on hold.".formatted(name));
       spec.commandLine().getErr().flush();
+      if (dryRun) {
+        return Fields.print(spec, client, shown);
+      }
     }
     return Fields.print(
         spec,
@@ -142,6 +154,7 @@ final class NamespaceResumeCommand implements Callable<Integer> {
   }
 
   private static List<String> row(LineEnd line) {
-    return Pages.cells(line.series(), line.period(), line.lastId(), line.highWaterMark());
+    return Pages.cells(
+        line.series(), line.period(), line.lastId(), line.highWaterMark(), line.nextId());
   }
 }

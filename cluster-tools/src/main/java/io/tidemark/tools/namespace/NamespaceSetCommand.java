@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  tidemark namespace set orders description='invoices of 2027'",
       "  tidemark namespace set invoices 'template=INV-{seq:4+}' chronological:=true",
+      "  tidemark namespace set invoices allowed_series=INV,CN max_length=16",
       "  tidemark namespace set orders max=99999 labels:='{\"team\":\"billing\",\"old\":null}'",
       "  tidemark namespace set orders max:=null --generation 3"
     })

@@ -2,9 +2,11 @@ package io.tidemark.tools.namespace;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.json.JsonErrors;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Parses rule fields from arguments of the form {@code field=text} or {@code field:=json}. */
 final class RuleFields {
@@ -40,6 +42,12 @@ final class RuleFields {
                   .formatted(field, JsonErrors.describe(e), field),
               e);
         }
+      } else if (field.equals("allowed_series")) {
+        ArrayNode series = rule.putArray(field);
+        Stream.of(value.split(","))
+            .map(String::strip)
+            .filter(each -> !each.isEmpty())
+            .forEach(series::add);
       } else {
         rule.put(field, value);
       }

@@ -9,7 +9,7 @@ import io.tidemark.tools.output.Fields;
 import java.io.PrintWriter;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints the response to a change of a rule. */
+/** Prints the response to a change of a rule or a mark. */
 final class RuleOutput {
 
   private RuleOutput() {}

@@ -82,7 +82,7 @@ public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePri
   }
 
   /** Returns the stored date, or else the day of issue. */
-  DocumentDate date(Document entry) {
+  public DocumentDate date(Document entry) {
     String stored = entry.details().date();
     return stored.isEmpty()
         ? new DocumentDate(dayOfIssue(entry), OptionalInt.empty())

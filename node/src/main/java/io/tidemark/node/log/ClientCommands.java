@@ -5,6 +5,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.command.Reply;
 import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.lease.LeaseCommand;
@@ -15,9 +16,10 @@ import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -47,19 +49,20 @@ public final class ClientCommands {
 
   private final Proposer proposer;
   private final LeaderTracker leaderTracker;
-  private final Consumer<Entry> trial;
+  private final Function<Entry, List<Reply>> trial;
 
   /** Creates an instance for a node without a copy of the state, which can't try commands. */
   public ClientCommands(Proposer proposer, LeaderTracker leaderTracker) {
-    this(proposer, leaderTracker, _ -> {});
+    this(proposer, leaderTracker, _ -> List.of());
   }
 
   /**
    * Creates an instance that fails fast while no leader is known.
    *
-   * @param trial applies an entry to this node's state, and discards the result
+   * @param trial applies an entry to this node's state, and discards its changes
    */
-  public ClientCommands(Proposer proposer, LeaderTracker leaderTracker, Consumer<Entry> trial) {
+  public ClientCommands(
+      Proposer proposer, LeaderTracker leaderTracker, Function<Entry, List<Reply>> trial) {
     this.proposer = proposer;
     this.leaderTracker = leaderTracker;
     this.trial = trial;
@@ -102,6 +105,16 @@ public final class ClientCommands {
   public <O extends Outcome> Committed<O> untilProposed(
       RequestContext context, Command command, Class<O> expected) {
     return execute(context, command, expected, () -> decided(context, command, false));
+  }
+
+  /** Returns the outcome that a command would have on this node's state, without proposing it. */
+  public <O extends Outcome> O dryRun(RequestContext context, Command command, Class<O> expected) {
+    requireReady();
+    Outcome outcome = tryLocally(context, command).getFirst().outcome();
+    if (outcome instanceof Outcome.Rejected rejected) {
+      throw ProblemException.of(rejected);
+    }
+    return expected.cast(outcome);
   }
 
   private <O extends Outcome> Committed<O> execute(
@@ -151,9 +164,9 @@ public final class ClientCommands {
     };
   }
 
-  private void tryLocally(RequestContext context, Command command) {
+  private List<Reply> tryLocally(RequestContext context, Command command) {
     try {
-      trial.accept(proposer.entryOf(command, context));
+      return trial.apply(proposer.entryOf(command, context));
     } catch (RuntimeException | StackOverflowError e) {
       throw new IllegalStateException(
           "%s failed on this node's state, so it was not proposed and has changed nothing"

@@ -3,18 +3,21 @@ package io.tidemark.node.mark;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.issue.support.KnownSeries;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.template.PrintedId;
 import io.tidemark.template.Template;
+import io.tidemark.template.TypedIds;
+import io.tidemark.template.UnreadableIdException;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 
 /**
  * An ID that an administrator names as the last one of its line.
@@ -34,7 +37,7 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
    *
    * @throws ProblemException if the text does not identify exactly one value
    */
-  static LastId parse(NamespaceRecord namespace, String text) {
+  static LastId parse(View view, NamespaceRecord namespace, String text) {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
       throw ProblemException.refused(
@@ -42,36 +45,33 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
           "%s is not a sequence, so its IDs have no order to continue".formatted(namespace.name()));
     }
     Template template = rule.compiled();
-    if (template == null) {
-      long value = decimal(text.strip());
-      return new LastId(
-          Long.toString(value),
-          "",
-          PeriodSpan.ENDLESS,
-          new DocumentDetails("", "", namespace.templateVersion()),
-          markAfter(rule, text, value));
-    }
-    if (template.isOpaque()) {
+    if (template != null && template.isOpaque()) {
       throw invalid(
           text,
           "can't be continued from, because {opaque} prints the values in a random order; raise the"
               + " mark to a value instead");
     }
-    String id = spelling(template, text);
-    PrintedId printed = template.read(id).orElseThrow();
-    if (printed.check() == PrintedId.Check.INVALID) {
-      throw invalid(text, "has a wrong check digit; look for a typing error");
+    TypedIds.Match match;
+    try {
+      match =
+          new TypedIds(
+                  template == null ? List.of() : List.of(template),
+                  series -> KnownSeries.find(view, namespace, series))
+              .read(text);
+    } catch (UnreadableIdException e) {
+      throw invalid(text, e.getMessage());
     }
+    PrintedId printed = match.printed();
     PeriodCalendar calendar = PeriodCalendar.require(namespace.name(), rule);
     DateTimeFormatter format =
-        template.printsDocumentHour() ? HOUR : DateTimeFormatter.ISO_LOCAL_DATE;
+        template != null && template.printsDocumentHour() ? HOUR : DateTimeFormatter.ISO_LOCAL_DATE;
     DocumentDetails details =
         new DocumentDetails(
             printed.series().orElse(""),
             printed.date().map(format::format).orElse(""),
             namespace.templateVersion());
     return new LastId(
-        id,
+        match.id(),
         rule.hasSeriesLines() ? details.series() : "",
         printed.period().map(calendar::spanOf).orElse(PeriodSpan.ENDLESS),
         details,
@@ -84,40 +84,14 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
     return new ForeignValue(span.label(), span.proposed(), mark - step, details);
   }
 
-  /** Returns the line as it is once the mark is set. */
-  MarkService.LineEnd lineEnd() {
-    return LineEnds.of(series, span.label(), id, mark);
-  }
-
   static ProblemException invalid(String text, String why) {
     String detail = "'%s' %s".formatted(text, why);
     return ProblemException.refused(
         Problem.Code.RULE_INVALID, detail, List.of(new FieldFault("after", detail)));
   }
 
-  private static String spelling(Template template, String text) {
-    Set<String> ids =
-        template.read(text).isPresent() ? Set.of(text) : template.spellings(text.strip());
-    if (ids.size() != 1) {
-      throw invalid(
-          text,
-          ids.isEmpty()
-              ? "does not match the template %s; give the ID as that template prints it"
-                  .formatted(template)
-              : "could be %s; give the ID as printed".formatted(String.join(" or ", ids)));
-    }
-    return ids.iterator().next();
-  }
-
-  private static long decimal(String text) {
-    if (!text.matches("0*[0-9]{1,18}")) {
-      throw invalid(text, "is not a number of up to 18 digits, and the namespace has no template");
-    }
-    return Long.parseLong(text);
-  }
-
   private static long markAfter(SequenceRule rule, String text, long value) {
-    SequenceRule bounded = rule.bounded();
+    SequenceRule bounded = rule.printable();
     if (value > bounded.max()) {
       throw invalid(text, "is above %d, the last value of the sequence".formatted(bounded.max()));
     }

@@ -13,9 +13,11 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
+import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.period.Period;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,7 +27,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lists where the lines of a namespace end: by series in the store's own order, then by period. */
-final class LineEnds {
+public final class LineEnds {
 
   /**
    * The position of a page's last line: the hash of its series, if any, its period, and the store's
@@ -37,7 +39,7 @@ final class LineEnds {
 
   private final SequencePrinting printing;
 
-  LineEnds(SequencePrinting printing) {
+  public LineEnds(SequencePrinting printing) {
     this.printing = printing;
   }
 
@@ -47,13 +49,64 @@ final class LineEnds {
     }
   }
 
-  static MarkService.LineEnd of(
-      String series, PeriodLabel label, @Nullable String lastId, long mark) {
+  /**
+   * Returns where a line ends if it has this mark.
+   *
+   * @param series empty unless each series has its own counter
+   */
+  public MarkService.LineEnd at(
+      View view, NamespaceRecord namespace, String series, LineKey key, long mark) {
+    return of(
+        series,
+        key.label(),
+        lastId(view, namespace, series, key, mark),
+        mark,
+        nextId(view, namespace, series, key.label(), mark));
+  }
+
+  /** Returns the line of an ID as it is once the mark is set after that ID. */
+  MarkService.LineEnd after(View view, NamespaceRecord namespace, LastId last) {
+    PeriodLabel label = last.span().label();
+    return of(
+        last.series(),
+        label,
+        last.id(),
+        last.mark(),
+        nextId(view, namespace, last.details().series(), label, last.mark()));
+  }
+
+  /**
+   * Returns the ID that a line would issue at this mark today, or null if it has none left.
+   *
+   * @param series printed as {@code *} if it is empty
+   */
+  @Nullable String nextId(
+      View view, NamespaceRecord namespace, String series, PeriodLabel label, long mark) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    Period period =
+        rule.resets() ? Period.parse(rule.recurrence(), label.value()).orElse(null) : null;
+    String date =
+        PeriodCalendar.of(rule)
+            .map(calendar -> calendar.dateAt(view.cluster().replicatedTimeMillis(), period, rule))
+            .orElse("");
+    DocumentDetails details = new DocumentDetails(series, date, namespace.templateVersion());
+    return mark > rule.bounded(series, view.cluster().epoch()).max()
+        ? null
+        : printing.masked(namespace, label, mark, details);
+  }
+
+  private static MarkService.LineEnd of(
+      String series,
+      PeriodLabel label,
+      @Nullable String lastId,
+      long mark,
+      @Nullable String nextId) {
     return new MarkService.LineEnd(
         series.isEmpty() ? null : series,
         label.equals(PeriodLabel.NONE) ? null : label.value(),
         lastId,
-        mark);
+        mark,
+        nextId);
   }
 
   /** Returns one page of the lines of a held namespace. */
@@ -93,8 +146,7 @@ final class LineEnds {
         true,
         found.stream()
             .limit(limit)
-            .map(
-                line -> of(line.series(), line.label(), lastId(view, namespace, line), line.mark()))
+            .map(line -> at(view, namespace, line.series(), line.key(), line.mark()))
             .toList(),
         found.size() > limit
             ? Optional.of(found.get(limit - 1))
@@ -108,23 +160,24 @@ final class LineEnds {
     return order.isEmpty() ? "" : "~" + order;
   }
 
-  private @Nullable String lastId(View view, NamespaceRecord namespace, Line line) {
+  private @Nullable String lastId(
+      View view, NamespaceRecord namespace, String series, LineKey key, long mark) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    long value = line.mark() - rule.step();
+    long value = mark - rule.step();
     if (value < rule.start()) {
       return null;
     }
-    Document last = Register.byValue(view, namespace, line.key(), value);
+    Document last = Register.byValue(view, namespace, key, value);
     if (last != null) {
       return printing
-          .ids(namespace, line.label(), last.range(), last.epoch(), last.details())
+          .ids(namespace, key.label(), last.range(), last.epoch(), last.details())
           .getLast();
     }
     return printing.masked(
         namespace,
-        line.label(),
+        key.label(),
         value,
-        new DocumentDetails(line.series(), "", namespace.templateVersion()));
+        new DocumentDetails(series, "", namespace.templateVersion()));
   }
 
   private record Collector(View view, NamespaceRecord namespace, int wanted, List<Line> found) {

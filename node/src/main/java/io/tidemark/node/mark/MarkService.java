@@ -7,7 +7,7 @@ import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.LineOutcome.HighWaterMarkRaised;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -19,6 +19,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.StoredNamespaces;
@@ -38,6 +39,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Moves the high-water marks of sequences, and ends the holds of a restore. */
@@ -51,6 +53,11 @@ public final class MarkService {
 
   /** How long the response to a change waits for all members to apply it. */
   private static final long IN_FORCE_MILLIS_MAX = 1_000;
+
+  private static final String WAY_BACK =
+      "; if an earlier continue or import went too far, keep the gap, or stop using this namespace,"
+          + " create a new namespace with the same rule, import the documents, and continue that"
+          + " one after the right ID";
 
   private final ClientCommands commands;
   private final Peers peers;
@@ -78,44 +85,85 @@ public final class MarkService {
    */
   public Raised raise(
       RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
-    commands.requireReady();
-    if (!isPlain(raise)) {
-      requireRegister("a raise with a reason or a series");
-    }
-    Command command = state.read(view -> raising(view, context.tenant(), name, raise));
+    Raising raising = raising(context, name, raise);
     if (key == null) {
-      var raised = move(context, command, LineOutcome.HighWaterMarkRaised.class);
-      return new Raised(raised.from(), raised.to(), false);
+      return raised(raising, move(context, raising.command(), HighWaterMarkRaised.class), false);
     }
     var executed =
         move(
             context,
-            idempotent(context, key, name, raise, command),
+            idempotent(context, key, name, raise, raising.command()),
             IdempotentOutcome.Executed.class);
-    var raised = (LineOutcome.HighWaterMarkRaised) executed.stored().outcome();
-    return new Raised(raised.from(), raised.to(), executed.replayed());
+    return raised(raising, (HighWaterMarkRaised) executed.stored().outcome(), executed.replayed());
+  }
+
+  /** Returns or throws what {@link #raise} would, and changes nothing. */
+  public Raised previewRaise(RequestContext context, NamespaceName name, Raise raise) {
+    Raising raising = raising(context, name, raise);
+    return raised(
+        raising, commands.dryRun(context, raising.command(), HighWaterMarkRaised.class), false);
+  }
+
+  /**
+   * A raise that is ready to propose. Its namespace may be missing, because a retry is replayed
+   * even after a deletion.
+   */
+  private record Raising(
+      Command command,
+      @Nullable NamespaceRecord namespace,
+      String series,
+      PeriodLabel label,
+      List<String> warnings) {}
+
+  private Raised raised(Raising raising, HighWaterMarkRaised outcome, boolean replayed) {
+    NamespaceRecord namespace = raising.namespace();
+    return state.readLocal(
+        view ->
+            new Raised(
+                outcome.from(),
+                outcome.to(),
+                replayed,
+                namespace == null || namespace.rule().sequence() == null
+                    ? null
+                    : ends.nextId(view, namespace, raising.series(), raising.label(), outcome.to()),
+                raising.warnings()));
   }
 
   private static boolean isPlain(Raise raise) {
     return raise.series().isEmpty() && raise.reason().isEmpty();
   }
 
-  private Command raising(View view, TenantId tenant, NamespaceName name, Raise raise) {
+  private Raising raising(RequestContext context, NamespaceName name, Raise raise) {
+    commands.requireReady();
+    if (!isPlain(raise)) {
+      requireRegister("a raise with a reason or a series");
+    }
+    return state.read(view -> raising(view, context.tenant(), name, raise));
+  }
+
+  private Raising raising(View view, TenantId tenant, NamespaceName name, Raise raise) {
     if (isPlain(raise)) {
-      PeriodSpan span = spanOf(StoredNamespaces.find(view, tenant, name), name, raise.period());
-      return new LineCommand.RaiseHighWaterMark(name, span.label(), raise.to(), span.proposed());
+      NamespaceRecord namespace = StoredNamespaces.find(view, tenant, name);
+      PeriodSpan span = spanOf(namespace, name, raise.period());
+      Command command =
+          new LineCommand.RaiseHighWaterMark(name, span.label(), raise.to(), span.proposed());
+      return new Raising(command, namespace, "", span.label(), List.of());
     }
     NamespaceRecord namespace = StoredNamespaces.require(view, tenant, name);
     PeriodSpan span = spanOf(namespace, name, raise.period());
-    return new LineCommand.SkipValues(
-        name,
-        namespace.generation(),
-        raise.series(),
-        span.label(),
-        span.proposed(),
-        raise.to(),
-        GapRecord.Cause.RAISED,
-        raise.reason());
+    Command command =
+        new LineCommand.SkipValues(
+            name,
+            namespace.generation(),
+            raise.series(),
+            span.label(),
+            span.proposed(),
+            raise.to(),
+            GapRecord.Cause.RAISED,
+            raise.reason());
+    String series = Lines.areBySeries(namespace) ? raise.series() : "";
+    return new Raising(
+        command, namespace, series, span.label(), SeriesWarnings.of(view, namespace, series));
   }
 
   /** Returns the period that a raise names. */
@@ -169,11 +217,30 @@ public final class MarkService {
    * @param reason shown in the gap report; may be empty
    */
   public Moved continueAfter(RequestContext context, NamespaceName name, String id, String reason) {
+    return continueAfter(
+        context, name, id, reason, command -> move(context, command, HighWaterMarkRaised.class));
+  }
+
+  private Moved continueAfter(
+      RequestContext context,
+      NamespaceName name,
+      String id,
+      String reason,
+      Function<Command, HighWaterMarkRaised> apply) {
     commands.requireReady();
     requireRegister("continuing after an ID");
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
-    LastId last = LastId.parse(namespace, id);
+    LastId last = state.readLocal(view -> LastId.parse(view, namespace, id));
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    long valueMax =
+        state.readLocal(view -> rule.bounded(last.series(), view.cluster().epoch()).max());
+    if (last.mark() - rule.step() > valueMax) {
+      throw LastId.invalid(
+          id,
+          "is longer than the max_length of %d characters; check the ID, or raise max_length"
+              .formatted(rule.numbering().maxLength()));
+    }
     if (state.readLocal(view -> wouldBeForgotten(view, namespace, last))) {
       throw LastId.invalid(
           id,
@@ -190,8 +257,26 @@ public final class MarkService {
             last.mark(),
             GapRecord.Cause.EXTERNAL,
             reason);
-    return new Moved(
-        move(context, command, LineOutcome.HighWaterMarkRaised.class).from(), last.lineEnd());
+    LineEnd line = state.readLocal(view -> ends.after(view, namespace, last));
+    List<String> warnings =
+        state.readLocal(view -> SeriesWarnings.of(view, namespace, last.series()));
+    try {
+      return new Moved(apply.apply(command).from(), line, warnings);
+    } catch (ProblemException e) {
+      throw e.isRefusal(Problem.Code.MARK_NOT_RAISED)
+          ? ProblemException.refused(Problem.Code.MARK_NOT_RAISED, e.problem().detail() + WAY_BACK)
+          : e;
+    }
+  }
+
+  /** Returns or throws what {@link #continueAfter} would, and changes nothing. */
+  public Moved previewContinue(RequestContext context, NamespaceName name, String id) {
+    return continueAfter(
+        context,
+        name,
+        id,
+        "",
+        command -> commands.dryRun(context, command, HighWaterMarkRaised.class));
   }
 
   /** Returns whether the cluster would acknowledge the ID, and leave {@code start} changeable. */
@@ -233,7 +318,9 @@ public final class MarkService {
     requireRegister("resuming a namespace");
     NamespaceRecord namespace =
         state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
-    List<LastId> lasts = after.stream().map(id -> LastId.parse(namespace, id)).toList();
+    List<LastId> lasts =
+        state.readLocal(
+            view -> after.stream().map(id -> LastId.parse(view, namespace, id)).toList());
     List<LineEnd> lines = state.readLocal(view -> checked(view, namespace, lasts));
     if (dryRun) {
       return lines;
@@ -251,7 +338,7 @@ public final class MarkService {
   }
 
   /** Returns the lines of the IDs, unless the IDs contradict each other or the register. */
-  private static List<LineEnd> checked(View view, NamespaceRecord namespace, List<LastId> lasts) {
+  private List<LineEnd> checked(View view, NamespaceRecord namespace, List<LastId> lasts) {
     boolean held = RestoreHistory.isHeld(view, namespace);
     Set<List<String>> lines = new HashSet<>();
     for (LastId last : lasts) {
@@ -279,7 +366,7 @@ public final class MarkService {
         throw LastId.invalid(last.id(), "can't have been issued: " + invalid);
       }
     }
-    return lasts.stream().map(LastId::lineEnd).toList();
+    return lasts.stream().map(last -> ends.after(view, namespace, last)).toList();
   }
 
   /** Commits a change, and waits until the members have applied it and dropped their ranges. */
@@ -310,8 +397,11 @@ public final class MarkService {
    * A high-water mark that was raised.
    *
    * @param replayed whether the request was a replay and changed nothing
+   * @param nextId the ID at the new mark; null if none is left
+   * @param warnings signs of a mistyped series
    */
-  public record Raised(long from, long to, boolean replayed) {}
+  public record Raised(
+      long from, long to, boolean replayed, @Nullable String nextId, List<String> warnings) {}
 
   /**
    * Where a line ends.
@@ -319,19 +409,22 @@ public final class MarkService {
    * @param series null unless each series has its own counter
    * @param period null for a namespace that never resets
    * @param lastId the ID of the value before the mark; null if the mark is at the start
+   * @param nextId the ID at the mark; null if none is left
    */
   public record LineEnd(
       @Nullable String series,
       @Nullable String period,
       @Nullable String lastId,
-      long highWaterMark) {}
+      long highWaterMark,
+      @Nullable String nextId) {}
 
   /**
    * A line whose mark was moved.
    *
    * @param from the previous mark
+   * @param warnings signs of a mistyped series
    */
-  public record Moved(long from, LineEnd line) {}
+  public record Moved(long from, LineEnd line, List<String> warnings) {}
 
   /**
    * The state of a hold.

@@ -18,13 +18,17 @@ import io.tidemark.period.Reset;
 import io.tidemark.template.MalformedTemplateException;
 import io.tidemark.template.Template;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Warns about valid rules that can skip numbers, or repeat numbers that were issued elsewhere. */
+/**
+ * Warns about valid rules that can run out early, skip numbers, or repeat numbers that were issued
+ * elsewhere.
+ */
 final class RuleWarnings {
 
   /** How many namespaces of a tenant a rule is compared with. */
@@ -32,6 +36,9 @@ final class RuleWarnings {
 
   /** How many overlapping namespaces are reported. */
   private static final int REPORTED_MAX = 3;
+
+  /** A maximum length that leaves fewer values than this gets a warning. */
+  private static final int FEW_VALUES = 100_000;
 
   private static final Template PLAIN_NUMBERS = plainNumbers();
 
@@ -50,6 +57,7 @@ final class RuleWarnings {
           "with reset, every period starts at %d, not only the current one; to go on after the last ID of another system, remove start first, because it can't change afterwards, and run: %s"
               .formatted(sequence.start(), continueCommand(name)));
     }
+    fewValues(sequence, view.cluster().epoch()).ifPresent(warnings::add);
     NamespaceRecord stored =
         view.table(NamespaceRecord.TABLE).get(new NamespaceKey(caller.tenant(), name));
     unusedPastPeriod(view, stored, sequence, nowMillis)
@@ -69,6 +77,29 @@ final class RuleWarnings {
                   continueCommand(name)));
     }
     return List.copyOf(warnings);
+  }
+
+  /** Returns the allowed series that reaches the maximum length first; empty if any is allowed. */
+  static String longestSeries(SequenceRule rule) {
+    return rule.numbering().allowedSeries().stream()
+        .max(Comparator.comparingInt(String::length))
+        .orElse("");
+  }
+
+  private static Optional<String> fewValues(SequenceRule rule, long epoch) {
+    String series = longestSeries(rule);
+    SequenceRule bounded = rule.bounded(series, epoch);
+    if (bounded.max() == rule.printable().max()
+        || bounded.remainingFrom(rule.start()) >= FEW_VALUES) {
+      return Optional.empty();
+    }
+    String where =
+        series.isEmpty()
+            ? " in a series of one character, and sooner in longer ones"
+            : " in series " + series;
+    return Optional.of(
+        "max_length ends the numbers at %d%s; if you need more, shorten the template"
+            .formatted(bounded.max(), rule.hasSeries() ? where : ""));
   }
 
   private static String continueCommand(NamespaceName name) {

@@ -2,6 +2,8 @@ package io.tidemark.node.namespace;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -9,6 +11,7 @@ import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.EpochFloor;
@@ -48,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 public final class SequenceForecast {
 
   private static final String EXAMPLE_SERIES = "EXAMPLE";
+  private static final String SHORT_EXAMPLE_SERIES = "A";
 
   private final SequencePrinting printing;
   private final InstantSource wall;
@@ -113,9 +117,9 @@ public final class SequenceForecast {
         line == null
             ? Lines.firstValue(view, namespace, key.label(), span.get().proposed())
             : line.highWaterMark();
-    SequenceRule bounded = rule.bounded();
+    SequenceRule bounded = rule.bounded(RuleWarnings.longestSeries(rule), view.cluster().epoch());
     long left = bounded.remainingFrom(mark);
-    long all = bounded.remainingFrom(rule.start());
+    long all = Math.max(1, bounded.remainingFrom(rule.start()));
     LineDemand demand =
         new LineDemand(
             view,
@@ -218,25 +222,30 @@ public final class SequenceForecast {
             : calendar.spanOf(sequence.recurrence().periodOf(local.toLocalDate(), local.getHour()));
     DocumentDetails details =
         new DocumentDetails(
-            sequence.hasSeries() ? requireNonNullElse(request.series(), EXAMPLE_SERIES) : "",
+            sequence.hasSeries()
+                ? requireNonNullElse(request.series(), exampleSeries(sequence))
+                : "",
             new DocumentDate(local.toLocalDate(), OptionalInt.of(local.getHour())).toString());
     NamespaceRecord namespace = request.appliedTo(stored);
+    long epoch = view.cluster().epoch();
+    Outcome.Rejected restricted = DetailRules.restrictedSeries(namespace, details.series(), epoch);
+    if (restricted != null) {
+      throw ProblemException.of(restricted);
+    }
     LineKey key = Lines.key(view, namespace, details.series(), span.label());
     LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
     long value =
         line != null
             ? line.highWaterMark()
             : Lines.firstValue(view, namespace, span.label(), span.proposed());
-    long count = Math.min(NamespaceService.PREVIEW_IDS, sequence.bounded().remainingFrom(value));
+    long count =
+        Math.min(
+            NamespaceService.PREVIEW_IDS,
+            sequence.bounded(details.series(), epoch).remainingFrom(value));
     LongFunction<String> print =
         each ->
             printing
-                .ids(
-                    namespace,
-                    span.label(),
-                    new IdRange(each, each + 1, 1),
-                    view.cluster().epoch(),
-                    details)
+                .ids(namespace, span.label(), new IdRange(each, each + 1, 1), epoch, details)
                 .getFirst();
     List<String> warnings = new ArrayList<>();
     if (line == null || count == 0) {
@@ -253,6 +262,13 @@ public final class SequenceForecast {
     List<String> examples =
         LongStream.range(0, count).mapToObj(i -> print.apply(value + i * sequence.step())).toList();
     return new Preview(Optional.ofNullable(span.period()).map(Period::label), examples, warnings);
+  }
+
+  private static String exampleSeries(SequenceRule rule) {
+    Numbering numbering = rule.numbering();
+    return numbering.allowedSeries().stream()
+        .findFirst()
+        .orElse(numbering.maxLength() == 0 ? EXAMPLE_SERIES : SHORT_EXAMPLE_SERIES);
   }
 
   /** Adds the reason to an exhaustion problem if the sequence ran out early. */

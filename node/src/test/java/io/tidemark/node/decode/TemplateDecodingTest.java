@@ -203,8 +203,9 @@ class TemplateDecodingTest {
   void theHighWaterMarkOfASinglePeriodCanBeRaised() {
     node.put("orders", DAILY);
     Raised raised = raise(Optional.of("2026-01-01"), 500);
-    assertEquals(new Raised(1, 500, false), raised);
-    assertTrue(issued(1).getFirst().startsWith("ORD-20260101-00000500-"));
+    String next = issued(1).getFirst();
+    assertEquals(new Raised(1, 500, false, next, List.of()), raised);
+    assertTrue(next.startsWith("ORD-20260101-00000500-"));
     assertEquals(
         "period", problemOf(() -> raise(Optional.empty(), 500)).faults().getFirst().field());
     assertEquals(

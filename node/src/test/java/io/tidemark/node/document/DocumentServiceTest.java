@@ -34,15 +34,17 @@ import io.tidemark.node.document.DocumentService.Document;
 import io.tidemark.node.document.DocumentService.Filter;
 import io.tidemark.node.document.DocumentService.Page;
 import io.tidemark.node.document.DocumentService.State;
+import io.tidemark.node.gap.GapSelection;
+import io.tidemark.node.gap.GapService;
+import io.tidemark.node.gap.GapService.Gap;
+import io.tidemark.node.gap.GapService.Report;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.transaction.GapService;
-import io.tidemark.node.transaction.GapService.Gap;
-import io.tidemark.node.transaction.GapService.Report;
 import io.tidemark.node.transaction.OpenRequest;
 import io.tidemark.node.transaction.OpenRequest.Item;
 import io.tidemark.node.transaction.OpenRequest.Name;
@@ -59,6 +61,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 final class DocumentServiceTest {
@@ -76,7 +79,9 @@ final class DocumentServiceTest {
   private final ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
   private final DocumentService service =
       new DocumentService(commands, node.state, node.context.printing());
-  private final GapService gaps = new GapService(node.state, node.context.printing());
+  @AutoClose private final ScanThread scans = new ScanThread();
+  private final GapService gaps =
+      new GapService(commands, node.state, scans, node.context.printing());
 
   DocumentServiceTest() {
     node.setFeatureLevel(FeatureLevel.REGISTER);
@@ -133,7 +138,12 @@ final class DocumentServiceTest {
   }
 
   private Report report(Optional<String> series) {
-    return gaps.report(CONTEXT, NAME, Optional.empty(), series, 10, Optional.empty());
+    return gaps.report(
+        CONTEXT,
+        NAME,
+        new GapSelection(null, series.orElse(null), null, null),
+        10,
+        Optional.empty());
   }
 
   private static List<String> spans(Report report) {
@@ -258,7 +268,8 @@ final class DocumentServiceTest {
     assertEquals("typo", report.gaps().get(1).reason());
     assertEquals(List.of(0L, 10L, 11L), report.gaps().stream().map(Gap::offset).toList());
     assertEquals(
-        List.of(1L, 3L, 10L), List.of(report.issued(), report.explained(), report.external()));
+        List.of(1L, 1L, 2L, 10L),
+        List.of(report.issued(), report.explained(), report.unexplained(), report.external()));
   }
 
   @Test
@@ -284,11 +295,11 @@ final class DocumentServiceTest {
     record(namespace, "", 2, "B", "");
     assertEquals(List.of("B/001", "A/003", "B/002"), ids(Filter.ALL));
     assertEquals(List.of("B/001", "B/002"), ids(new Filter(null, "B", null, null, null)));
-    assertEquals(Code.SERIES_INVALID, refused(() -> report(Optional.empty())));
+    assertEquals(3, granted(() -> report(Optional.empty())).issued());
     assertEquals(
         List.of("A/001 A/002 not_imported"), spans(granted(() -> report(Optional.of("A")))));
     assertEquals(2, granted(() -> report(Optional.of("B"))).issued());
-    assertEquals(0, granted(() -> report(Optional.of("unused"))).values());
+    assertEquals(Code.SERIES_INVALID, refused(() -> report(Optional.of("unused"))));
   }
 
   @Test

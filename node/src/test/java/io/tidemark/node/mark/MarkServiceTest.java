@@ -39,6 +39,7 @@ import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.HybridStore;
 import java.nio.file.Path;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,9 +91,9 @@ final class MarkServiceTest {
   @Test
   void continuingIsRepeatableAndAcceptsStrippedZeros() {
     put("{date:yyyy}-{seq:4}", Reset.YEARLY);
-    LineEnd line = new LineEnd(null, year, year + "-0347", 348);
-    assertEquals(new Moved(1, line), continueAfter(year + "-347"));
-    assertEquals(new Moved(348, line), continueAfter(year + "-0347"));
+    LineEnd line = new LineEnd(null, year, year + "-0347", 348, year + "-0348");
+    assertEquals(new Moved(1, line, List.of()), continueAfter(year + "-347"));
+    assertEquals(new Moved(348, line, List.of()), continueAfter(year + "-0347"));
     assertEquals(Code.MARK_NOT_RAISED, problemOf(() -> continueAfter(year + "-0300")).code());
     String detail = problemOf(() -> continueAfter(year + "-0300")).detail();
     assertTrue(detail.contains("already past that ID"), detail);
@@ -108,28 +109,29 @@ final class MarkServiceTest {
     String detail = problemOf(() -> service.continueAfter(CONTEXT, NAME, "347", "")).detail();
     assertTrue(detail.contains("remove start"), detail);
     assertEquals(
-        new Moved(348, new LineEnd(null, null, "348", 349)),
+        new Moved(348, new LineEnd(null, null, "348", 349, "349"), List.of()),
         service.continueAfter(CONTEXT, NAME, "348", ""));
   }
 
   @Test
   void continuingMovesOnlyTheSeriesOfTheId() {
     put("INV/{series}/{seq:3}", Reset.NONE);
-    assertEquals(new Moved(1, new LineEnd("a", null, "INV/a/050", 51)), continueAfter("INV/a/050"));
+    assertEquals(
+        new LineEnd("a", null, "INV/a/050", 51, "INV/a/051"), continueAfter("INV/a/050").line());
     assertEquals(1, continueAfter("INV/A/007").from());
   }
 
   @Test
   void aSequenceWithoutATemplateContinuesAfterANumber() {
     node.put("invoices", SequenceRule.DEFAULT);
-    assertEquals(new LineEnd(null, null, "48211", 48_212), continueAfter("048211").line());
+    assertEquals(new LineEnd(null, null, "48211", 48_212, "48212"), continueAfter("048211").line());
     assertEquals(Code.RULE_INVALID, problemOf(() -> continueAfter("-4")).code());
   }
 
   @ParameterizedTest
   @CsvSource({
-    "INV-{seq:4}, ORD-0001, does not match the template",
-    "INV-{seq:4}, INV-10000, does not match the template",
+    "INV-{seq:4}, ORD-0001, does not fit the template",
+    "INV-{seq:4}, INV-10000, does not fit the template",
     "{seq:4}{check:luhn}, 00011, wrong check digit",
     "{opaque:8}, 00000001, {opaque}"
   })
@@ -152,10 +154,12 @@ final class MarkServiceTest {
   @Test
   void aRaiseWithAReasonIsReplayedEvenIfTheRuleHasChanged() {
     put("INV/{series}/{seq:3}", Reset.NONE);
-    Raise raise = new Raise(Optional.empty(), "a", 40, "printed forms");
-    assertEquals(new Raised(1, 40, false), marks.raise(CONTEXT, NAME, raise, "k"));
+    Raise raise = new Raise(Optional.empty(), "A", 40, "printed forms");
+    assertEquals(
+        new Raised(1, 40, false, "INV/A/040", List.of()), marks.raise(CONTEXT, NAME, raise, "k"));
     put("INV/{series}/{seq:3+}", Reset.NONE);
-    assertEquals(new Raised(1, 40, true), marks.raise(CONTEXT, NAME, raise, "k"));
+    assertEquals(
+        new Raised(1, 40, true, "INV/A/040", List.of()), marks.raise(CONTEXT, NAME, raise, "k"));
     Raise other = new Raise(Optional.empty(), "b", 40, "printed forms");
     assertEquals(
         Code.IDEMPOTENCY_KEY_REUSED,
@@ -258,10 +262,11 @@ final class MarkServiceTest {
         Code.RULE_INVALID,
         problemOf(() -> marks.resume(CONTEXT, NAME, List.of("INV-0009", "INV-0010"), false))
             .code());
-    List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12));
+    List<LineEnd> lines = List.of(new LineEnd(null, null, "INV-0011", 12, "INV-0012"));
     assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), true));
     assertEquals(
-        new Hold(true, List.of(new LineEnd(null, null, "INV-0008", 9)), Optional.empty()),
+        new Hold(
+            true, List.of(new LineEnd(null, null, "INV-0008", 9, "INV-0009")), Optional.empty()),
         page(100, Optional.empty()));
 
     assertEquals(lines, marks.resume(CONTEXT, NAME, List.of("INV-11"), false));
@@ -284,7 +289,15 @@ final class MarkServiceTest {
     hold();
     String id = "a/%s-02/007".formatted(year);
     assertEquals(
-        List.of(new LineEnd(null, year, id, 8)), marks.resume(CONTEXT, NAME, List.of(id), false));
+        List.of(
+            new LineEnd(
+                null,
+                year,
+                id,
+                8,
+                "a/%s/008"
+                    .formatted(YearMonth.from(node.clock.instant().atOffset(ZoneOffset.UTC))))),
+        marks.resume(CONTEXT, NAME, List.of(id), false));
     assertEquals(8, continueAfter("b/%s-03/009".formatted(year)).from());
   }
 

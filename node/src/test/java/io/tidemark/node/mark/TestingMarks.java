@@ -3,6 +3,7 @@ package io.tidemark.node.mark;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.peer.Peers;
+import io.tidemark.replica.Trial;
 
 /** Creates the mark service of a testing node. */
 public final class TestingMarks {
@@ -11,7 +12,10 @@ public final class TestingMarks {
 
   public static MarkService of(TestingNode node, Peers peers) {
     return new MarkService(
-        new ClientCommands(node.proposer, node.leaderTracker),
+        new ClientCommands(
+            node.proposer,
+            node.leaderTracker,
+            entry -> node.log.store().read(view -> Trial.apply(view, entry))),
         peers,
         node.state,
         node.clock,

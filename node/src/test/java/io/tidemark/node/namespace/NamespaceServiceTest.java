@@ -194,7 +194,7 @@ final class NamespaceServiceTest {
   @Test
   void aHighWaterMarkCanOnlyBeRaised() {
     put(RULE, Precondition.none());
-    assertEquals(new Raised(1, 5_000, false), raise(5_000));
+    assertEquals(new Raised(1, 5_000, false, "5000", List.of()), raise(5_000));
     assertEquals(Problem.Code.MARK_NOT_RAISED, problemOf(() -> raise(5_000)).code());
     Listed listed = run(() -> service.get(CONTEXT, ORDERS, Consistency.LOCAL));
     assertEquals(OptionalLong.of(5_000), listed.highWaterMark());

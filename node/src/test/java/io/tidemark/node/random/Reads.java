@@ -11,12 +11,13 @@ import io.tidemark.node.compensation.CompensationService;
 import io.tidemark.node.decode.Reading;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.event.EventFilter;
+import io.tidemark.node.gap.GapSelection;
+import io.tidemark.node.gap.GapService;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.transaction.GapService;
 import io.tidemark.node.transaction.TransactionService;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -110,23 +111,27 @@ record Reads(Client client) {
       List<DocumentService.Document> documents) {
     Set<String> periods = new TreeSet<>(Set.of(""));
     documents.forEach(document -> periods.add(document.period()));
+    Set<String> used = new TreeSet<>(Set.of(""));
+    documents.forEach(document -> used.add(document.series()));
     for (String period : periods) {
-      for (String series : rule.hasSeries() ? Dice.SERIES : List.of("")) {
+      for (String series : used) {
+        GapSelection selection =
+            new GapSelection(ifAny(period).orElse(null), ifAny(series).orElse(null), null, null);
         GapService.Report report =
             pages(
                     "gaps",
-                    token ->
-                        client
-                            .node()
-                            .gaps
-                            .report(context, name, ifAny(period), ifAny(series), PAGE, token),
+                    token -> client.node().gaps.report(context, name, selection, PAGE, token),
                     GapService.Report::nextPageToken)
                 .getFirst();
         long listed =
             documents.stream()
                 .filter(document -> document.state() == DocumentService.State.ISSUED)
                 .filter(document -> document.period().equals(report.period().orElse("")))
-                .filter(document -> !rule.hasSeriesLines() || document.series().equals(series))
+                .filter(
+                    document ->
+                        !rule.hasSeriesLines()
+                            || series.isEmpty()
+                            || document.series().equals(series))
                 .count();
         if (report.issued() < listed) {
           throw new Violation(

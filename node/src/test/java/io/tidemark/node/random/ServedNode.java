@@ -27,6 +27,7 @@ import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.event.EventService;
 import io.tidemark.node.feed.StateChange;
+import io.tidemark.node.gap.GapService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.CountedMetrics;
 import io.tidemark.node.issue.IdGenerators;
@@ -67,7 +68,6 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import io.tidemark.node.transaction.GapService;
 import io.tidemark.node.transaction.TransactionService;
 import io.tidemark.replica.Trial;
 import java.security.NoSuchAlgorithmException;
@@ -173,7 +173,7 @@ final class ServedNode {
     transactions =
         new TransactionService(
             commands, state, shares, disk, printing, bits, request -> issue(request).orThrow());
-    gaps = new GapService(state, printing);
+    gaps = new GapService(commands, state, on.scans(), printing);
     compensations = new CompensationService(commands, state);
     destinations = new DestinationService(commands, state, random);
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, clock, nanos);

@@ -18,16 +18,19 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.gap.GapSelection;
+import io.tidemark.node.gap.GapService;
+import io.tidemark.node.gap.GapService.Gap;
+import io.tidemark.node.gap.GapService.Report;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
+import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.transaction.GapService.Gap;
-import io.tidemark.node.transaction.GapService.Report;
 import io.tidemark.node.transaction.OpenRequest.Item;
 import io.tidemark.node.transaction.OpenRequest.Name;
 import io.tidemark.node.transaction.TransactionService.Page;
@@ -39,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -62,7 +66,13 @@ final class TransactionServiceTest {
         }
       };
   private final TransactionService service = serviceThatReads(state);
-  private final GapService gaps = new GapService(node.state, node.context.printing());
+  @AutoClose private final ScanThread scans = new ScanThread();
+  private final GapService gaps =
+      new GapService(
+          new ClientCommands(node.proposer, node.leaderTracker),
+          node.state,
+          scans,
+          node.context.printing());
 
   TransactionServiceTest() {
     node.put("invoices", RULE);
@@ -111,7 +121,7 @@ final class TransactionServiceTest {
     return granted(
         () ->
             gaps.report(
-                CONTEXT, INVOICES, Optional.empty(), Optional.empty(), 10, Optional.empty()));
+                CONTEXT, INVOICES, new GapSelection(null, null, null, null), 10, Optional.empty()));
   }
 
   @Test

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param after the last ID of the other system, as printed; leading zeros may be missing
  * @param reason free-form text for the gap report
+ * @param dryRun whether to only check the request and return the next ID
  */
 public record ContinueRequest(
     @NotNull(message = "is required: the last ID of the other system")
         @Size(max = Template.ID_LENGTH_MAX)
         String after,
-    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason) {}
+    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason,
+    @Nullable Boolean dryRun) {}

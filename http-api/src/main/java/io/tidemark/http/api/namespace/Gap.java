@@ -3,7 +3,7 @@ package io.tidemark.http.api.namespace;
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 
 import io.tidemark.http.json.LongAsString;
-import io.tidemark.node.transaction.GapService;
+import io.tidemark.node.gap.GapService;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param time when the gap was recorded
  * @param by the principal that caused it; null for the cluster itself
  * @param transaction the transaction that held the numbers
+ * @param series null if the numbers belong to no series
+ * @param period null if the sequence never resets
+ * @param explained false if an import skipped the numbers, and nobody has given a reason
  */
 public record Gap(
     String first,
@@ -30,7 +33,10 @@ public record Gap(
     @Nullable String reason,
     Instant time,
     @Nullable String by,
-    @Nullable String transaction) {
+    @Nullable String transaction,
+    @Nullable String series,
+    @Nullable String period,
+    boolean explained) {
 
   /** Converts the node's result. */
   public static Gap of(GapService.Gap gap) {
@@ -43,6 +49,9 @@ public record Gap(
         emptyToNull(gap.reason()),
         gap.time(),
         emptyToNull(gap.by()),
-        emptyToNull(gap.transaction()));
+        emptyToNull(gap.transaction()),
+        emptyToNull(gap.series()),
+        emptyToNull(gap.period()),
+        gap.explained());
   }
 }

@@ -13,16 +13,25 @@ import org.jspecify.annotations.Nullable;
  * @param lastId the last ID that counts as handed out; null if there is none. A `*` stands for an
  *     unknown series or date
  * @param highWaterMark the next value to be issued
+ * @param nextId the ID of that value, if it were issued today; null if none is left
  */
 public record LineEnd(
     @Nullable String series,
     @Nullable String period,
     @Nullable String lastId,
-    @LongAsString long highWaterMark) {
+    @LongAsString long highWaterMark,
+    @Nullable String nextId) {
 
   public static List<LineEnd> of(List<MarkService.LineEnd> lines) {
     return lines.stream()
-        .map(line -> new LineEnd(line.series(), line.period(), line.lastId(), line.highWaterMark()))
+        .map(
+            line ->
+                new LineEnd(
+                    line.series(),
+                    line.period(),
+                    line.lastId(),
+                    line.highWaterMark(),
+                    line.nextId()))
         .toList();
   }
 }

@@ -85,12 +85,14 @@ public record Namespace(
    * @param rangeSizeMax the largest range that a busy node reserves
    * @param template the format of the IDs; null for plain decimal numbers
    * @param reset how often the sequence resets
-   * @param zone the time zone of the periods
+   * @param zone the time zone of the periods and of documents' dates
    * @param yearStarts the first day of the year, such as 04-01
    * @param late how long a period stays open after its end, such as 5d
    * @param early how long before its start a period opens, such as 10d
    * @param chronological present if a date before that of the last document is refused
    * @param seriesCounter whether each series has its own counter; present if there are series
+   * @param allowedSeries the only series that get new numbers, if they are restricted
+   * @param maxLength the most characters that a new ID may have, if that is limited
    */
   public record SequenceSettings(
       @Schema(oneOf = SequenceMode.class) @Nullable String mode,
@@ -106,7 +108,9 @@ public record Namespace(
       @JsonInclude(NON_NULL) @Nullable String late,
       @JsonInclude(NON_NULL) @Nullable String early,
       @JsonInclude(NON_NULL) @Nullable Boolean chronological,
-      @JsonInclude(NON_NULL) @Schema(oneOf = SeriesCounter.class) @Nullable String seriesCounter) {
+      @JsonInclude(NON_NULL) @Schema(oneOf = SeriesCounter.class) @Nullable String seriesCounter,
+      @JsonInclude(NON_NULL) @Nullable List<String> allowedSeries,
+      @JsonInclude(NON_NULL) @Nullable Integer maxLength) {
 
     private static SequenceSettings of(SequenceRule rule) {
       Numbering numbering = rule.numbering();
@@ -121,16 +125,16 @@ public record Namespace(
           rule.rangeSize().max(),
           rule.template(),
           ApiNames.of(rule.periods().reset()),
-          !rule.resets()
-                  && !rule.printsDocumentDate()
-                  && rule.periods().zone().equals(SequenceRule.ZONE_DEFAULT)
+          !rule.resets() && !rule.printsDocumentDate() && !rule.namesZone()
               ? null
               : rule.periods().zone(),
           rule.periods().yearStart().isJanuary1() ? null : rule.periods().yearStart().toString(),
           duration(rule.periods().lateMillis()),
           duration(numbering.earlyMillis()),
           numbering.chronological() ? true : null,
-          rule.hasSeries() ? ApiNames.of(counter) : null);
+          rule.hasSeries() ? ApiNames.of(counter) : null,
+          numbering.allowedSeries().isEmpty() ? null : numbering.allowedSeries(),
+          numbering.maxLength() == 0 ? null : numbering.maxLength());
     }
   }
 

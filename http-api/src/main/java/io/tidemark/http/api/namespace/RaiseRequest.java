@@ -15,12 +15,14 @@ import org.jspecify.annotations.Nullable;
  * @param period the period, for a sequence that resets
  * @param series the series, if each has its own counter
  * @param reason free-form text for the gap report
+ * @param dryRun whether to only check the request and return the next ID
  */
 public record RaiseRequest(
     @NotNull(message = "is required: the new high-water mark") @LongAsString Long to,
     @Nullable String period,
     @Nullable String series,
-    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason)
+    @Size(max = LineCommand.SkipValues.REASON_LENGTH_MAX) @Nullable String reason,
+    @Nullable Boolean dryRun)
     implements Validated {
 
   @Override

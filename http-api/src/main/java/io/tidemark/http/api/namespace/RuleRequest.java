@@ -20,6 +20,7 @@ import io.tidemark.http.json.LongAsString;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -40,12 +41,14 @@ import org.jspecify.annotations.Nullable;
  * @param max the last value; null for the 63-bit maximum
  * @param template the format of the IDs; null for plain decimal numbers
  * @param reset how often the sequence resets
- * @param zone the time zone of the periods
+ * @param zone the time zone of the periods and of documents' dates
  * @param yearStarts the first day of the year, such as 04-01
  * @param late how long a period stays open after its end, such as 5d
  * @param early how long before its start a period opens, such as 10d
  * @param chronological whether a date before that of the last document is refused
  * @param seriesCounter whether each series has its own counter, by default {@code separate}
+ * @param allowedSeries the only series that get new numbers; null or empty allows any
+ * @param maxLength the most characters that a new ID may have; null for no limit
  * @param retention how long documents are kept, such as 3650d; null keeps them for ever
  * @param rendering the text format of {@code uuid7} and {@code uuid4}
  * @param prefix the prefix; required for {@code typeid}
@@ -73,6 +76,8 @@ public record RuleRequest(
     @Schema(type = "string") @Nullable Object early,
     @Nullable Boolean chronological,
     @Schema(oneOf = SeriesCounter.class) @Nullable String seriesCounter,
+    @Nullable List<String> allowedSeries,
+    @Schema(type = "integer") @Nullable Object maxLength,
     @Schema(type = "string") @Nullable Object retention,
     @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
     @Nullable String prefix,
@@ -152,7 +157,24 @@ public record RuleRequest(
         millis("early", early, "opens each period when it starts", errors),
         Boolean.TRUE.equals(chronological),
         ApiNames.find(SeriesCounter.class, seriesCounter).orElse(SeriesCounter.SEPARATE)
-            == SeriesCounter.SHARED);
+            == SeriesCounter.SHARED,
+        allowedSeries == null ? List.of() : allowedSeries.stream().distinct().toList(),
+        lengthLimit(errors));
+  }
+
+  /**
+   * Returns the maximum length, or 0 if it is omitted. Like the other numbers, it may be a string.
+   */
+  private int lengthLimit(FieldErrors errors) {
+    if (maxLength == null) {
+      return 0;
+    }
+    if (!maxLength.toString().matches("[1-9][0-9]{0,8}")) {
+      errors.addError(
+          "max_length", "must be a number of characters, such as 16; null means no limit");
+      return 0;
+    }
+    return Integer.parseInt(maxLength.toString());
   }
 
   private YearStart yearStart(FieldErrors errors) {

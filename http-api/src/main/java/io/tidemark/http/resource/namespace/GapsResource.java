@@ -2,9 +2,11 @@ package io.tidemark.http.resource.namespace;
 
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -14,6 +16,8 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.namespace.ExplainRequest;
+import io.tidemark.http.api.namespace.ExplainedGap;
 import io.tidemark.http.api.namespace.Gap;
 import io.tidemark.http.api.namespace.GapReport;
 import io.tidemark.http.csv.CsvFormat;
@@ -22,14 +26,16 @@ import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.gap.GapSelection;
+import io.tidemark.node.gap.GapService;
+import io.tidemark.node.gap.GapService.Report;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.node.transaction.GapService;
-import io.tidemark.node.transaction.GapService.Report;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -54,8 +60,10 @@ final class GapsResource {
   /**
    * List the gaps in a sequence.
    *
-   * @param period defaults to the current period
-   * @param series required if each series has its own counter
+   * @param period a label, or {@code all}; by default the current period, or all if a date is given
+   * @param series only this series; by default all
+   * @param from the first document date, such as {@code 2026-12-01}
+   * @param to the last document date, inclusive
    * @param excel {@code true} for CSV that spreadsheets show unchanged
    * @param separator of CSV: comma (the default), semicolon, tab or pipe
    * @param limit the maximum number of items to return
@@ -77,6 +85,8 @@ final class GapsResource {
       @PathVariable String name,
       @QueryValue @Nullable String period,
       @QueryValue @Nullable String series,
+      @QueryValue @Nullable String from,
+      @QueryValue @Nullable String to,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
       @QueryValue(defaultValue = "1000") @Min(1) @Max(1_000) int limit,
@@ -84,30 +94,48 @@ final class GapsResource {
     String mediaType =
         responses.negotiate(exchange, List.of(ResponseFactory.JSON, CsvRequests.CSV));
     NamespaceName namespace = Requests.namespace(name);
-    Optional<String> label = Optional.ofNullable(period).filter(text -> !text.isEmpty());
-    Optional<String> selected = Optional.ofNullable(series).filter(text -> !text.isEmpty());
+    GapSelection selection =
+        new GapSelection(
+            Filters.given(period),
+            Filters.given(series),
+            Filters.day("from", from),
+            Filters.day("to", to));
+    Filters.requireOrdered(selection.from(), selection.to());
     if (mediaType.equals(CsvRequests.CSV)) {
       return csv(
-          exchange,
-          namespace,
-          label,
-          selected,
-          CsvRequests.format(exchange, "gaps", excel, separator));
+          exchange, namespace, selection, CsvRequests.format(exchange, "gaps", excel, separator));
     }
     CsvRequests.rejectFormat(exchange);
     Report report =
-        report(exchange, namespace, label, selected, limit, Optional.ofNullable(pageToken));
+        gaps()
+            .report(
+                exchange.context(), namespace, selection, limit, Optional.ofNullable(pageToken));
     return responses.json(
-        exchange, HttpResponse.ok(GapReport.of(namespace, selected.orElse(null), report)));
+        exchange, HttpResponse.ok(GapReport.of(namespace, selection.series(), report)));
+  }
+
+  /** Give a reason for skipped numbers. Repeatable; the numbers can still be imported. */
+  @Post("/{name}/gaps/explain")
+  @RequiresPermission(Permission.MANAGE)
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.WRONG_KIND,
+    Code.ID_INVALID,
+    Code.LIMIT_REACHED,
+    Code.UNKNOWN_FEATURE
+  })
+  ExplainedGap explainGap(Exchange exchange, @PathVariable String name, @Body ExplainRequest body) {
+    NamespaceName namespace = Requests.namespace(name);
+    var typed =
+        new GapService.Span(
+            body.first(), Objects.requireNonNullElse(Filters.given(body.last()), body.first()));
+    GapService.Span span = gaps().explain(exchange.context(), namespace, typed, body.reason());
+    return new ExplainedGap(name, span.first(), span.last(), body.reason());
   }
 
   /** Returns all gaps or fails, because a partial file is easily mistaken for a complete one. */
   private HttpResponse<byte[]> csv(
-      Exchange exchange,
-      NamespaceName name,
-      Optional<String> period,
-      Optional<String> series,
-      CsvFormat format) {
+      Exchange exchange, NamespaceName name, GapSelection selection, CsvFormat format) {
     CsvTable<Gap> table = CsvTable.gaps(format);
     StringBuilder csv = new StringBuilder(table.header());
     Optional<String> next = Optional.empty();
@@ -119,23 +147,14 @@ final class GapsResource {
             "there are more than %d gaps, too many for one file; request JSON pages instead"
                 .formatted(CSV_PAGES_MAX * GapService.PAGE_MAX));
       }
-      Report report = report(exchange, name, period, series, GapService.PAGE_MAX, next);
+      Report report = gaps().report(exchange.context(), name, selection, GapService.PAGE_MAX, next);
       csv.append(table.rows(report.gaps().stream().map(Gap::of).toList()));
       next = report.nextPageToken();
     } while (next.isPresent());
     return responses.text(exchange, CsvRequests.CONTENT_TYPE, csv.toString());
   }
 
-  private Report report(
-      Exchange exchange,
-      NamespaceName name,
-      Optional<String> period,
-      Optional<String> series,
-      int limit,
-      Optional<String> pageToken) {
-    return services
-        .open()
-        .gaps()
-        .report(exchange.context(), name, period, series, limit, pageToken);
+  private GapService gaps() {
+    return services.open().gaps();
   }
 }

@@ -95,11 +95,22 @@ final class MarksResource {
             body.to(),
             orEmpty(body.reason()));
     Idempotency.ByKey key = IdempotencyKey.of(exchange.getHeaders().getAll(IdempotencyKey.NAME));
+    boolean dryRun = Boolean.TRUE.equals(body.dryRun());
     Raised raised =
-        marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key());
+        dryRun
+            ? marks().previewRaise(exchange.context(), namespace, raise)
+            : marks().raise(exchange.context(), namespace, raise, key == null ? null : key.key());
     MutableHttpResponse<RaisedMark> response =
         HttpResponse.ok(
-            new RaisedMark(name, body.period(), body.series(), raised.from(), raised.to()));
+            new RaisedMark(
+                name,
+                body.period(),
+                body.series(),
+                raised.from(),
+                raised.to(),
+                raised.nextId(),
+                dryRun,
+                raised.warnings()));
     return raised.replayed()
         ? response.header(IdempotencyKey.REPLAYED.toString(), "true")
         : response;
@@ -114,14 +125,19 @@ final class MarksResource {
     Code.TRANSACTIONS_OPEN,
     Code.WRONG_KIND,
     Code.RULE_INVALID,
+    Code.SERIES_INVALID,
     Code.UNKNOWN_FEATURE
   })
   ContinuedLine continueAfter(
       Exchange exchange, @PathVariable String name, @Body ContinueRequest body) {
     NamespaceName namespace = Requests.namespace(name);
-    return ContinuedLine.of(
-        name,
-        marks().continueAfter(exchange.context(), namespace, body.after(), orEmpty(body.reason())));
+    boolean dryRun = Boolean.TRUE.equals(body.dryRun());
+    MarkService.Moved moved =
+        dryRun
+            ? marks().previewContinue(exchange.context(), namespace, body.after())
+            : marks()
+                .continueAfter(exchange.context(), namespace, body.after(), orEmpty(body.reason()));
+    return ContinuedLine.of(name, moved, dryRun);
   }
 
   /**

@@ -33,6 +33,8 @@ final class RuleParser {
           "early",
           "chronological",
           "series_counter",
+          "allowed_series",
+          "max_length",
           "zone");
 
   private static final List<String> FORM_FIELDS =

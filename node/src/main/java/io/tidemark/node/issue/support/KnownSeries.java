@@ -1,25 +1,27 @@
 package io.tidemark.node.issue.support;
 
-import io.tidemark.core.line.Lines;
+import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.PeriodLabel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the series that have their own counters, to notice one that was mistyped. */
+/** Finds the series that have been used, to notice one that was mistyped. */
 public final class KnownSeries {
 
   /** Series are stored by their hashes, so finding one in mixed case takes a scan. */
   private static final int SCANNED_MAX = 200;
 
+  private static final int LISTED_MAX = 10;
+
   private KnownSeries() {}
 
-  /** Returns the series if it has a counter, or else one that differs from it only in case. */
+  /** Returns the series if it exists, or else one that differs from it only in case. */
   public static Optional<String> find(View view, NamespaceRecord namespace, String series) {
     return exists(view, namespace, series)
         ? Optional.of(series)
@@ -43,14 +45,24 @@ public final class KnownSeries {
         .findFirst();
   }
 
-  /** Returns whether the series has its own counter. */
+  /** Returns whether the series has been used. */
   public static boolean exists(View view, NamespaceRecord namespace, String series) {
-    return Lines.areBySeries(namespace)
-        && Lines.key(view, namespace, series, PeriodLabel.NONE) != null;
+    return view.table(SeriesRecord.TABLE)
+            .get(SeriesKey.of(namespace.tenant(), namespace.number(), series))
+        != null;
+  }
+
+  /** Returns a few series for a message; empty if there are none. */
+  public static String listed(View view, NamespaceRecord namespace) {
+    List<String> names = first(view, namespace, LISTED_MAX + 1);
+    return names.stream()
+        .sorted()
+        .limit(LISTED_MAX)
+        .collect(Collectors.joining(", ", "", names.size() > LISTED_MAX ? " and more" : ""));
   }
 
   /** Returns up to that many series, in the store's own order. */
-  public static List<String> first(View view, NamespaceRecord namespace, int limit) {
+  private static List<String> first(View view, NamespaceRecord namespace, int limit) {
     List<String> names = new ArrayList<>();
     SeriesRecord.scan(
         view, namespace, null, (_, series) -> names.add(series.name()) && names.size() < limit);

@@ -1,0 +1,33 @@
+package io.tidemark.http.api.namespace;
+
+import io.tidemark.core.line.LineCommand;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.Validated;
+import io.tidemark.template.Template;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The request that gives a reason for skipped numbers.
+ *
+ * @param first the first number, as printed
+ * @param last the last number, in the same period and series; by default the first
+ * @param reason why no document has these numbers
+ */
+public record ExplainRequest(
+    @NotNull(message = "is required: the first missing ID") @Size(max = Template.ID_LENGTH_MAX)
+        String first,
+    @Size(max = Template.ID_LENGTH_MAX) @Nullable String last,
+    @NotNull(message = "is required: why the numbers are missing")
+        @Size(min = 1, max = LineCommand.SkipValues.REASON_LENGTH_MAX)
+        String reason)
+    implements Validated {
+
+  @Override
+  public void validate(FieldErrors errors) {
+    if (!reason.isEmpty() && reason.isBlank()) {
+      errors.addError("reason", "must not be blank");
+    }
+  }
+}
