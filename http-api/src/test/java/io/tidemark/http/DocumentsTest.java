@@ -22,7 +22,7 @@ final class DocumentsTest extends SharedServer {
 
   private static final String LIST = "/v1/namespaces/invoices/documents";
   private static final String HEADER =
-      "id,ref,transaction,series,period,date,state,issued_at,by\r\n";
+      "id,ref,transaction,series,period,date,state,issued_at,by,reason,corrects,corrects_namespace,corrected_by\r\n";
 
   private static void issue(String query) throws Exception {
     ok(server.post("/generate?namespace=invoices&" + query, ""));
@@ -70,7 +70,9 @@ final class DocumentsTest extends SharedServer {
     assertEquals(
         "[{\"id\":\"000001\",\"ref\":\"a\",\"transaction\":null,\"series\":null,"
             + "\"period\":null,\"date\":\"2026-12-18\",\"state\":\"issued\","
-            + "\"issued_at\":\"2026-12-18T12:00:00Z\",\"by\":null}]",
+            + "\"issued_at\":\"2026-12-18T12:00:00Z\",\"by\":null,\"reason\":null,"
+            + "\"cancelled_at\":null,\"cancelled_by\":null,\"corrects\":null,"
+            + "\"corrects_namespace\":null,\"corrected_by\":[],\"corrections\":[]}]",
         page.path("documents").toString());
     assertEquals(List.of("b"), refs("page_token=" + page.path("next_page_token").asText()));
   }
@@ -116,7 +118,7 @@ final class DocumentsTest extends SharedServer {
     assertEquals("text/csv; charset=utf-8", reply.header("Content-Type"));
     assertTrue(reply.body().startsWith(HEADER + "000001,,t0,"));
     assertTrue(
-        reply.body().endsWith("\r\n003000,,t2,,,2026-12-18,issued,2026-12-18T12:00:00Z,\r\n"));
+        reply.body().endsWith("\r\n003000,,t2,,,2026-12-18,issued,2026-12-18T12:00:00Z,,,,,\r\n"));
     assertEquals(3_001, reply.body().lines().count());
   }
 

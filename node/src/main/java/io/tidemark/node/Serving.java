@@ -25,6 +25,7 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.document.DocumentIssuing;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.encryption.EncryptionComponents;
 import io.tidemark.node.event.BackupRecorder;
@@ -225,19 +226,25 @@ public final class Serving implements IdIssuing {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
-    this.services = createServices(config, commands, clocks, random);
+    ClusterState cluster = new ClusterState(state, log, leaderTracker);
+    this.services = createServices(config, commands, cluster, clocks, random);
     this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
     applied.setAuthorizer(access.authorizer());
-    this.guarded = issuance.metered(new GuardedIssuing(issuance.service(), access.authorizer()));
+    IdIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
+    this.guarded = issuance.metered(new GuardedIssuing(documents, access.authorizer()));
     this.backupThread = ScheduledBackup.begin(config, state, services.backups(), wall, registry);
   }
 
   private ServiceSet createServices(
-      NodeConfig config, ClientCommands commands, VoterClocks clocks, SecureRandom random) {
+      NodeConfig config,
+      ClientCommands commands,
+      ClusterState cluster,
+      VoterClocks clocks,
+      SecureRandom random) {
     NodeLimits limits = config.limits();
     Peers peers = member.peers();
     LeaderTracker leaderTracker = issuance.leaderTracker();
-    ClusterState cluster = new ClusterState(state, log, leaderTracker);
+
     DecodingService decoding = new DecodingService(cluster, printing);
     TransactionService transactions =
         new TransactionService(

@@ -139,7 +139,8 @@ public final class BenchCommand implements Callable<Integer> {
 
   private String body() {
     return ApiCall.json(
-        new GenerateRequest(namespace, format, null, null, null, count > 1 ? count : null));
+        new GenerateRequest(
+            namespace, format, null, null, null, count > 1 ? count : null, null, null));
   }
 
   private void requireWithin(String option, double value, double min, double max) {

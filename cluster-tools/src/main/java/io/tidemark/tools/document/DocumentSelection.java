@@ -36,6 +36,12 @@ final class DocumentSelection {
   @Option(names = "--to", paramLabel = "DATE", description = "The last document date, inclusive.")
   private @Nullable String to;
 
+  @Option(
+      names = "--order",
+      paramLabel = "ORDER",
+      description = "Which come first: oldest (the default) or newest.")
+  private @Nullable String order;
+
   /** Returns the path and query of the list. */
   String path() {
     String path = NamespacePath.of(name) + "/documents";
@@ -43,6 +49,7 @@ final class DocumentSelection {
     path = Pages.withParameter(path, "series", series);
     path = Pages.withParameter(path, "state", state);
     path = Pages.withParameter(path, "from", from);
-    return Pages.withParameter(path, "to", to);
+    path = Pages.withParameter(path, "to", to);
+    return Pages.withParameter(path, "order", order);
   }
 }

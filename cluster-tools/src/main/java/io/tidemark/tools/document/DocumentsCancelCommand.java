@@ -1,18 +1,28 @@
 package io.tidemark.tools.document;
 
+import io.tidemark.http.api.ProblemDetails;
+import io.tidemark.http.api.id.CancelRequest;
 import io.tidemark.http.api.transaction.Reason;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.Fields;
+import io.tidemark.tools.output.NewRoute;
+import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -20,13 +30,14 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "cancel",
     description = {
-      "Cancel the document of a ref. Its ID is never issued again.",
-      "For a document that a transaction numbered, use 'tidemark tx cancel'."
+      "Cancel a document by its ref or its ID. The ID is never issued again.",
+      "For a transaction that numbered several documents, use 'tidemark tx cancel'."
     },
     footer = {
       "",
-      "Example:",
-      "  tidemark documents cancel invoices order-8812 --reason 'sent back'"
+      "Examples:",
+      "  tidemark documents cancel invoices order-8812 --reason 'sent back'",
+      "  tidemark documents cancel invoices --id INV-2026-0031"
     })
 final class DocumentsCancelCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -35,17 +46,69 @@ final class DocumentsCancelCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "The namespace.")
   private String name = "";
 
-  @Parameters(index = "1", paramLabel = "REF", description = "The document's reference.")
-  private String ref = "";
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "REF",
+      description = "The document's reference. Refused if it is also the ID of another document.")
+  private @Nullable String text;
+
+  @Option(
+      names = "--ref",
+      paramLabel = "REF",
+      description = "The document's reference, even if it is also the ID of another document.")
+  private @Nullable String ref;
+
+  @Option(names = "--id", paramLabel = "ID", description = "The document's ID, as printed.")
+  private @Nullable String id;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Shown in the gap report.")
   private @Nullable String reason;
 
   @Override
   public Integer call() {
-    String text = URLEncoder.encode(ref, StandardCharsets.UTF_8).replace("+", "%20");
-    String path = NamespacePath.of(name) + "/refs/" + text + "/cancel";
-    return Fields.print(
-        spec, client, client.call(ApiCall.idempotent("POST", path, new Reason(reason))));
+    List<String> given = Stream.of(text, ref, id).filter(Objects::nonNull).toList();
+    if (given.size() != 1) {
+      throw new ParameterException(
+          spec.commandLine(), "name the document with exactly one of REF, --ref and --id");
+    }
+    return id != null ? cancelById(id) : cancelByRef(given.getFirst());
+  }
+
+  private int cancelById(String printed) {
+    String path = NamespacePath.of(name) + "/documents/cancel";
+    ApiResult result =
+        NewRoute.send(client, ApiCall.idempotent("POST", path, new CancelRequest(printed, reason)));
+    return result instanceof ApiResult.Response response && response.succeeded()
+        ? Fields.print(spec, client, result)
+        : NewRoute.print(spec, result);
+  }
+
+  private int cancelByRef(String given) {
+    String escaped = URLEncoder.encode(given, StandardCharsets.UTF_8).replace("+", "%20");
+    String path =
+        NamespacePath.of(name)
+            + "/refs/"
+            + escaped
+            + "/cancel"
+            + (ref == null ? "?unambiguous=true" : "");
+    ApiResult result = client.call(ApiCall.idempotent("POST", path, new Reason(reason)));
+    int exit = Fields.print(spec, client, result);
+    PrintWriter err = spec.commandLine().getErr();
+    if (isRefusal(result, Problem.Code.REF_AMBIGUOUS)) {
+      err.printf("pass --ref '%1$s' or --id '%1$s'%n", given);
+    } else if (isRefusal(result, Problem.Code.REF_NOT_FOUND)) {
+      err.printf("if that is the document's ID, pass --id '%s'%n", given);
+    }
+    err.flush();
+    return exit;
+  }
+
+  private static boolean isRefusal(ApiResult result, Problem.Code code) {
+    return result instanceof ApiResult.Response response
+        && response
+            .tryAs(ProblemDetails.class)
+            .filter(problem -> code.word().equals(problem.code()))
+            .isPresent();
   }
 }

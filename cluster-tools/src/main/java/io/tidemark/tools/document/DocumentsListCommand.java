@@ -22,7 +22,19 @@ import picocli.CommandLine.Spec;
     footer = {"", "Example:", "  tidemark documents list invoices --period 2026 --state cancelled"})
 final class DocumentsListCommand implements Callable<Integer> {
   private static final List<String> HEADER =
-      List.of("ID", "REF", "TRANSACTION", "SERIES", "PERIOD", "DATE", "STATE", "ISSUED", "BY");
+      List.of(
+          "ID",
+          "REF",
+          "TRANSACTION",
+          "SERIES",
+          "PERIOD",
+          "DATE",
+          "STATE",
+          "ISSUED",
+          "BY",
+          "CORRECTS",
+          "CORRECTED BY",
+          "REASON");
 
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
@@ -44,6 +56,9 @@ final class DocumentsListCommand implements Callable<Integer> {
         document.date(),
         document.state(),
         document.issuedAt(),
-        document.by());
+        document.by(),
+        document.corrects(),
+        document.correctedBy().isEmpty() ? null : String.join(",", document.correctedBy()),
+        document.reason());
   }
 }

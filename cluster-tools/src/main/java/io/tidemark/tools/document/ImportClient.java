@@ -49,7 +49,7 @@ final class ImportClient {
   Outcome send(List<DocumentRow> rows, boolean dryRun)
       throws ImportFailedException, InterruptedException {
     ImportRequest request =
-        new ImportRequest(rows.stream().map(ImportClient::toRequest).toList(), dryRun);
+        new ImportRequest(rows.stream().map(ImportClient::toRequest).toList(), dryRun, null);
     ApiResult.Response response =
         switch (retrying(ApiCall.idempotent("POST", path, request))) {
           case ApiResult.Response received -> received;
@@ -121,7 +121,10 @@ final class ImportClient {
         given(row.ref()),
         given(row.date()),
         given(row.state()),
-        given(row.transaction()));
+        given(row.transaction()),
+        null,
+        null,
+        null);
   }
 
   private static @Nullable String given(String text) {

@@ -33,11 +33,13 @@ import picocli.CommandLine.Spec;
       "  tidemark generate --namespace orders -o json",
       "  tidemark generate --namespace invoices --date 2026-11-30",
       "  tidemark generate --namespace invoices --ref order-8812",
-      "  tidemark generate --namespace invoices --series berlin --ref order-8813"
+      "  tidemark generate --namespace invoices --series berlin --ref order-8813",
+      "  tidemark generate --namespace invoices --ref refund-17 --corrects INV-2026-0031"
     })
 public final class GenerateCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private CorrectsOptions corrects;
 
   @Option(
       names = {"-n", "--count"},
@@ -94,9 +96,12 @@ public final class GenerateCommand implements Callable<Integer> {
           spec.commandLine(), "--namespace and --format exclude each other: give one");
     }
     boolean json = client.output() == Output.JSON;
-    String body = ApiCall.json(new GenerateRequest(namespace, format, ref, date, series, count));
-    // The plain text format doesn't say whether a ref's document is cancelled.
-    boolean plain = !json && ref == null;
+    String body =
+        ApiCall.json(
+            new GenerateRequest(
+                namespace, format, ref, date, series, count, corrects.id(), corrects.namespace()));
+    // The plain text format has no room for a document's state, or for warnings.
+    boolean plain = !json && ref == null && series == null;
     // A retry only burns IDs, which is harmless.
     ApiCall call =
         new ApiCall("POST", "/v1/generate", body, plain ? "text/plain" : "application/json", true);
@@ -112,11 +117,14 @@ public final class GenerateCommand implements Callable<Integer> {
     List<String> ids = generated.ids();
     CommandOutput.print(
         spec, ids == null ? Objects.requireNonNull(generated.id()) : String.join("\n", ids));
+    PrintWriter err = spec.commandLine().getErr();
     if (generated.state() != null) {
-      PrintWriter err = spec.commandLine().getErr();
       err.printf(
           "warning: the document %s is %s; use another ref for a new ID%n", ref, generated.state());
-      err.flush();
     }
+    if (generated.warnings() != null) {
+      generated.warnings().forEach(warning -> err.println("warning: " + warning));
+    }
+    err.flush();
   }
 }

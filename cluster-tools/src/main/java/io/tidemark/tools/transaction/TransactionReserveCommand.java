@@ -6,6 +6,7 @@ import io.tidemark.http.api.transaction.TransactionRequest.Reservation;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.ids.CorrectsOptions;
 import io.tidemark.tools.output.Fields;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Spec;
 final class TransactionReserveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private CorrectsOptions corrects;
 
   @Parameters(
       arity = "0..*",
@@ -78,6 +80,10 @@ final class TransactionReserveCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), "--early, --date and --series need a namespace to reserve IDs in");
     }
+    if (namespaces.size() != 1 && (corrects.id() != null || corrects.namespace() != null)) {
+      throw new ParameterException(
+          spec.commandLine(), "--corrects needs exactly one namespace to reserve IDs in");
+    }
     TransactionRequest body =
         new TransactionRequest(namespaces.stream().map(this::reservation).toList(), ref, ttl, null);
     ApiCall call =
@@ -95,7 +101,9 @@ final class TransactionReserveCommand implements Callable<Integer> {
         parts.length == 1 ? null : count(text, parts[1]),
         early ? ApiNames.of(NumberAt.RESERVE) : null,
         date,
-        line.length == 1 ? series : line[1]);
+        line.length == 1 ? series : line[1],
+        corrects.id(),
+        corrects.namespace());
   }
 
   private int count(String text, String digits) {

@@ -48,12 +48,13 @@ final class DocumentsCommandsTest {
             "--series=B",
             "--state=issued",
             "--from=2026-01-01",
-            "--to=2026-01-31");
+            "--to=2026-01-31",
+            "--order=newest");
     assertEquals(3, run.out().lines().count(), run::toString);
     assertTrue(run.out().contains("cancelled"), run::out);
     assertEquals(
-        "GET /v1/namespaces/invoices/documents?period=2026-01&series=B&state=issued"
-            + "&from=2026-01-01&to=2026-01-31&limit=1000&page_token=7 application/json",
+        "GET /v1/namespaces/invoices/documents?period=2026-01&series=B&state=issued&from=2026-01-01&to=2026-01-31&order=newest&limit=1000&page_token=7"
+            + " application/json",
         node.calls().getLast());
   }
 
@@ -64,9 +65,9 @@ final class DocumentsCommandsTest {
         new CommandRun(
             0,
             """
-            id,ref,transaction,series,period,date,state,issued_at,by\r
-            000001,Größe,,,2026-01,2026-01-05,issued,2026-01-05T10:00:00Z,\r
-            000002,=1+1,,,2026-01,2026-01-06,cancelled,2026-01-06T10:00:00Z,shop\r
+            id,ref,transaction,series,period,date,state,issued_at,by,reason,corrects,corrects_namespace,corrected_by\r
+            000001,Größe,,,2026-01,2026-01-05,issued,2026-01-05T10:00:00Z,,,,,\r
+            000002,=1+1,,,2026-01,2026-01-06,cancelled,2026-01-06T10:00:00Z,shop,,,,\r
             """,
             ""),
         run("documents", "export", "invoices"));
@@ -108,13 +109,38 @@ final class DocumentsCommandsTest {
   }
 
   @Test
+  void cancelTakesExactlyOneNameOfTheDocument() {
+    node.first("{}").first("{}");
+
+    assertEquals(2, run("documents", "cancel", "a").exit());
+    assertEquals(2, run("documents", "cancel", "a", "7", "--id=7").exit());
+    assertEquals(0, run("documents", "cancel", "a", "--id=7").exit());
+    assertEquals(0, run("documents", "cancel", "a", "--ref=7").exit());
+
+    assertEquals(
+        List.of(
+            "POST /v1/namespaces/a/documents/cancel application/json {\"id\":\"7\"}",
+            "POST /v1/namespaces/a/refs/7/cancel application/json {}"),
+        node.calls());
+  }
+
+  @Test
+  void cancelAsksWhatAnAmbiguousTextIs() {
+    node.first(409, "{\"code\":\"ref_ambiguous\",\"detail\":\"it is both\"}");
+
+    CommandRun run = run("documents", "cancel", "a", "7");
+
+    assertTrue(run.exit() != 0 && run.err().contains("--ref '7' or --id '7'"), run::toString);
+  }
+
+  @Test
   void cancelEscapesTheRef() {
     node.first("{\"id\":\"7\",\"state\":\"cancelled\"}");
     CommandRun run = run("documents", "cancel", "invoices", "a/b c", "--reason=typo");
     assertTrue(run.out().contains("cancelled"), run::toString);
     assertEquals(
         List.of(
-            "POST /v1/namespaces/invoices/refs/a%2Fb%20c/cancel application/json"
+            "POST /v1/namespaces/invoices/refs/a%2Fb%20c/cancel?unambiguous=true application/json"
                 + " {\"reason\":\"typo\"}"),
         node.calls());
   }

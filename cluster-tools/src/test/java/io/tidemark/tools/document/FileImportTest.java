@@ -78,7 +78,11 @@ class FileImportTest {
       ids.forEach(id -> stored.add(id.value()));
     }
     return new ApiResult.Response(
-        NODE, 200, ApiCall.json(new ImportResult(absent, ids.size() - absent, dryRun, ids)));
+        NODE,
+        200,
+        ApiCall.json(
+            new ImportResult(
+                absent, 0, ids.size() - absent, 0, dryRun, ids, List.of(), List.of())));
   }
 
   @Test

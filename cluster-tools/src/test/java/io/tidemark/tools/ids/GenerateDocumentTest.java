@@ -31,4 +31,23 @@ final class GenerateDocumentTest {
       assertEquals("", run.err());
     }
   }
+
+  @Test
+  void aCreditNoteNamesItsInvoiceAndWarningsGoToStandardError() {
+    try (FakeNode node = FakeNode.answering(200, "{\"id\":\"C-1\",\"warnings\":[\"look\"]}")) {
+      CommandRun run =
+          run(
+              "generate",
+              "--ref=r",
+              "--corrects=7",
+              "--corrects-namespace=a",
+              "--endpoints",
+              node.url());
+
+      assertEquals(new CommandRun(0, "C-1\n", "warning: look\n"), run);
+      assertTrue(
+          node.calls().getFirst().contains("\"corrects\":\"7\",\"corrects_namespace\":\"a\""),
+          node.calls()::toString);
+    }
+  }
 }

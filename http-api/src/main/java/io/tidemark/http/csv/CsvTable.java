@@ -37,7 +37,20 @@ public final class CsvTable<T> {
   public static CsvTable<ListedDocument> documents(CsvFormat format) {
     return new CsvTable<>(
         format,
-        List.of("id", "ref", "transaction", "series", "period", "date", "state", "issued_at", "by"),
+        List.of(
+            "id",
+            "ref",
+            "transaction",
+            "series",
+            "period",
+            "date",
+            "state",
+            "issued_at",
+            "by",
+            "reason",
+            "corrects",
+            "corrects_namespace",
+            "corrected_by"),
         document ->
             Stream.<@Nullable Object>of(
                     document.id(),
@@ -48,7 +61,11 @@ public final class CsvTable<T> {
                     document.date(),
                     document.state(),
                     document.issuedAt(),
-                    document.by())
+                    document.by(),
+                    document.reason(),
+                    document.corrects(),
+                    document.correctsNamespace(),
+                    String.join(", ", document.correctedBy()))
                 .map(value -> format.text(Objects.toString(value, "")))
                 .toList());
   }

@@ -2,6 +2,7 @@ package io.tidemark.http.generate;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.DocumentChecks;
@@ -43,7 +44,15 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   private static final String TENANT = "tenant";
 
   private static final List<String> FIELDS =
-      List.of("namespace", "format", "date", "series", "ref", "count");
+      List.of(
+          "namespace",
+          "format",
+          "date",
+          "series",
+          "ref",
+          "count",
+          "corrects",
+          "corrects_namespace");
   private static final QueryParameters QUERY_CHECK = new QueryParameters();
 
   /** An alias for the default kind. */
@@ -88,13 +97,19 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     DocumentDate date = date(fields, kind.isPresent());
     String series = series(fields, kind.isPresent());
     Idempotency ref = ref(fields, kind.isPresent(), count);
+    String corrects = fields.text("corrects").orElse(null);
+    String correctsNamespace = fields.text("corrects_namespace").orElse(null);
+    if (corrects != null && kind.isPresent()) {
+      fields.addError("corrects", "is only for a namespace, not for a format");
+    } else {
+      DocumentChecks.checkCorrects(fields, corrects, correctsNamespace);
+    }
     Requests.check(fields);
-    Source source =
-        kind.isPresent()
-            ? new Source.OfKind(kind.get())
-            : new Source.OfNamespace(namespace.orElse(NamespaceName.DEFAULT));
+    NamespaceName name = namespace.orElse(NamespaceName.DEFAULT);
+    DocumentId target = DocumentChecks.corrected(corrects, correctsNamespace, name);
+    Source source = kind.isPresent() ? new Source.OfKind(kind.get()) : new Source.OfNamespace(name);
     return new GenerateRequest(
-        new IssueRequest(context, source, (int) count.orElse(1), date, ref, series),
+        new IssueRequest(context, source, (int) count.orElse(1), date, ref, series, target),
         count.isPresent(),
         plain);
   }
@@ -138,16 +153,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
 
   /** Returns a copy with another caller. */
   GenerateRequest withContext(RequestContext context) {
-    return new GenerateRequest(
-        new IssueRequest(
-            context,
-            request.source(),
-            request.count(),
-            request.date(),
-            request.idempotency(),
-            request.series()),
-        counted,
-        plain);
+    return new GenerateRequest(request.withContext(context), counted, plain);
   }
 
   /** Parses the document date, or returns null if there is none. */

@@ -15,6 +15,7 @@ import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.forward.Forwarder;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
@@ -48,7 +49,6 @@ final class GenerateService {
   private static final byte[] LAST_BEGIN = ascii("\",\"last\":\"");
   private static final byte[] LAST_END = ascii("\"");
   private static final byte[] OBJECT_END = ascii("}");
-  private static final byte[] CANCELLED_END = ascii(",\"state\":\"cancelled\"}");
 
   /** Reports a cancelled document in every format, because plain text has no room for it. */
   private static final AsciiString DOCUMENT_STATE = AsciiString.cached("Document-State");
@@ -248,12 +248,24 @@ final class GenerateService {
         } catch (RuntimeException e) {
           yield fault(envelope, e);
         }
-        HttpReply reply =
-            finishReply(parsed, text, ids.cancelled() ? CANCELLED_END : OBJECT_END, allocator);
+        HttpReply reply = finishReply(parsed, text, objectEnd(ids), allocator);
         yield parsed.request().idempotency() == null ? reply : reply.with(idempotencyHeaders(ids));
       }
       case Result.Failure<IssuedIds>(var problem) -> HttpReply.problem(envelope, problem);
     };
+  }
+
+  /** Returns the end of a JSON response, with the fields that most responses lack. */
+  private static byte[] objectEnd(IssuedIds ids) {
+    if (!ids.cancelled() && ids.warnings().isEmpty()) {
+      return OBJECT_END;
+    }
+    String state = ids.cancelled() ? ",\"state\":\"cancelled\"" : "";
+    String warnings =
+        ids.warnings().isEmpty()
+            ? ""
+            : ",\"warnings\":" + ApiJson.MAPPER.valueToTree(ids.warnings());
+    return (state + warnings + "}").getBytes(StandardCharsets.UTF_8);
   }
 
   private Map<AsciiString, CharSequence> idempotencyHeaders(IssuedIds ids) {

@@ -61,6 +61,7 @@ interface GenerateOperations {
   @Errors({
     Code.IDEMPOTENCY_KEY_REQUIRED,
     Code.NAMESPACE_NOT_FOUND,
+    Code.DOCUMENT_NOT_FOUND,
     Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,
     Code.DATE_OUT_OF_ORDER,
@@ -111,6 +112,7 @@ interface GenerateOperations {
   @Errors({
     Code.IDEMPOTENCY_KEY_REQUIRED,
     Code.NAMESPACE_NOT_FOUND,
+    Code.DOCUMENT_NOT_FOUND,
     Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,
     Code.DATE_OUT_OF_ORDER,

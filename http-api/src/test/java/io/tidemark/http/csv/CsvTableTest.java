@@ -27,9 +27,25 @@ final class CsvTableTest {
   void plainDocumentsAreExact() {
     ListedDocument document =
         new ListedDocument(
-            "-001", "=a,b", "t", "B", "2026", "2026-12-18", "cancelled", TIME, "shop");
+            "-001",
+            "=a,b",
+            "t",
+            "B",
+            "2026",
+            "2026-12-18",
+            "cancelled",
+            TIME,
+            "shop",
+            "typo",
+            TIME,
+            "shop",
+            "7",
+            "bills",
+            List.of("8", "9"),
+            List.of());
     assertEquals(
-        "-001,\"=a,b\",t,B,2026,2026-12-18,cancelled,2026-12-18T12:00:00Z,shop\r\n",
+        "-001,\"=a,b\",t,B,2026,2026-12-18,cancelled,2026-12-18T12:00:00Z,shop,typo,7,bills,\"8,"
+            + " 9\"\r\n",
         CsvTable.documents(CsvFormat.PLAIN).rows(List.of(document)));
   }
 

@@ -1,29 +1,60 @@
 package io.tidemark.node.document;
 
+import io.tidemark.access.Permission;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
+import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
-import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.node.document.DocumentService.Cancellation;
+import io.tidemark.node.document.DocumentService.Link;
 import io.tidemark.node.document.DocumentService.State;
+import io.tidemark.node.issue.period.DocumentDates;
+import io.tidemark.node.issue.support.SequencePrinter;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.DocumentDate;
+import io.tidemark.node.service.request.Caller;
 import io.tidemark.period.Period;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
-/** Converts the entries of one namespace's register to documents, one per ID. */
-public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePrinting printing) {
+/**
+ * Converts the entries of one namespace's register to documents, one per ID, as a caller may see
+ * them. It caches what the entries of a page have in common. Not thread-safe.
+ */
+public final class DocumentPrinting {
+
+  private record Format(int templateVersion, long epoch) {}
+
+  private final View view;
+  private final NamespaceRecord namespace;
+  private final SequencePrinting printing;
+  private final Caller caller;
+  private final boolean hasCorrections;
+  private final Map<Format, SequencePrinter> printers = new HashMap<>();
+  private final Map<PeriodLabel, @Nullable Period> periods = new HashMap<>();
+  private final Map<String, String> principals = new HashMap<>();
+
+  public DocumentPrinting(
+      View view, NamespaceRecord namespace, SequencePrinting printing, Caller caller) {
+    this.view = view;
+    this.namespace = namespace;
+    this.printing = printing;
+    this.caller = caller;
+    this.hasCorrections = Corrections.existIn(view, namespace);
+  }
 
   /** Returns the document of one of an entry's IDs. */
   public DocumentService.Document at(Document entry, int index) {
@@ -50,25 +81,18 @@ public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePri
   }
 
   private List<DocumentService.Document> documents(Document entry, String ref, int from, int to) {
-    boolean sequence = entry.ids().isEmpty();
-    IdRange range = entry.range();
-    List<String> ids =
-        sequence
-            ? printing.ids(
-                namespace,
-                entry.label(),
-                new IdRange(range.valueAt(from), range.valueAt(to), range.step()),
-                entry.epoch(),
-                entry.details())
-            : entry.ids().subList(from, to);
     DocumentDate date = date(entry);
-    String by = PersonRecord.resolve(view, entry.by());
-    List<DocumentService.Document> documents = new ArrayList<>(ids.size());
-    for (int i = 0; i < ids.size(); i++) {
+    Cancellation cancellation = cancellation(entry);
+    Link corrects = corrects(entry);
+    List<DocumentService.Document> documents = new ArrayList<>(to - from);
+    for (int i = from; i < to; i++) {
+      OptionalLong value =
+          entry.ids().isEmpty() ? OptionalLong.of(entry.range().valueAt(i)) : OptionalLong.empty();
+      String id = value.isPresent() ? print(entry, value.getAsLong()) : entry.ids().get(i);
       documents.add(
           new DocumentService.Document(
-              ids.get(i),
-              sequence ? OptionalLong.of(range.valueAt(from + (long) i)) : OptionalLong.empty(),
+              id,
+              value,
               ref,
               entry.transaction(),
               entry.details().series(),
@@ -76,42 +100,75 @@ public record DocumentPrinting(View view, NamespaceRecord namespace, SequencePri
               date,
               state(entry),
               Instant.ofEpochMilli(entry.issuedMillis()),
-              by));
+              principal(entry.by()),
+              cancellation,
+              corrects,
+              hasCorrections ? correctedBy(id) : List.of()));
     }
     return documents;
   }
 
-  /** Returns the stored date, or else the day of issue. */
-  public DocumentDate date(Document entry) {
-    String stored = entry.details().date();
-    return stored.isEmpty()
-        ? new DocumentDate(dayOfIssue(entry), OptionalInt.empty())
-        : DocumentDate.parse(stored)
-            .orElseGet(
-                () ->
-                    new DocumentDate(LocalDate.parse(entry.details().day()), OptionalInt.empty()));
+  @Nullable DocumentDate date(Document entry) {
+    return DocumentDates.of(namespace, entry);
   }
 
-  /**
-   * A late commit or an import can happen outside the number's period. The day is then moved into
-   * the period, because it would contradict the ID, and an export of it could not be imported.
-   */
-  private LocalDate dayOfIssue(Document entry) {
-    SequenceRule rule = namespace.rule().sequence();
-    LocalDate day =
-        LocalDate.ofInstant(
-            Instant.ofEpochMilli(entry.issuedMillis()),
-            rule == null ? ZoneOffset.UTC : ZoneId.of(rule.periods().zone()));
-    Optional<Period> period =
-        rule == null || !rule.resets()
-            ? Optional.empty()
-            : Period.parse(rule.recurrence(), entry.label().value());
-    if (period.isEmpty()) {
-      return day;
+  private String print(Document entry, long value) {
+    int version = entry.details().templateVersion();
+    SequenceRule rule = namespace.sequenceAt(version);
+    SequencePrinter printer =
+        printers.computeIfAbsent(
+            new Format(version, entry.epoch()),
+            _ -> printing.inEpoch(entry.epoch()).of(namespace.tenant(), namespace.name(), rule));
+    Period period =
+        periods.computeIfAbsent(entry.label(), label -> SequencePrinting.periodOf(rule, label));
+    return printer.with(entry.details()).print(period, value);
+  }
+
+  /** A caller that may only issue doesn't learn who else does. */
+  private String principal(String stored) {
+    return principals.computeIfAbsent(
+        stored,
+        _ ->
+            caller.may(Permission.READ, namespace.name())
+                ? PersonRecord.resolve(view, stored)
+                : "");
+  }
+
+  private @Nullable Cancellation cancellation(Document entry) {
+    if (!entry.cancelled()) {
+      return null;
     }
-    LocalDate first = period.get().firstDay();
-    LocalDate last = period.get().next().firstDay().minusDays(1);
-    LocalDate notAfter = day.isAfter(last) ? last : day;
-    return notAfter.isBefore(first) ? first : notAfter;
+    var stored = Register.cancellation(view, namespace, entry);
+    return stored == null
+        ? new Cancellation(entry.reason(), null, "")
+        : new Cancellation(
+            entry.reason(), Instant.ofEpochMilli(stored.millis()), principal(stored.by()));
+  }
+
+  private @Nullable Link corrects(Document entry) {
+    DocumentId target = entry.details().corrects();
+    return target != null && caller.mayReadOrIssue(target.namespace())
+        ? link(target.namespace(), target.id())
+        : null;
+  }
+
+  private List<Link> correctedBy(String id) {
+    List<Link> links = new ArrayList<>();
+    for (Register.Correction correction : Register.correctionsOf(view, namespace, id)) {
+      NamespaceRecord other = correction.namespace();
+      Document entry = correction.document();
+      if (caller.mayReadOrIssue(other.name())) {
+        List<String> ids =
+            entry.ids().isEmpty()
+                ? printing.ids(other, entry.label(), entry.range(), entry.epoch(), entry.details())
+                : entry.ids();
+        ids.forEach(each -> links.add(link(other.name(), each)));
+      }
+    }
+    return links;
+  }
+
+  private Link link(NamespaceName name, String id) {
+    return new Link(name, id, name.equals(namespace.name()));
   }
 }

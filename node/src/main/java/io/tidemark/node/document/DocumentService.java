@@ -7,6 +7,8 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Register;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
@@ -18,6 +20,7 @@ import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.DocumentDate;
+import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -48,12 +51,12 @@ public final class DocumentService {
 
   /** Returns the document of a ref. */
   public Document find(RequestContext context, NamespaceName name, String ref) {
-    return read(context, name, (view, namespace) -> find(view, namespace, ref));
+    return read(context, name, (view, namespace) -> find(view, namespace, context.caller(), ref));
   }
 
   /**
-   * Returns one page of documents, in the order of issue. The work for a page is bounded, so a page
-   * can be short, or empty, and still have a successor.
+   * Returns one page of documents, in the order of issue or its reverse. The work for a page is
+   * bounded, so a page can be short, or empty, and still have a successor.
    *
    * @param limit 1 to {@link #PAGE_MAX}
    * @param pageToken the previous page's {@link Page#nextPageToken}
@@ -65,25 +68,83 @@ public final class DocumentService {
       int limit,
       Optional<String> pageToken) {
     Optional<PageToken> start =
-        pageToken.isEmpty() ? Optional.of(PageToken.START) : PageToken.parse(pageToken.get());
-    if (start.isEmpty()) {
+        pageToken.isEmpty()
+            ? Optional.of(PageToken.first(filter.newestFirst()))
+            : PageToken.parse(pageToken.get());
+    if (start.isEmpty() || start.get().newestFirst() != filter.newestFirst()) {
       throw ProblemException.refused(
           Problem.Code.PAGE_TOKEN_INVALID,
           "that is not a page token of this list; use next_page_token of the previous page");
     }
+    requireLevel(state, FeatureLevel.REGISTER, "listing documents");
     return read(
-        context, name, (view, namespace) -> list(view, namespace, filter, limit, start.get()));
+        context,
+        name,
+        (view, namespace) -> list(view, namespace, context.caller(), filter, limit, start.get()));
   }
 
   /** Cancels the document of a ref. Repeating the request changes nothing. */
   public Document cancel(RequestContext context, NamespaceName name, String ref, String reason) {
+    requireLevel(state, FeatureLevel.REGISTER, "cancelling documents");
     NamespaceRecord namespace =
         read(context, name, (view, stored) -> cancellable(view, stored, ref));
     var command = new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason);
     RefRecord cancelled =
         commands.untilDecided(context, command, IdempotentOutcome.RefBound.class).outcome().ref();
     return state.readLocal(
-        view -> new DocumentPrinting(view, namespace, printing).ofRef(ref, cancelled));
+        view ->
+            new DocumentPrinting(view, namespace, printing, context.caller())
+                .ofRef(ref, cancelled));
+  }
+
+  /** Refuses a ref that is also the ID of another document, as order and invoice numbers can be. */
+  public void requireUnambiguous(RequestContext context, NamespaceName name, String ref) {
+    String id = find(context, name, ref).id();
+    if (!id.equals(ref)
+        && read(
+                context,
+                name,
+                (view, namespace) -> new IdLookup(view, namespace, printing).find(ref))
+            .isPresent()) {
+      throw ProblemException.refused(
+          Problem.Code.REF_AMBIGUOUS,
+          "'%s' is the ref of document %s, and also the ID of another document; say which one you mean"
+              .formatted(ref, id));
+    }
+  }
+
+  /** Cancels the document of a typed ID. Repeating the request changes nothing. */
+  public Document cancelById(
+      RequestContext context, NamespaceName name, String typed, String reason) {
+    requireLevel(state, FeatureLevel.CANCEL_BY_ID, "cancelling by ID");
+    IdLookup.Found found =
+        read(
+            context,
+            name,
+            (view, namespace) -> new IdLookup(view, namespace, printing).require(typed));
+    var entry = found.entry();
+    RegisterCommand command =
+        entry.ids().isEmpty()
+            ? new RegisterCommand.CancelValue(
+                name,
+                entry.details().series(),
+                entry.label(),
+                entry.range().valueAt(found.index()),
+                reason)
+            : new RegisterCommand.CancelId(name, found.id(), reason);
+    commands.untilDecided(context, command, RegisterOutcome.Amended.class);
+    try {
+      return read(
+          context, name, (view, namespace) -> byId(view, namespace, context.caller(), found.id()));
+    } catch (ProblemException e) {
+      // The command is committed, so this must not look like a refusal.
+      throw ProblemException.unknown(e.problem().code(), e.problem().detail(), true);
+    }
+  }
+
+  private Document byId(View view, NamespaceRecord namespace, Caller caller, String id) {
+    IdLookup.Found found = new IdLookup(view, namespace, printing).require(id);
+    return new DocumentPrinting(view, namespace, printing, caller).at(found.entry(), found.index());
   }
 
   /**
@@ -122,17 +183,22 @@ public final class DocumentService {
         });
   }
 
-  private Document find(View view, NamespaceRecord namespace, String ref) {
+  private Document find(View view, NamespaceRecord namespace, Caller caller, String ref) {
     var entry = Register.byRef(view, namespace, ref);
     if (entry == null) {
       throw notFound(namespace, ref);
     }
-    return new DocumentPrinting(view, namespace, printing).ofRef(ref, entry);
+    return new DocumentPrinting(view, namespace, printing, caller).ofRef(ref, entry);
   }
 
   private Page list(
-      View view, NamespaceRecord namespace, Filter filter, int limit, PageToken start) {
-    requireRegister(view, "listing");
+      View view,
+      NamespaceRecord namespace,
+      Caller caller,
+      Filter filter,
+      int limit,
+      PageToken start) {
+
     if (filter.series() != null) {
       Selections.requireSeries(namespace, filter.series());
     }
@@ -140,27 +206,32 @@ public final class DocumentService {
       Selections.requirePeriod(view, namespace, filter.period());
     }
     PageCollector collector =
-        new PageCollector(new DocumentPrinting(view, namespace, printing), filter, limit, start);
+        new PageCollector(
+            new DocumentPrinting(view, namespace, printing, caller), filter, limit, start);
     PeriodLabel label = filter.period() == null ? null : new PeriodLabel(filter.period());
-    Register.scan(view, namespace, filter.series(), label, start.position(), collector);
+    if (filter.newestFirst()) {
+      Register.scanBackward(view, namespace, filter.series(), label, start.position(), collector);
+    } else {
+      Register.scan(view, namespace, filter.series(), label, start.position(), collector);
+    }
     return collector.page();
   }
 
   private static NamespaceRecord cancellable(View view, NamespaceRecord namespace, String ref) {
-    requireRegister(view, "cancelling");
+
     if (Register.byRef(view, namespace, ref) == null) {
       throw notFound(namespace, ref);
     }
     return namespace;
   }
 
-  private static void requireRegister(View view, String action) {
-    if (view.cluster().featureLevel() < FeatureLevel.REGISTER) {
-      throw ProblemException.refused(
-          Problem.Code.UNKNOWN_FEATURE,
-          "%s documents needs feature level %d; upgrade every member and finish the upgrade first"
-              .formatted(action, FeatureLevel.REGISTER));
-    }
+  /** Refuses an action on documents until the cluster has reached a feature level. */
+  public static void requireLevel(ClusterState state, int level, String action) {
+    state.requireFeatureLevel(
+        level,
+        _ ->
+            "%s needs feature level %d; upgrade every member and finish the upgrade first"
+                .formatted(action, level));
   }
 
   private static ProblemException notFound(NamespaceRecord namespace, String ref) {
@@ -177,7 +248,7 @@ public final class DocumentService {
   }
 
   /**
-   * Selects documents. A null field selects all.
+   * Selects and orders documents. A null field selects all.
    *
    * @param from the first document date, inclusive
    * @param to the last document date, inclusive
@@ -187,10 +258,21 @@ public final class DocumentService {
       @Nullable String series,
       @Nullable State state,
       @Nullable LocalDate from,
-      @Nullable LocalDate to) {
+      @Nullable LocalDate to,
+      boolean newestFirst) {
 
     /** Selects every document. */
     public static final Filter ALL = new Filter(null, null, null, null, null);
+
+    /** Creates a filter that lists the oldest documents first. */
+    public Filter(
+        @Nullable String period,
+        @Nullable String series,
+        @Nullable State state,
+        @Nullable LocalDate from,
+        @Nullable LocalDate to) {
+      this(period, series, state, from, to, false);
+    }
   }
 
   /**
@@ -199,8 +281,11 @@ public final class DocumentService {
    * @param value the sequence value; empty for other kinds of ID
    * @param ref the caller's name for the document
    * @param transaction the transaction that numbered the document
+   * @param date null if it is unknown
    * @param issued when the ID was assigned, in replicated time
    * @param by the principal that requested the ID
+   * @param cancellation null unless it is cancelled
+   * @param corrects null if it corrects no document that the caller may see
    */
   public record Document(
       String id,
@@ -209,10 +294,27 @@ public final class DocumentService {
       String transaction,
       String series,
       String period,
-      DocumentDate date,
+      @Nullable DocumentDate date,
       State state,
       Instant issued,
-      String by) {}
+      String by,
+      @Nullable Cancellation cancellation,
+      @Nullable Link corrects,
+      List<Link> correctedBy) {}
+
+  /**
+   * Why, when and by whom a document was cancelled. Text that is not known is empty.
+   *
+   * @param time null if it was not recorded
+   */
+  public record Cancellation(String reason, @Nullable Instant time, String by) {}
+
+  /**
+   * A document that corrects another, or that is corrected by it.
+   *
+   * @param local whether both are in the same namespace
+   */
+  public record Link(NamespaceName namespace, String id, boolean local) {}
 
   /**
    * One page of documents.

@@ -4,7 +4,7 @@ import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Position;
 import io.tidemark.core.register.Register;
 import io.tidemark.node.document.DocumentService.Filter;
-import java.time.LocalDate;
+import io.tidemark.node.service.DocumentDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +34,18 @@ final class PageCollector implements Register.Visitor {
   @Override
   public boolean visit(Position position, @Nullable Document entry) {
     if (++scanned > SCANNED_MAX) {
-      next = Optional.of(new PageToken(position, 0));
+      next = Optional.of(new PageToken(position, 0, filter.newestFirst()));
     } else if (entry != null && matches(entry)) {
       int from = position.equals(start.position()) ? Math.min(start.offset(), entry.count()) : 0;
       int to = from + Math.min(entry.count() - from, limit - found.size());
       if (from < to) {
-        found.addAll(printing.documents(entry, from, to));
+        found.addAll(
+            filter.newestFirst()
+                ? printing.documents(entry, entry.count() - to, entry.count() - from).reversed()
+                : printing.documents(entry, from, to));
       }
       if (to < entry.count()) {
-        next = Optional.of(new PageToken(position, to));
+        next = Optional.of(new PageToken(position, to, filter.newestFirst()));
       }
     }
     return next.isEmpty();
@@ -56,9 +59,10 @@ final class PageCollector implements Register.Visitor {
     if (filter.from() == null && filter.to() == null) {
       return true;
     }
-    LocalDate day = printing.date(entry).day();
-    return (filter.from() == null || !day.isBefore(filter.from()))
-        && (filter.to() == null || !day.isAfter(filter.to()));
+    DocumentDate date = printing.date(entry);
+    return date != null
+        && (filter.from() == null || !date.day().isBefore(filter.from()))
+        && (filter.to() == null || !date.day().isAfter(filter.to()));
   }
 
   DocumentService.Page page() {

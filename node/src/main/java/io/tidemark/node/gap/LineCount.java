@@ -14,7 +14,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.node.document.DocumentPrinting;
+import io.tidemark.node.issue.period.DocumentDates;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.SequencePrinting;
@@ -97,7 +97,7 @@ final class LineCount implements SlicedRead.Step {
       if (gap != null) {
         countGap(view, gap, document);
       } else {
-        document.ifPresent(found -> countDocument(view, found));
+        document.ifPresent(found -> countDocument(found));
       }
     }
     countUnlisted(Math.min(end, line.highWaterMark()));
@@ -162,10 +162,10 @@ final class LineCount implements SlicedRead.Step {
     pending.add(report.selection().hasDates() ? Count.UNDATED : Count.ISSUED, advanceTo(end));
   }
 
-  private void countDocument(View view, Document document) {
+  private void countDocument(Document document) {
     long first = next;
     long numbers = advanceTo(document.range().end());
-    Optional<LocalDate> day = dayOf(view, document);
+    Optional<LocalDate> day = dayOf(document);
     day.ifPresentOrElse(this::settle, () -> pending.add(Count.UNDATED, numbers));
     if (numbers > 0 && day.filter(report.selection()::contains).isPresent()) {
       report.tally().add(Count.ISSUED, numbers);
@@ -196,7 +196,7 @@ final class LineCount implements SlicedRead.Step {
       return;
     }
     long first = next;
-    Optional<LocalDate> day = document.isPresent() ? dayOf(view, document.get()) : dayOf(gap);
+    Optional<LocalDate> day = document.isPresent() ? dayOf(document.get()) : dayOf(gap);
     if (document.isPresent()) {
       day.ifPresent(this::settle);
     }
@@ -226,10 +226,8 @@ final class LineCount implements SlicedRead.Step {
     report.tally().extendTo(placeOf(last), () -> print.apply(last));
   }
 
-  private Optional<LocalDate> dayOf(View view, Document document) {
-    return Optional.ofNullable(
-            new DocumentPrinting(view, namespace, report.printing()).date(document))
-        .map(DocumentDate::day);
+  private Optional<LocalDate> dayOf(Document document) {
+    return Optional.ofNullable(DocumentDates.of(namespace, document)).map(DocumentDate::day);
   }
 
   /** Returns the date that was requested, or else the day on which a transaction left the gap. */

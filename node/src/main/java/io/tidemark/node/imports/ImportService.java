@@ -3,12 +3,12 @@ package io.tidemark.node.imports;
 import io.tidemark.access.Permission;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportCheck;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -16,8 +16,8 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.issue.StoredNamespaces;
-import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
@@ -26,12 +26,14 @@ import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.transaction.ScopeCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads imported IDs with a namespace's templates, and proposes or checks the import. */
 public final class ImportService {
@@ -60,43 +62,56 @@ public final class ImportService {
    * documents[3].id}.
    *
    * @param dryRun whether to only check the rows
+   * @param update whether to also cancel recorded documents, and to fill in what they lack
    */
   public Imported importDocuments(
-      RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun) {
-    state.requireFeatureLevel(
-        FeatureLevel.REGISTER,
-        _ ->
-            "importing needs feature level %d; upgrade every member and finish the upgrade first"
-                .formatted(FeatureLevel.REGISTER));
-    NamespaceRecord namespace =
-        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+      RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun, boolean update) {
+    DocumentService.requireLevel(state, FeatureLevel.REGISTER, "importing");
+    if (update) {
+      DocumentService.requireLevel(state, FeatureLevel.IMPORT_UPDATES, "importing with update");
+    }
+    if (rows.stream().anyMatch(row -> !row.corrects().isEmpty())) {
+      DocumentService.requireLevel(state, FeatureLevel.CORRECTIONS, "importing corrects");
+    }
+    Batch batch = state.read(view -> read(view, context, name, rows, update));
+    RegisterOutcome.Imported counts = run(context, batch, dryRun);
+    List<Line> lines =
+        state.readLocal(
+            view ->
+                batch.moves().stream()
+                    .map(move -> move.report(view, batch.namespace(), printing))
+                    .toList());
+    return new Imported(
+        counts.imported(),
+        counts.updated(),
+        counts.updatable(),
+        batch.places(),
+        lines,
+        batch.warnings());
+  }
+
+  /** An import whose rows have been read. */
+  private record Batch(
+      NamespaceRecord namespace,
+      RegisterCommand.Import command,
+      List<Place> places,
+      List<LineMove> moves,
+      List<String> warnings) {}
+
+  private Batch read(
+      View view, RequestContext context, NamespaceName name, List<Row> rows, boolean update) {
+    NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
     Outcome.Rejected refusal = ImportCheck.refusal(namespace);
     if (refusal != null) {
       throw ProblemException.of(refusal);
     }
-    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    PeriodCalendar calendar = PeriodCalendar.require(name, rule);
-    return importRows(
-        context, namespace, new RowReader(namespace, calendar, printing), rows, dryRun);
-  }
-
-  private Imported importRows(
-      RequestContext context,
-      NamespaceRecord namespace,
-      RowReader reader,
-      List<Row> rows,
-      boolean dryRun) {
-    List<ImportRow> parsed = new ArrayList<>();
-    List<Place> places = new ArrayList<>();
+    requirePermissions(view, context, namespace, rows);
+    RowReader reader = new RowReader(view, namespace, printing, rows);
+    List<RowReader.Reading> readings = new ArrayList<>();
     List<FieldFault> faults = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
       try {
-        Row row = rows.get(i);
-        RowReader.Reading reading = reader.read(row);
-        places.add(reading.place());
-        parsed.add(
-            new ImportRow(
-                reading.value(), reading.epoch(), row.ref(), row.transaction(), row.state()));
+        readings.add(reader.read(rows.get(i)));
       } catch (InvalidRowException e) {
         faults.add(e.faultOf(i));
       }
@@ -104,30 +119,56 @@ public final class ImportService {
     if (!faults.isEmpty()) {
       throw refused(Problem.Code.ID_INVALID, faults);
     }
-    Optional<String> foreign =
-        state.readLocal(view -> foreignTransaction(view, context, namespace, rows));
+    IssueScope scope =
+        view.cluster().featureLevel() < FeatureLevel.IMPORT_UPDATES
+            ? IssueScope.UNSTATED
+            : ScopeCheck.scopeOf(context.caller());
+    List<ImportRow> parsed = readings.stream().map(RowReader.Reading::row).toList();
+    return new Batch(
+        namespace,
+        new RegisterCommand.Import(name, namespace.generation(), parsed, update, scope),
+        readings.stream().map(RowReader.Reading::place).toList(),
+        LineMove.of(view, namespace, readings),
+        reader.warnings());
+  }
+
+  private RegisterOutcome.Imported run(RequestContext context, Batch batch, boolean dryRun) {
+    try {
+      requireRoom(batch.namespace(), batch.command().rows());
+    } catch (ProblemException noRoom) {
+      // Without room, documents that are already recorded can still be confirmed and updated.
+      RegisterOutcome.Imported checked = check(batch);
+      if (checked.imported() > 0) {
+        throw noRoom;
+      }
+      if (checked.updated() == 0) {
+        return checked;
+      }
+    }
+    return dryRun
+        ? check(batch)
+        : commands.untilDecided(context, batch.command(), RegisterOutcome.Imported.class).outcome();
+  }
+
+  /** Checks the other namespaces that the rows affect. */
+  private static void requirePermissions(
+      View view, RequestContext context, NamespaceRecord namespace, List<Row> rows) {
+    for (Row row : rows) {
+      NamespaceName other = row.correctsNamespace();
+      if (other != null && !context.caller().mayReadOrIssue(other)) {
+        throw ProblemException.refused(
+            Problem.Code.NOT_ALLOWED,
+            "correcting a document of namespace %s needs the permission read or issue there"
+                .formatted(other));
+      }
+    }
+    Optional<String> foreign = foreignTransaction(view, context, namespace, rows);
     if (foreign.isPresent()) {
       throw ProblemException.refused(
           Problem.Code.NOT_ALLOWED,
           "importing would end transaction %s, which was open in the backup; use a key that may issue in all of its namespaces"
               .formatted(foreign.get()));
     }
-    try {
-      requireRoom(namespace, rows);
-    } catch (ProblemException noRoom) {
-      // Without room, documents that are already recorded can still be confirmed.
-      Imported checked = check(namespace, parsed, places);
-      if (checked.imported() > 0) {
-        throw noRoom;
-      }
-      return checked;
-    }
-    if (dryRun) {
-      return check(namespace, parsed, places);
-    }
-    var command = new RegisterCommand.Import(namespace.name(), namespace.generation(), parsed);
-    var committed = commands.untilDecided(context, command, RegisterOutcome.Imported.class);
-    return new Imported(committed.outcome().imported(), places);
   }
 
   /**
@@ -154,20 +195,28 @@ public final class ImportService {
         .findFirst();
   }
 
-  private Imported check(NamespaceRecord namespace, List<ImportRow> rows, List<Place> places) {
-    ImportCheck.Findings findings =
-        state.readLocal(view -> ImportCheck.faults(view, namespace, rows));
+  private RegisterOutcome.Imported check(Batch batch) {
+    List<ImportRow> rows = batch.command().rows();
+    ImportCheck.Findings findings = findings(batch, rows);
     List<FieldFault> faults =
-        findings.faults().isEmpty() ? contradictions(rows, places) : findings.faults();
+        findings.faults().isEmpty() ? contradictions(rows, batch.places()) : findings.faults();
     if (!faults.isEmpty()) {
       throw refused(Problem.Code.IMPORT_CONFLICT, faults);
     }
     List<ImportRow> distinct = rows.stream().distinct().toList();
-    int unchanged =
-        distinct.size() == rows.size()
-            ? findings.unchanged()
-            : state.readLocal(view -> ImportCheck.faults(view, namespace, distinct)).unchanged();
-    return new Imported(distinct.size() - unchanged, places);
+    ImportCheck.Findings once =
+        distinct.size() == rows.size() ? findings : findings(batch, distinct);
+    int imported = distinct.size() - once.unchanged() - once.updated();
+    return new RegisterOutcome.Imported(
+        imported, rows.size() - imported - once.updated(), once.updated(), findings.updatable());
+  }
+
+  private ImportCheck.Findings findings(Batch batch, List<ImportRow> rows) {
+    RegisterCommand.Import all = batch.command();
+    var command =
+        new RegisterCommand.Import(
+            all.namespace(), all.generation(), rows, all.update(), all.scope());
+    return state.readLocal(view -> ImportCheck.faults(view, batch.namespace(), command));
   }
 
   /** Finds the rows that differ from an earlier one with the same number or ref. */
@@ -193,7 +242,7 @@ public final class ImportService {
     return faults;
   }
 
-  private void requireRoom(NamespaceRecord namespace, List<Row> rows) {
+  private void requireRoom(NamespaceRecord namespace, List<ImportRow> rows) {
     disk.requireRoom();
     boolean usedUp =
         shares.isUsedUp(TenantShares.REFS, namespace.tenant())
@@ -213,9 +262,26 @@ public final class ImportService {
         code, "nothing was imported: %s %s".formatted(first.field(), first.detail()), faults);
   }
 
-  /** A document. A text that is not given is empty. */
+  /**
+   * A document. A text that is not given is empty.
+   *
+   * @param correctsNamespace null for the namespace of the import
+   */
   public record Row(
-      String id, String ref, String date, ImportRow.State state, String transaction) {}
+      String id,
+      String ref,
+      String date,
+      ImportRow.State state,
+      String transaction,
+      String reason,
+      String corrects,
+      @Nullable NamespaceName correctsNamespace) {
+
+    /** Creates a row that has no reason and corrects no document. */
+    public Row(String id, String ref, String date, ImportRow.State state, String transaction) {
+      this(id, ref, date, state, transaction, "", "", null);
+    }
+  }
 
   /**
    * The number that a row's ID stands for.
@@ -226,10 +292,35 @@ public final class ImportService {
   public record Place(String id, String line, long value) {}
 
   /**
+   * A line of the rows, with its high-water mark before and after the import.
+   *
+   * @param name as in {@link Place#line}
+   * @param nextId null if the line is exhausted
+   * @param continued whether continuing after an ID had set the mark
+   */
+  public record Line(
+      String name,
+      String series,
+      String period,
+      long step,
+      long from,
+      long to,
+      @Nullable String nextId,
+      boolean continued) {}
+
+  /**
    * The result of an import.
    *
    * @param imported the number of rows that were not recorded before
+   * @param updated the number of rows that changed a recorded document
+   * @param updatable the number of rows that would do so with an update
    * @param places one for each row, in the same order
    */
-  public record Imported(int imported, List<Place> places) {}
+  public record Imported(
+      int imported,
+      int updated,
+      int updatable,
+      List<Place> places,
+      List<Line> lines,
+      List<String> warnings) {}
 }

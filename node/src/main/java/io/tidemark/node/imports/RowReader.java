@@ -1,218 +1,164 @@
 package io.tidemark.node.imports;
 
 import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.layout.CopiedText;
+import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.document.SequenceIds;
+import io.tidemark.node.document.TwinSeries;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
-import io.tidemark.node.issue.support.SequencePrinter;
+import io.tidemark.node.issue.support.KnownSeries;
 import io.tidemark.node.issue.support.SequencePrinting;
-import io.tidemark.node.service.DocumentDate;
 import io.tidemark.period.Period;
-import io.tidemark.period.Reset;
-import io.tidemark.template.PrintedId;
-import io.tidemark.template.Template;
-import java.time.DateTimeException;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneId;
-import java.util.ArrayList;
+import io.tidemark.template.UnreadableIdException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the value, period, series and date that imported rows stand for. Not thread-safe. */
+/** Finds the value, period, series, date and link that the rows of one import stand for. */
 final class RowReader {
 
-  private final SequenceRule rule;
+  private final View view;
+  private final NamespaceRecord namespace;
+  private final SequencePrinting printing;
   private final PeriodCalendar calendar;
   private final long epoch;
-
-  /** The namespace's templates, newest first; empty if its IDs are plain numbers. */
-  private final List<Version> versions = new ArrayList<>();
-
+  private final boolean knowsUpdates;
+  private final SequenceIds ids;
+  private final RowDates dates;
   private final Map<Period, PeriodSpan> spans = new HashMap<>();
-  private final Map<String, Optional<DocumentDate>> dates = new HashMap<>();
 
-  private record Version(int number, Template template, SequencePrinter printer) {}
+  /** The series that the rows are known to have. */
+  private final Set<String> series = new LinkedHashSet<>();
 
-  private record Match(String id, Version version, PrintedId printed) {}
+  /** One warning for each field, however many rows deserve it. */
+  private final Map<String, String> warnings = new LinkedHashMap<>();
 
-  /**
-   * A row that was read.
-   *
-   * @param epoch the epoch that the ID prints, or else the cluster's
-   */
-  record Reading(ImportService.Place place, ForeignValue value, long epoch) {}
+  /** A row that was read. */
+  record Reading(ImportService.Place place, ImportRow row) {}
 
-  RowReader(NamespaceRecord namespace, PeriodCalendar calendar, SequencePrinting printing) {
-    this.rule = namespace.sequenceAt(namespace.templateVersion());
-    this.calendar = calendar;
-    this.epoch = printing.epoch().getAsLong();
-    for (int number = namespace.templateVersion(); number >= 0; number--) {
-      SequenceRule former = namespace.sequenceAt(number);
-      Template template = former.compiled();
-      if (template != null) {
-        versions.add(
-            new Version(
-                number, template, printing.of(namespace.tenant(), namespace.name(), former)));
-      }
+  RowReader(
+      View view,
+      NamespaceRecord namespace,
+      SequencePrinting printing,
+      List<ImportService.Row> rows) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    this.view = view;
+    this.namespace = namespace;
+    this.printing = printing;
+    this.calendar = PeriodCalendar.require(namespace.name(), rule);
+    this.epoch = view.cluster().epoch();
+    this.knowsUpdates = view.cluster().featureLevel() >= FeatureLevel.IMPORT_UPDATES;
+    this.dates = new RowDates(namespace, knowsUpdates);
+    this.ids = new SequenceIds(namespace, printing, this::existingSeries);
+    if (rule.hasSeries()) {
+      SequenceIds lookup = new SequenceIds(namespace, printing);
+      rows.forEach(row -> lookup.exact(row.id()).ifPresent(id -> series.add(id.series())));
     }
   }
 
   Reading read(ImportService.Row row) throws InvalidRowException {
-    return versions.isEmpty() ? readNumber(row) : read(match(row.id()), row.date());
-  }
-
-  private Reading readNumber(ImportService.Row row) throws InvalidRowException {
-    Set<String> numbers = spellings(row.id(), RowReader::decimal);
-    if (numbers.size() != 1) {
-      throw unmatched(numbers, "is not a whole number, which the namespace's IDs are");
+    SequenceIds.Match id = readId(ids, "id", row.id());
+    series.add(id.series());
+    DocumentDetails details = dates.details(id, row.date()).withCorrects(corrected(row, id));
+    if (!details.statedDate().isEmpty() && !details.isDateUnknown()) {
+      warnings.putIfAbsent(
+          "date",
+          "%s is dated %s, outside the period or date in its ID; such dates are recorded as given"
+              .formatted(id.id(), details.statedDate()));
     }
-    String id = numbers.iterator().next();
-    long value = Long.parseLong(id);
-    String date = row.date().isEmpty() ? "" : parseDate(row.date(), false).toString();
-    PeriodSpan span = PeriodSpan.ENDLESS;
-    return new Reading(
-        new ImportService.Place(id, "", value),
-        new ForeignValue(span.label(), span.proposed(), value, new DocumentDetails("", date)),
-        epoch);
-  }
-
-  private Reading read(Match match, String date) throws InvalidRowException {
-    PrintedId printed = match.printed();
-    if (printed.check() == PrintedId.Check.INVALID) {
-      throw new InvalidRowException("id", "has wrong check digits; compare it with the document");
+    if (!knowsUpdates && !row.reason().isEmpty()) {
+      warnings.put(
+          "reason",
+          "reasons are left out until the upgrade is finished; import them again with update then");
     }
     PeriodSpan span =
-        printed
+        id.printed()
             .period()
             .map(period -> spans.computeIfAbsent(period, calendar::spanOf))
             .orElse(PeriodSpan.ENDLESS);
-    String series = printed.series().orElse("");
-    long value = match.version().printer().valueOf(printed);
-    String label = printed.period().isEmpty() ? "" : span.label().value();
-    DocumentDetails details =
-        new DocumentDetails(series, dateOf(match, date), match.version().number());
+    String line = (Lines.areBySeries(namespace) ? id.series() + "/" : "") + span.label().value();
     return new Reading(
-        new ImportService.Place(
-            match.id(), rule.hasSeriesLines() ? series + "/" + label : label, value),
-        new ForeignValue(span.label(), span.proposed(), value, details),
-        printed.epoch().orElse(epoch));
+        new ImportService.Place(id.id(), line, id.value()),
+        new ImportRow(
+            new ForeignValue(span.label(), span.proposed(), id.value(), details),
+            id.printed().epoch().orElse(epoch),
+            row.ref(),
+            row.transaction(),
+            row.state(),
+            knowsUpdates ? row.reason() : ""));
   }
 
-  /** Prefers an exact match with any template to another spelling. */
-  private Match match(String text) throws InvalidRowException {
-    Match exact = exactMatch(text);
-    if (exact != null) {
-      return exact;
-    }
-    Set<String> ids = new LinkedHashSet<>();
-    versions.forEach(version -> ids.addAll(spellings(text, version.template()::spellings)));
-    Match respelled = ids.size() == 1 ? exactMatch(ids.iterator().next()) : null;
-    if (respelled == null) {
-      throw unmatched(ids, "does not fit the template %s".formatted(rule.template()));
-    }
-    return respelled;
+  /** Returns the warnings about the rows that were read. */
+  List<String> warnings() {
+    return Stream.concat(
+            series.stream()
+                .flatMap(name -> TwinSeries.warningIfNew(view, namespace, name).stream()),
+            warnings.values().stream())
+        .toList();
   }
 
-  private @Nullable Match exactMatch(String id) {
-    for (Version version : versions) {
-      Optional<PrintedId> printed = version.template().read(id);
-      if (printed.isPresent()) {
-        return new Match(id, version, printed.get());
-      }
-    }
-    return null;
+  private Optional<String> existingSeries(String name) {
+    return series.contains(name)
+        ? Optional.of(name)
+        : KnownSeries.find(view, namespace, name)
+            .or(() -> series.stream().filter(name::equalsIgnoreCase).findFirst());
   }
 
-  /** Returns the IDs that a text can mean after a spreadsheet has formatted or quoted it. */
-  private static Set<String> spellings(String text, Function<String, Set<String>> idsOf) {
-    Set<String> ids = new LinkedHashSet<>();
-    for (String form : CopiedText.forms(text)) {
-      Set<String> numbers = CopiedText.numbers(form);
-      numbers.forEach(number -> ids.addAll(idsOf.apply(number)));
-      // 2026.001 looks like a number, but a template may have a dot.
-      ids.addAll(idsOf.apply(form));
-      if (!ids.isEmpty()) {
-        break;
-      }
+  /** The corrected document need not be recorded, because files are imported in any order. */
+  private @Nullable DocumentId corrected(ImportService.Row row, SequenceIds.Match own)
+      throws InvalidRowException {
+    if (row.corrects().isEmpty()) {
+      return null;
     }
-    return ids;
-  }
-
-  private static Set<String> decimal(String text) {
-    try {
-      return CopiedText.isDigits(text) ? Set.of(Long.toString(Long.parseLong(text))) : Set.of();
-    } catch (NumberFormatException e) {
-      return Set.of(); // Too large.
+    NamespaceName name = Objects.requireNonNullElse(row.correctsNamespace(), namespace.name());
+    if (!name.equals(namespace.name())) {
+      return new DocumentId(name, printedIn(name, row.corrects()));
     }
-  }
-
-  private static InvalidRowException unmatched(Set<String> ids, String otherwise) {
-    return new InvalidRowException(
-        "id",
-        ids.size() > 1
-            ? "can mean %s; write it as printed".formatted(String.join(" or ", ids))
-            : otherwise);
-  }
-
-  /** Returns the date to record: the given one, or else the earliest that the ID can have. */
-  private String dateOf(Match match, String text) throws InvalidRowException {
-    Template template = match.version().template();
-    Period period = match.printed().period().orElse(null);
-    LocalDateTime printed = match.printed().date().orElse(null);
-    boolean needsHour = rule.periods().reset() == Reset.HOURLY || template.printsDocumentHour();
-    if (text.isEmpty()) {
-      return printed == null ? "" : format(printed, needsHour);
-    }
-    DocumentDate given = parseDate(text, needsHour);
-    int printedHour = printed != null ? printed.getHour() : period != null ? period.hour() : 0;
-    LocalDateTime date = given.day().atTime(given.hour().orElse(printedHour), 0);
-    if (period != null && !period.equals(rule.recurrence().periodOf(given.day(), date.getHour()))) {
+    String id = readId(ids, "corrects", row.corrects()).id();
+    if (id.equals(own.id())) {
       throw new InvalidRowException(
-          "date",
-          "%s is not in period %s of the ID; correct one of them".formatted(given, period.label()));
+          "corrects", "is the document's own ID; name another document, or its corrects_namespace");
     }
-    if (printed != null && !template.printsSameDate(printed, date)) {
+    return new DocumentId(name, id);
+  }
+
+  private String printedIn(NamespaceName name, String text) throws InvalidRowException {
+    NamespaceRecord other =
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(namespace.tenant(), name));
+    if (other == null) {
       throw new InvalidRowException(
-          "date", "%s is not the date that the ID prints; correct one of them".formatted(given));
+          "corrects_namespace", "%s does not exist; create it first".formatted(name));
     }
-    return format(date, needsHour || given.hour().isPresent());
+    if (other.rule().sequence() == null) {
+      return text.strip();
+    }
+    SequenceIds reader =
+        new SequenceIds(other, printing, typed -> KnownSeries.find(view, other, typed));
+    return readId(reader, "corrects", text).id();
   }
 
-  private DocumentDate parseDate(String text, boolean needsHour) throws InvalidRowException {
-    return dates
-        .computeIfAbsent(text, DocumentDate::parse)
-        .or(() -> inZone(text, needsHour))
-        .orElseThrow(
-            () ->
-                new InvalidRowException(
-                    "date", "must be a date from 1971 on, such as 2026-11-30 or 2026-11-30T15"));
-  }
-
-  private Optional<DocumentDate> inZone(String time, boolean needsHour) {
+  private static SequenceIds.Match readId(SequenceIds reader, String field, String text)
+      throws InvalidRowException {
     try {
-      LocalDateTime local =
-          OffsetDateTime.parse(time)
-              .atZoneSameInstant(ZoneId.of(rule.periods().zone()))
-              .toLocalDateTime();
-      return DocumentDate.parse(format(local, needsHour));
-    } catch (DateTimeException e) {
-      return Optional.empty();
+      return reader.read(text);
+    } catch (UnreadableIdException e) {
+      throw new InvalidRowException(field, e.getMessage());
     }
-  }
-
-  private static String format(LocalDateTime date, boolean withHour) {
-    OptionalInt hour = withHour ? OptionalInt.of(date.getHour()) : OptionalInt.empty();
-    return new DocumentDate(date.toLocalDate(), hour).toString();
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.node.issue;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.service.DocumentDate;
@@ -13,24 +14,34 @@ import org.jspecify.annotations.Nullable;
  * Computes the hashes that identify an idempotent request for IDs. They are stored and compared by
  * later versions, so the hashed strings must never change. Thread-safe.
  */
-final class Fingerprints {
+public final class Fingerprints {
 
   /** Caches the last hash, because most requests have the same parameters as the previous one. */
   private volatile @Nullable Hashed last;
 
-  private record Parameters(Source source, int count, @Nullable DocumentDate date, String series) {}
+  private record Parameters(
+      Source source,
+      int count,
+      @Nullable DocumentDate date,
+      String series,
+      @Nullable DocumentId corrects) {}
 
   private record Hashed(Parameters parameters, RequestHash hash) {}
 
   /** Hashes an idempotency key. */
-  static RequestHash ofKey(String principal, String key) {
+  public static RequestHash ofKey(String principal, String key) {
     return RequestHash.of(List.of(principal, "generate", key));
   }
 
   /** Hashes the parameters of a request. */
   RequestHash ofParameters(IssueRequest request) {
     Parameters parameters =
-        new Parameters(request.source(), request.count(), request.date(), request.series());
+        new Parameters(
+            request.source(),
+            request.count(),
+            request.date(),
+            request.series(),
+            request.corrects());
     Hashed known = last;
     if (known == null || !known.parameters().equals(parameters)) {
       known = new Hashed(parameters, hash(parameters));
@@ -47,6 +58,17 @@ final class Fingerprints {
         };
     String count = Integer.toString(parameters.count());
     String date = String.valueOf(parameters.date());
+    DocumentId corrects = parameters.corrects();
+    if (corrects != null) {
+      return RequestHash.of(
+          List.of(
+              source,
+              count,
+              date,
+              parameters.series(),
+              corrects.namespace().value(),
+              corrects.id()));
+    }
     return RequestHash.of(
         parameters.series().isEmpty()
             ? List.of(source, count, date)

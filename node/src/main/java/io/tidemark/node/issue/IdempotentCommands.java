@@ -7,6 +7,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -28,6 +29,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates idempotent requests and builds their commands. Thread-safe; never blocks. */
 final class IdempotentCommands {
+
+  static final Problem CORRECTS_WITHOUT_DOCUMENT =
+      Problem.refused(
+          Problem.Code.REQUEST_INVALID,
+          "corrects is recorded with a document, and this request creates none; send a ref, or use"
+              + " a transaction",
+          List.of(
+              new FieldFault(
+                  "corrects", "needs a ref, or an Idempotency-Key in a gapless sequence")));
 
   private final Fingerprints fingerprints = new Fingerprints();
   private final IssuingContext context;
@@ -59,6 +69,9 @@ final class IdempotentCommands {
     if (namespace == null && request.source() instanceof IssueRequest.Source.OfNamespace) {
       return CatchUp.TO_PROPOSE;
     }
+    if (request.corrects() != null && (namespace == null || !isDocument(request, namespace))) {
+      return Finish.with(CORRECTS_WITHOUT_DOCUMENT);
+    }
     if (namespace != null && namespace.rule().sequence() != null) {
       return ofSequence(request, namespace);
     }
@@ -73,10 +86,13 @@ final class IdempotentCommands {
         : ofGeneratedByKey(request, namespace);
   }
 
+  private static boolean isDocument(IssueRequest request, NamespaceRecord namespace) {
+    return request.idempotency() instanceof Idempotency.ByRef || namespace.isGapless();
+  }
+
   private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
-    boolean isDocument =
-        request.idempotency() instanceof Idempotency.ByRef || namespace.isGapless();
-    boolean storesDate = request.date() != null && isDocument && hasRegister();
+
+    boolean storesDate = request.date() != null && isDocument(request, namespace) && hasRegister();
     return switch (Placement.of(
         namespace,
         request.date(),
@@ -85,7 +101,8 @@ final class IdempotentCommands {
         storesDate)) {
       case Result.Failure<Placement>(Problem problem) -> Finish.with(problem);
       case Result.Success<Placement>(Placement placement) -> {
-        LineCommand.ReserveRange reservation = placement.reservation(namespace, request.count());
+        LineCommand.ReserveRange reservation =
+            placement.correcting(request.corrects()).reservation(namespace, request.count());
         Command command =
             request.idempotency() instanceof Idempotency.ByRef(String ref)
                 ? new IdempotentCommand.BindRef(ref, reservation)
@@ -136,7 +153,8 @@ final class IdempotentCommands {
     if (namespace == null) {
       command = keyed(request, new IdempotentCommand.KeepIds(null, 0, ids));
     } else if (request.idempotency() instanceof Idempotency.ByRef(String ref)) {
-      command = new IdempotentCommand.BindId(ref, namespace.name(), ids.getFirst());
+      command =
+          new IdempotentCommand.BindId(ref, namespace.name(), ids.getFirst(), request.corrects());
     } else {
       command =
           keyed(

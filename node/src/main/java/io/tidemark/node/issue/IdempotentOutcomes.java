@@ -4,19 +4,23 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.register.Document;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.node.issue.IdempotentStep.CatchUp;
 import io.tidemark.node.issue.IdempotentStep.Finish;
 import io.tidemark.node.issue.IdempotentStep.Propose;
 import io.tidemark.node.issue.IdempotentStep.Verdict;
+import io.tidemark.node.issue.period.DocumentDates;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.log.Proposal;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
@@ -120,11 +124,27 @@ record IdempotentOutcomes(IssuingContext context, IssueRequest request) {
             context
                 .printing()
                 .ids(namespace, ref.label(), ref.range(rule), ref.epoch(), ref.details());
-        yield ofDocument(ids, ref, isReplay);
+        IssuedIds issued = ofDocument(ids, ref, isReplay);
+        yield isReplay ? withDateWarning(issued, namespace, ref) : issued;
       }
       // Issued by a tenant's implicit default, which this sequence has replaced since.
       default -> storedIds(outcome);
     };
+  }
+
+  /** A ref that comes back with another date is probably meant for another document. */
+  private IssuedIds withDateWarning(IssuedIds issued, NamespaceRecord namespace, RefRecord ref) {
+    DocumentDate asked = request.date();
+    if (asked == null) {
+      return issued;
+    }
+    DocumentDate known =
+        DocumentDates.of(namespace, Document.of(namespace, RefKey.of(namespace, ref.ref()), ref));
+    return known == null || known.overlaps(asked)
+        ? issued
+        : issued.withWarning(
+            "this ref already has a document with the date %s, so the date %s was ignored; a new document needs a new ref"
+                .formatted(known, asked));
   }
 
   /** Returns IDs of other kinds, which are stored as text and were counted when generated. */
@@ -140,7 +160,8 @@ record IdempotentOutcomes(IssuingContext context, IssueRequest request) {
   }
 
   private static IssuedIds ofDocument(List<String> ids, RefRecord ref, boolean isReplay) {
-    return new IssuedIds(text -> text.addAll(ids), isReplay, Optional.empty(), ref.isCancelled());
+    return new IssuedIds(
+        text -> text.addAll(ids), isReplay, Optional.empty(), ref.isCancelled(), List.of());
   }
 
   private Optional<Instant> until(long keptMillis) {

@@ -118,6 +118,9 @@ public final class IssuingService implements IdIssuing {
     if (request.idempotency() != null) {
       return new IdempotentRequest(request, freshIds).start(blocking);
     }
+    if (request.corrects() != null) {
+      return failed(IdempotentCommands.CORRECTS_WITHOUT_DOCUMENT);
+    }
     if (!request.isPlain() && request.source() instanceof Source.OfNamespace(NamespaceName name)) {
       NamespaceKey key = new NamespaceKey(request.tenant(), name);
       return blocking.run(() -> IssuedIds.from(freshIds.generateDated(request, key)));

@@ -273,29 +273,13 @@ final class NamespaceSearch {
 
   private void add(NamespaceRecord namespace, Document entry, int index, @Nullable Reading known) {
     DocumentService.Document document =
-        new DocumentPrinting(view, namespace, printing).at(entry, index);
+        new DocumentPrinting(view, namespace, printing, caller).at(entry, index);
     Reading reading = known;
-    if (!caller.may(Permission.READ, namespace.name())) {
-      document = withoutPrincipal(document);
-    } else if (known == null) {
+    if (known == null && caller.may(Permission.READ, namespace.name())) {
       reading = decoding.byRule(view, caller, namespace, document.id()).orElse(null);
     }
     documents.putIfAbsent(
         List.of(namespace.name(), document.id()),
         new Match.OfDocument(namespace.name(), document, reading));
-  }
-
-  private static DocumentService.Document withoutPrincipal(DocumentService.Document all) {
-    return new DocumentService.Document(
-        all.id(),
-        all.value(),
-        all.ref(),
-        all.transaction(),
-        all.series(),
-        all.period(),
-        all.date(),
-        all.state(),
-        all.issued(),
-        "");
   }
 }

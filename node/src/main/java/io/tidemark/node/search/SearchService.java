@@ -143,7 +143,7 @@ public final class SearchService {
 
   private Match match(View view, Caller caller, TransactionRecord row) {
     return new Match.OfTransaction(
-        new TransactionPrinting(printing).status(view, caller.tenant(), row, true));
+        new TransactionPrinting(printing).status(view, caller, row, true));
   }
 
   private static boolean isIn(TransactionRecord row, Optional<NamespaceName> namespace) {

@@ -1,6 +1,7 @@
 package io.tidemark.node.service;
 
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.request.Caller;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param date the date of the document that the IDs are for; null for the current period
  * @param idempotency what identifies a retry of the request; null if it gets new IDs every time
  * @param series the series that the IDs print; empty if there is none
+ * @param corrects the document that this one corrects; null if there is none
  */
 public record IssueRequest(
     RequestContext context,
@@ -22,7 +24,8 @@ public record IssueRequest(
     int count,
     @Nullable DocumentDate date,
     @Nullable Idempotency idempotency,
-    String series) {
+    String series,
+    @Nullable DocumentId corrects) {
 
   /** The maximum number of IDs per request. */
   public static final int COUNT_MAX = 10_000;
@@ -34,6 +37,17 @@ public record IssueRequest(
     }
   }
 
+  /** Creates a request that corrects no document. */
+  public IssueRequest(
+      RequestContext context,
+      Source source,
+      int count,
+      @Nullable DocumentDate date,
+      @Nullable Idempotency idempotency,
+      String series) {
+    this(context, source, count, date, idempotency, series, null);
+  }
+
   /** Creates a request for IDs of the current period. */
   public IssueRequest(RequestContext context, Source source, int count) {
     this(context, source, count, null, null, "");
@@ -41,12 +55,24 @@ public record IssueRequest(
 
   /** Returns a copy with the given idempotency key or ref. */
   public IssueRequest withIdempotency(@Nullable Idempotency name) {
-    return new IssueRequest(context, source, count, date, name, series);
+    return new IssueRequest(context, source, count, date, name, series, corrects);
   }
 
-  /** Returns whether the request has no date, series, idempotency key or ref. */
+  /** Returns a copy that corrects the given document. */
+  public IssueRequest correcting(DocumentId target) {
+    return new IssueRequest(context, source, count, date, idempotency, series, target);
+  }
+
+  /** Returns a copy with another context. */
+  public IssueRequest withContext(RequestContext other) {
+    return new IssueRequest(other, source, count, date, idempotency, series, corrects);
+  }
+
+  /**
+   * Returns whether the request has no date, series, idempotency key, ref or document to correct.
+   */
   public boolean isPlain() {
-    return date == null && idempotency == null && series.isEmpty();
+    return date == null && idempotency == null && series.isEmpty() && corrects == null;
   }
 
   /** Returns the tenant that the request acts in. */
@@ -56,13 +82,12 @@ public record IssueRequest(
 
   /** Returns a copy with the authenticated caller. */
   public IssueRequest by(Caller caller) {
-    return new IssueRequest(
-        new RequestContext(caller, context.requestId()), source, count, date, idempotency, series);
+    return withContext(new RequestContext(caller, context.requestId()));
   }
 
   /** Returns a copy with a request id. */
   public IssueRequest named(String requestId) {
-    return new IssueRequest(context.named(requestId), source, count, date, idempotency, series);
+    return withContext(context.named(requestId));
   }
 
   /** Selects the rule that generates the IDs. */

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The IDs of a request that was not served from memory.
@@ -13,13 +14,28 @@ import java.util.function.Consumer;
  * @param replayed whether they are replayed from an earlier request
  * @param until when the request's idempotency key expires; empty if it has none
  * @param cancelled whether the document of the request's ref was cancelled
+ * @param warnings what the caller probably did not intend
  */
 public record IssuedIds(
-    Consumer<IdText> writer, boolean replayed, Optional<Instant> until, boolean cancelled) {
+    Consumer<IdText> writer,
+    boolean replayed,
+    Optional<Instant> until,
+    boolean cancelled,
+    List<String> warnings) {
 
   /** Creates the IDs of anything but a cancelled document. */
   public IssuedIds(Consumer<IdText> writer, boolean replayed, Optional<Instant> until) {
-    this(writer, replayed, until, false);
+    this(writer, replayed, until, false, List.of());
+  }
+
+  /** Returns a copy with one more warning. */
+  public IssuedIds withWarning(String warning) {
+    return new IssuedIds(
+        writer,
+        replayed,
+        until,
+        cancelled,
+        Stream.concat(warnings.stream(), Stream.of(warning)).toList());
   }
 
   /** Returns the IDs as strings. */

@@ -7,11 +7,13 @@ import io.tidemark.core.transaction.TransactionCommand.Place;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.node.document.TwinSeries;
 import io.tidemark.node.issue.DatedNumbers;
 import io.tidemark.node.issue.StoredNamespaces;
 import io.tidemark.node.issue.period.PeriodSpan;
@@ -57,6 +59,31 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
         context,
         namespace,
         item.early() && item.count() <= IdempotentCommand.KeepIds.IDS_MAX ? item.count() : 0);
+  }
+
+  /** Returns the place of an item that corrects a document. */
+  static Place correcting(Place place, DocumentId target) {
+    return new Place(
+        place.label(),
+        place.window(),
+        place.details().withCorrects(target),
+        place.dated(),
+        place.ids());
+  }
+
+  /** Returns the warnings about items that are being opened. */
+  List<String> warnings(RequestContext context, List<Item> items) {
+    List<String> warnings = new ArrayList<>();
+    for (Item item : items) {
+      NamespaceRecord namespace =
+          item.series().isEmpty() ? null : namespace(context, item.namespace());
+      if (namespace != null) {
+        state
+            .readLocal(view -> TwinSeries.warningIfNew(view, namespace, item.series()))
+            .ifPresent(warnings::add);
+      }
+    }
+    return warnings;
   }
 
   /** Returns the places of a transaction's items at its commit. */

@@ -1,6 +1,7 @@
 package io.tidemark.node.transaction;
 
 import io.tidemark.core.compensation.Compensation;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import java.time.Duration;
@@ -42,13 +43,25 @@ public record OpenRequest(
    * @param early whether they are assigned when the transaction opens rather than when it commits
    * @param date the date of the document; null for the day on which the numbers are assigned
    * @param series empty if there is none
+   * @param corrects the document that these correct; null if there is none
    */
   public record Item(
       NamespaceName namespace,
       int count,
       boolean early,
       @Nullable DocumentDate date,
-      String series) {
+      String series,
+      @Nullable DocumentId corrects) {
+
+    /** Creates an item that corrects no document. */
+    public Item(
+        NamespaceName namespace,
+        int count,
+        boolean early,
+        @Nullable DocumentDate date,
+        String series) {
+      this(namespace, count, early, date, series, null);
+    }
 
     /** Creates an item of the current period, without a series. */
     public Item(NamespaceName namespace, int count, boolean early) {

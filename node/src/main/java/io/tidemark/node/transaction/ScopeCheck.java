@@ -60,7 +60,7 @@ public final class ScopeCheck {
   }
 
   /** Returns the namespaces in which the caller may issue. */
-  static IssueScope scopeOf(Caller caller) {
+  public static IssueScope scopeOf(Caller caller) {
     return caller.open() ? IssueScope.ALL : IssueScope.of(caller.grants());
   }
 

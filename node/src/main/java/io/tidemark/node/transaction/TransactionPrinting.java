@@ -10,8 +10,10 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.transaction.TransactionStatus.Numbers;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** Builds the status of transactions, with their numbers formatted as IDs. */
@@ -41,7 +43,7 @@ public final class TransactionPrinting {
   }
 
   public TransactionStatus status(
-      View view, TenantId tenant, TransactionRecord row, boolean replayed) {
+      View view, Caller caller, TransactionRecord row, boolean replayed) {
     long served = AgeRecord.servedMillis(view);
     TransactionState state = row.stateAt(served);
     long now = view.cluster().replicatedTimeMillis();
@@ -59,13 +61,14 @@ public final class TransactionPrinting {
             : Optional.of(Instant.ofEpochMilli(row.ending().millis())),
         row.ending().reason(),
         PersonRecord.resolve(view, row.ending().by()),
-        row.items().stream().map(item -> numbers(view, tenant, item)).toList(),
-        replayed);
+        row.items().stream().map(item -> numbers(view, caller, item)).toList(),
+        replayed,
+        List.of());
   }
 
-  private Numbers numbers(View view, TenantId tenant, TransactionItem item) {
+  private Numbers numbers(View view, Caller caller, TransactionItem item) {
     NamespaceRecord namespace =
-        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
+        view.table(NamespaceRecord.TABLE).get(new NamespaceKey(caller.tenant(), item.namespace()));
     boolean printed = item.isNumbered() && namespace != null;
     TransactionItem.Numbers numbers = item.numbers();
     return new Numbers(
@@ -78,6 +81,8 @@ public final class TransactionPrinting {
                 namespace, numbers.label(), numbers.range(), numbers.epoch(), numbers.details())
             : item.ids(),
         Optional.of(numbers.details().series()).filter(series -> !series.isEmpty()),
-        Optional.of(numbers.details().date()).filter(date -> !date.isEmpty()));
+        Optional.of(numbers.details().documentDate()).filter(date -> !date.isEmpty()),
+        Optional.ofNullable(numbers.details().corrects())
+            .filter(target -> caller.mayReadOrIssue(target.namespace())));
   }
 }

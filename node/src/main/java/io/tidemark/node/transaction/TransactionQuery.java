@@ -84,9 +84,7 @@ record TransactionQuery(
               + " from the first page");
     }
     return new Page(
-        selection.rows().stream()
-            .map(row -> printing.status(view, caller.tenant(), row, true))
-            .toList(),
+        selection.rows().stream().map(row -> printing.status(view, caller, row, true)).toList(),
         selection.next().map(Position::token));
   }
 

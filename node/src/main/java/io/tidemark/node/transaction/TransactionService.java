@@ -16,6 +16,7 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.document.CorrectsCheck;
 import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClientCommands;
@@ -61,6 +62,7 @@ public final class TransactionService {
   private final AttemptCheck attempts;
   private final ScopeCheck scopes;
   private final ItemPlaces places;
+  private final CorrectsCheck corrects;
   private final TransactionPrinting printing;
 
   /**
@@ -75,6 +77,7 @@ public final class TransactionService {
       RandomBits random,
       Function<IssueRequest, IssuedIds> generator) {
     this.places = new ItemPlaces(state, generator);
+    this.corrects = new CorrectsCheck(state, printing);
     this.commands = commands;
     this.state = state;
     this.shares = shares;
@@ -159,13 +162,22 @@ public final class TransactionService {
   private TransactionStatus proposeOpening(RequestContext context, String id, OpenRequest opening) {
     List<Wanted> wanted = new ArrayList<>();
     for (Item item : opening.items()) {
-      wanted.add(new Wanted(item.namespace(), item.count(), item.early(), placeOf(context, item)));
+      Place place = placeOf(context, item);
+      if (item.corrects() != null) {
+        TransactionKey key = new TransactionKey(context.tenant(), id);
+        place =
+            ItemPlaces.correcting(
+                place,
+                corrects.resolve(context.tenant(), item.corrects(), view -> isKnown(view, key)));
+      }
+      wanted.add(new Wanted(item.namespace(), item.count(), item.early(), place));
     }
-    return decidedInPeriod(
-        context,
+    List<String> warnings = places.warnings(context, opening.items());
+    Command command =
         new TransactionCommand.Reserve(
-            id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations()),
-        opening.items().stream().anyMatch(item -> item.date() != null));
+            id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations());
+    boolean dated = opening.items().stream().anyMatch(item -> item.date() != null);
+    return decidedInPeriod(context, command, dated).withWarnings(warnings);
   }
 
   private Place placeOf(RequestContext context, Item item) {
@@ -270,7 +282,7 @@ public final class TransactionService {
   public TransactionStatus get(RequestContext context, String id) {
     state.catchUp();
     TransactionRecord known = require(context, id);
-    return state.readLocal(view -> printing.status(view, context.tenant(), known, true));
+    return state.readLocal(view -> printing.status(view, context.caller(), known, true));
   }
 
   /**
@@ -358,13 +370,13 @@ public final class TransactionService {
         state.readLocal(
             view ->
                 TransactionPrinting.isKnownTo(view, context.tenant(), now)
-                    ? Optional.of(printing.status(view, context.tenant(), now, replayed))
+                    ? Optional.of(printing.status(view, context.caller(), now, replayed))
                     : Optional.empty());
     if (status.isPresent()) {
       return status.get();
     }
     try {
-      return state.read(view -> printing.status(view, context.tenant(), now, replayed));
+      return state.read(view -> printing.status(view, context.caller(), now, replayed));
     } catch (ProblemException e) {
       // The command is committed, so this must not look like a refusal.
       throw ProblemException.unknown(e.problem().code(), e.problem().detail(), true);

@@ -2,6 +2,7 @@ package io.tidemark.node.transaction;
 
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import java.time.Instant;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param reason why it was voided or cancelled; may be empty
  * @param by the principal that ended it or, until then, the one that opened it
  * @param replayed whether the request was a replay and changed nothing
+ * @param warnings what the request that opened it probably did not intend
  */
 public record TransactionStatus(
     String id,
@@ -28,12 +30,20 @@ public record TransactionStatus(
     String reason,
     String by,
     List<Numbers> numbers,
-    boolean replayed) {
+    boolean replayed,
+    List<String> warnings) {
+
+  TransactionStatus withWarnings(List<String> others) {
+    return new TransactionStatus(
+        id, attempt, state, ref, opened, expires, ended, reason, by, numbers, replayed, others);
+  }
+
   /**
    * The numbers of one namespace.
    *
    * @param period their period; empty if the namespace never resets, or until they are assigned
    * @param ids empty until they are assigned
+   * @param corrects the document that they correct
    */
   public record Numbers(
       NamespaceName namespace,
@@ -42,5 +52,6 @@ public record TransactionStatus(
       Optional<String> period,
       List<String> ids,
       Optional<String> series,
-      Optional<String> date) {}
+      Optional<String> date,
+      Optional<DocumentId> corrects) {}
 }

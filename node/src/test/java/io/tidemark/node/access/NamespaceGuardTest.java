@@ -256,7 +256,7 @@ final class NamespaceGuardTest {
             node.context.shares(),
             node.context.disk(),
             node.context.printing())
-        .importDocuments(OWNER, ORDERS, List.of(row), false);
+        .importDocuments(OWNER, ORDERS, List.of(row), false, false);
     reserved = List.of(new NamespaceName("parcels"));
     OpenRequest opening = opening();
     assertEquals(

@@ -194,7 +194,7 @@ final class DocumentServiceTest {
     record(namespace, "2025", 3, "", "");
     assertEquals(
         List.of("2024-12-31", "2025-03-01", "2025-03-31", "2025-12-31"),
-        list(Filter.ALL).stream().map(document -> document.date().toString()).toList());
+        list(Filter.ALL).stream().map(document -> String.valueOf(document.date())).toList());
     assertEquals(
         List.of("2025-1", "2025-2"),
         ids(new Filter(null, null, null, LocalDate.of(2025, 3, 1), LocalDate.of(2025, 3, 31))));
@@ -211,7 +211,7 @@ final class DocumentServiceTest {
     record(namespace, "2026", 1, "", "");
     Document found = granted(() -> service.find(CONTEXT, NAME, "2026r1"));
     assertEquals(LocalDate.of(2026, 1, 3), LocalDate.ofInstant(found.issued(), ZoneOffset.UTC));
-    assertEquals("2026-01-02", found.date().toString());
+    assertEquals("2026-01-02", String.valueOf(found.date()));
   }
 
   @Test
@@ -352,7 +352,7 @@ final class DocumentServiceTest {
   @Test
   void aDamagedPageTokenIsRefusedOrNamesSomePosition() {
     Random random = new Random(7);
-    PageToken token = new PageToken(new Position(new PeriodLabel("2026-W03"), 17), 3);
+    PageToken token = new PageToken(new Position(new PeriodLabel("2026-W03"), 17), 3, true);
     assertEquals(Optional.of(token), PageToken.parse(token.text()));
     for (int i = 0; i < 5_000; i++) {
       StringBuilder text = new StringBuilder(token.text());

@@ -25,6 +25,7 @@ import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionCommand;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -78,13 +79,20 @@ class ImportServiceTest {
     return new Row(id, ref, date, ImportRow.State.UNSTATED, "");
   }
 
-  private Imported send(boolean dryRun, Row... rows) {
-    return get(
-        later(() -> service.importDocuments(RequestContext.ofNode(), NAME, List.of(rows), dryRun)));
+  private record Read(int imported, List<Place> places) {}
+
+  private Read send(boolean dryRun, Row... rows) {
+    Imported result =
+        get(
+            later(
+                () ->
+                    service.importDocuments(
+                        RequestContext.ofNode(), NAME, List.of(rows), dryRun, false)));
+    return new Read(result.imported(), result.places());
   }
 
-  private static Imported imported(int count, Place... places) {
-    return new Imported(count, List.of(places));
+  private static Read imported(int count, Place... places) {
+    return new Read(count, List.of(places));
   }
 
   private static List<String> fields(Executable call) {
@@ -142,7 +150,7 @@ class ImportServiceTest {
             "r-1");
 
     Problem refusal =
-        problemOf(() -> service.importDocuments(restricted, NAME, List.of(row), false));
+        problemOf(() -> service.importDocuments(restricted, NAME, List.of(row), false, false));
 
     assertEquals(Problem.Code.NOT_ALLOWED, refusal.code());
     assertEquals(imported(1, new Place("7", "", 7)), send(false, row));
@@ -166,7 +174,8 @@ class ImportServiceTest {
   }
 
   @Test
-  void aDateMustAgreeWithTheIdInTheRulesZone() {
+  void beforeTheUpgradeADateMustAgreeWithTheIdInTheRulesZone() {
+    node.setFeatureLevel(FeatureLevel.IMPORT_UPDATES - 1);
     NamespaceRecord namespace = put("{date:yyyy-MM}-{seq:3}", Reset.YEARLY);
 
     Executable refused =

@@ -126,7 +126,8 @@ final class MarkSteps {
             .send(
                 key.tenant(),
                 "import %s %s%s".formatted(key.name(), rows, dryRun ? " dry_run" : ""),
-                context -> client.node().imports.importDocuments(context, key.name(), rows, dryRun))
+                context ->
+                    client.node().imports.importDocuments(context, key.name(), rows, dryRun, false))
             .orElse(null);
     if (result == null || dryRun || result.imported() == 0) {
       return;

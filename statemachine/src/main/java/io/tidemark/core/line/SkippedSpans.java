@@ -20,7 +20,8 @@ public final class SkippedSpans {
   private SkippedSpans() {}
 
   /** Returns the skipped span that contains the value, or null. */
-  static Map.@Nullable Entry<RangeKey, GapRecord> containing(View view, LineKey line, long value) {
+  public static Map.@Nullable Entry<RangeKey, GapRecord> containing(
+      View view, LineKey line, long value) {
     ReadableTable<RangeKey, GapRecord> gaps = view.table(GapRecord.TABLE);
     List<Map.Entry<RangeKey, GapRecord>> last = new ArrayList<>(1);
     GapRecord exact = gaps.get(new RangeKey(line, value));

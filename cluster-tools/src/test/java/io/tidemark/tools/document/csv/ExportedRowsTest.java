@@ -107,7 +107,23 @@ final class ExportedRowsTest {
             texts().injectNull(0.5))
         .as(
             (id, ref, transaction, series, date, state, time, by) ->
-                new ListedDocument(id, ref, transaction, series, "2026", date, state, time, by))
+                new ListedDocument(
+                    id,
+                    ref,
+                    transaction,
+                    series,
+                    "2026",
+                    date,
+                    state,
+                    time,
+                    by,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    List.of(),
+                    List.of()))
         .list()
         .ofMaxSize(6)
         .uniqueElements(document -> Objects.toString(document.ref(), ""));

@@ -1,12 +1,11 @@
 package io.tidemark.http.api.id;
 
-import static io.tidemark.http.json.ApiJson.emptyToNull;
-
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.document.DocumentService;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,16 @@ import org.jspecify.annotations.Nullable;
  * @param boundAt when the ID was assigned
  * @param state whether the document was cancelled
  * @param series null if the template has no series
- * @param date the document date; by default, the day of issue in the rule's time zone
+ * @param date the document date; by default, the day of issue in the rule's time zone. Null if it
+ *     was imported without one
+ * @param reason why it was cancelled
+ * @param cancelledAt when it was cancelled
+ * @param cancelledBy the principal that cancelled it
+ * @param corrects the ID of the document that this one corrects, as a credit note corrects an
+ *     invoice
+ * @param correctsNamespace the namespace of that document, if it is another one
+ * @param correctedBy the IDs of the documents that correct this one
+ * @param corrections the same documents, with their namespaces
  */
 public record Document(
     String ref,
@@ -29,18 +37,39 @@ public record Document(
     Instant boundAt,
     @Schema(oneOf = DocumentService.State.class) String state,
     @Nullable String series,
-    String date) {
+    @Nullable String date,
+    @Nullable String reason,
+    @Nullable Instant cancelledAt,
+    @Nullable String cancelledBy,
+    @Nullable String corrects,
+    @Nullable String correctsNamespace,
+    List<String> correctedBy,
+    List<CorrectingDocument> corrections) {
+
+  /** The responses of earlier releases lack the lists. */
+  public Document {
+    correctedBy = Objects.requireNonNullElse(correctedBy, List.of());
+    corrections = Objects.requireNonNullElse(corrections, List.of());
+  }
 
   /** Converts the node's result. */
   public static Document of(DocumentService.Document found) {
+    ListedDocument listed = ListedDocument.of(found);
     return new Document(
         found.ref(),
         found.id(),
         found.value().isPresent() ? found.value().getAsLong() : null,
-        emptyToNull(found.period()),
-        found.issued(),
-        ApiNames.of(found.state()),
-        emptyToNull(found.series()),
-        found.date().toString());
+        listed.period(),
+        listed.issuedAt(),
+        listed.state(),
+        listed.series(),
+        listed.date(),
+        listed.reason(),
+        listed.cancelledAt(),
+        listed.cancelledBy(),
+        listed.corrects(),
+        listed.correctsNamespace(),
+        listed.correctedBy(),
+        listed.corrections());
   }
 }

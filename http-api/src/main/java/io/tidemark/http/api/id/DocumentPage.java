@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One page of a namespace's documents.
  *
- * @param documents in the order of issue; can be empty before the last page
+ * @param documents in the requested order; can be empty before the last page
  * @param nextPageToken null on the last page
  */
 public record DocumentPage(List<ListedDocument> documents, @Nullable String nextPageToken)

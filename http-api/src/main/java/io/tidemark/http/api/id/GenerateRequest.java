@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *     template can print
  * @param series the customer or branch that the template prints as its series
  * @param count number of IDs; if given, the response has {@code ids} instead of {@code id}
+ * @param corrects the ID of the document that this one corrects, as a credit note corrects an
+ *     invoice
+ * @param correctsNamespace the namespace of that document, if it is another one
  */
 public record GenerateRequest(
     @Nullable String namespace,
@@ -25,4 +28,6 @@ public record GenerateRequest(
     @Size(max = Idempotency.LENGTH_MAX) @Nullable String ref,
     @Nullable String date,
     @Nullable String series,
-    @Min(1) @Max(IssueRequest.COUNT_MAX) @Nullable Integer count) {}
+    @Min(1) @Max(IssueRequest.COUNT_MAX) @Nullable Integer count,
+    @Nullable String corrects,
+    @Nullable String correctsNamespace) {}

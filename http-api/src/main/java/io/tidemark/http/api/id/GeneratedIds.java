@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param first the first value, if {@code ids} are consecutive
  * @param last the last value, if {@code ids} are consecutive
  * @param state {@code cancelled} if the document of {@code ref} was cancelled; otherwise absent
+ * @param warnings what the caller probably did not intend; absent if there are none
  */
 @Schema(name = "Generated")
 @JsonInclude(NON_NULL)
@@ -23,4 +24,5 @@ public record GeneratedIds(
     @Nullable List<String> ids,
     @Nullable String first,
     @Nullable String last,
-    @Nullable String state) {}
+    @Nullable String state,
+    @Nullable List<String> warnings) {}

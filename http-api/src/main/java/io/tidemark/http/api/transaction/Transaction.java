@@ -1,10 +1,14 @@
 package io.tidemark.http.api.transaction;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.transaction.TransactionStatus;
@@ -26,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason given for ending it
  * @param by the principal that opened or ended it
  * @param reserved the reservations
+ * @param warnings what the request to open it probably did not intend; absent if there are none
  */
 public record Transaction(
     String id,
@@ -37,7 +42,8 @@ public record Transaction(
     @Nullable Instant endedAt,
     @Nullable String reason,
     @Nullable String by,
-    List<ReservedNumbers> reserved) {
+    List<ReservedNumbers> reserved,
+    @JsonInclude(NON_NULL) @Nullable List<String> warnings) {
 
   /**
    * The numbers of one namespace.
@@ -49,6 +55,9 @@ public record Transaction(
    * @param date the document date
    * @param series the series of the numbers
    * @param ids the numbers, once assigned
+   * @param corrects the ID of the document that this one corrects, as a credit note corrects an
+   *     invoice
+   * @param correctsNamespace the namespace of that document, if it is another one
    */
   public record ReservedNumbers(
       String namespace,
@@ -57,7 +66,9 @@ public record Transaction(
       @Nullable String period,
       @Nullable String date,
       @Nullable String series,
-      @Nullable List<String> ids) {
+      @Nullable List<String> ids,
+      @Nullable String corrects,
+      @Nullable String correctsNamespace) {
 
     private static ReservedNumbers of(Numbers numbers) {
       return new ReservedNumbers(
@@ -67,7 +78,14 @@ public record Transaction(
           numbers.period().orElse(null),
           numbers.date().orElse(null),
           numbers.series().orElse(null),
-          numbers.ids().isEmpty() ? null : numbers.ids());
+          numbers.ids().isEmpty() ? null : numbers.ids(),
+          numbers.corrects().map(DocumentId::id).orElse(null),
+          numbers
+              .corrects()
+              .map(DocumentId::namespace)
+              .filter(name -> !name.equals(numbers.namespace()))
+              .map(NamespaceName::value)
+              .orElse(null));
     }
   }
 
@@ -83,6 +101,7 @@ public record Transaction(
         status.ended().orElse(null),
         emptyToNull(status.reason()),
         emptyToNull(status.by()),
-        status.numbers().stream().map(ReservedNumbers::of).toList());
+        status.numbers().stream().map(ReservedNumbers::of).toList(),
+        status.warnings().isEmpty() ? null : status.warnings());
   }
 }

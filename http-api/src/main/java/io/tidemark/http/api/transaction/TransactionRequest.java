@@ -59,13 +59,18 @@ public record TransactionRequest(
    * @param numberAt when the IDs are assigned
    * @param date the document date, such as 2026-11-30; its period must be open
    * @param series the customer or branch that the template prints as its series
+   * @param corrects the ID of the document that this one corrects, as a credit note corrects an
+   *     invoice
+   * @param correctsNamespace the namespace of that document, if it is another one
    */
   public record Reservation(
       String namespace,
       @Min(1) @Max(TransactionCommand.COUNT_MAX) @Nullable Integer count,
       @Schema(oneOf = NumberAt.class) @Nullable String numberAt,
       @Nullable String date,
-      @Nullable String series)
+      @Nullable String series,
+      @Nullable String corrects,
+      @Nullable String correctsNamespace)
       implements Validated {
 
     @Override
@@ -73,15 +78,18 @@ public record TransactionRequest(
       NameChecks.checkNamespace(errors, "namespace", namespace);
       DocumentChecks.checkDate(errors, date);
       DocumentChecks.checkSeries(errors, series);
+      DocumentChecks.checkCorrects(errors, corrects, correctsNamespace);
     }
 
     private Item toItem() {
+      NamespaceName name = new NamespaceName(namespace);
       return new Item(
-          new NamespaceName(namespace),
+          name,
           count == null ? 1 : count,
           ApiNames.of(NumberAt.RESERVE).equals(numberAt),
           date == null ? null : DocumentDate.parse(date).orElseThrow(),
-          series == null ? "" : series);
+          series == null ? "" : series,
+          DocumentChecks.corrected(corrects, correctsNamespace, name));
     }
   }
 

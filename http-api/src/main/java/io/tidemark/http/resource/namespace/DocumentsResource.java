@@ -2,9 +2,11 @@ package io.tidemark.http.resource.namespace;
 
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MediaType;
+import io.micronaut.http.annotation.Body;
 import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -14,7 +16,9 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.id.CancelRequest;
 import io.tidemark.http.api.id.DocumentPage;
+import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
 import io.tidemark.http.edge.Exchange;
@@ -29,6 +33,7 @@ import jakarta.validation.constraints.Min;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +59,7 @@ final class DocumentsResource {
    * @param state only documents in this state
    * @param from the first document date, such as {@code 2026-12-01}
    * @param to the last document date, inclusive
+   * @param order {@code oldest} first (the default) or {@code newest} first
    * @param excel {@code true} for CSV that spreadsheets show unchanged
    * @param separator of CSV: comma (the default), semicolon, tab or pipe
    * @param limit the maximum number of items to return
@@ -89,6 +95,12 @@ final class DocumentsResource {
           String state,
       @QueryValue @Nullable String from,
       @QueryValue @Nullable String to,
+      @QueryValue
+          @Nullable
+          @Schema(
+              type = "string",
+              allowableValues = {"oldest", "newest"})
+          String order,
       @QueryValue @Nullable String excel,
       @QueryValue @Nullable String separator,
       @QueryValue(defaultValue = "100") @Min(1) @Max(DocumentService.PAGE_MAX) int limit,
@@ -98,7 +110,12 @@ final class DocumentsResource {
     NamespaceName namespace = Requests.namespace(name);
     DocumentService.Filter filter =
         new DocumentService.Filter(
-            given(period), given(series), state(state), day("from", from), day("to", to));
+            given(period),
+            given(series),
+            state(state),
+            day("from", from),
+            day("to", to),
+            isNewestFirst(order));
     if (filter.from() != null && filter.to() != null && filter.to().isBefore(filter.from())) {
       throw HttpProblems.invalid("to", "must not be earlier than from");
     }
@@ -120,6 +137,35 @@ final class DocumentsResource {
         exchange,
         CsvRequests.CONTENT_TYPE,
         new DocumentExport(CsvTable.documents(format), first, pages, System::nanoTime));
+  }
+
+  /**
+   * Cancel a document by its ID, which is never issued again. Repeating the request changes
+   * nothing.
+   */
+  @Post("/{name}/documents/cancel")
+  @RequiresPermission(Permission.ISSUE)
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.DOCUMENT_NOT_FOUND,
+    Code.ID_INVALID,
+    Code.PART_OF_TRANSACTION,
+    Code.UNKNOWN_FEATURE
+  })
+  ListedDocument cancelDocumentById(
+      Exchange exchange, @PathVariable String name, @Body CancelRequest body) {
+    String reason = Objects.requireNonNullElse(body.reason(), "");
+    DocumentService documents = services.open().documents();
+    return ListedDocument.of(
+        documents.cancelById(exchange.context(), Requests.namespace(name), body.id(), reason));
+  }
+
+  private static boolean isNewestFirst(@Nullable String order) {
+    return switch (Objects.requireNonNullElse(order, "")) {
+      case "", "oldest" -> false;
+      case "newest" -> true;
+      default -> throw HttpProblems.invalid("order", "must be oldest or newest");
+    };
   }
 
   /** An empty parameter counts as absent, as in the query that a form sends. */

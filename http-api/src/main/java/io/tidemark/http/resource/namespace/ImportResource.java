@@ -45,11 +45,12 @@ final class ImportResource {
   ImportResult importDocuments(
       Exchange exchange, @PathVariable String name, @Body ImportRequest body) {
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
+    boolean update = Boolean.TRUE.equals(body.update());
     List<ImportService.Row> rows =
         body.documents().stream().map(ImportRequest.ImportRow::toRow).toList();
     ImportService imports = services.open().imports();
     return ImportResult.of(
-        imports.importDocuments(exchange.context(), Requests.namespace(name), rows, dryRun),
+        imports.importDocuments(exchange.context(), Requests.namespace(name), rows, dryRun, update),
         dryRun);
   }
 }

@@ -7,6 +7,7 @@ import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
+import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -19,10 +20,12 @@ import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
+import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/namespaces/{name}/refs}: the numbers of documents. */
 @Controller(value = "/v1/namespaces", consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -52,19 +55,33 @@ final class RefsResource {
     return Document.of(documents.find(exchange.context(), Requests.namespace(name), ref(exchange)));
   }
 
-  /** Cancel a document. Its ID is never issued again, and repeating the request changes nothing. */
+  /**
+   * Cancel a document. Its ID is never issued again, and repeating the request changes nothing.
+   *
+   * @param unambiguous {@code true} to refuse a ref that is also the ID of another document
+   */
   @Post("/{name}/refs/{+ref}/cancel")
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
       name = "ref",
       in = ParameterIn.PATH,
       description = "the document's reference, which may have slashes")
-  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND, Code.UNKNOWN_FEATURE})
-  Document cancelDocument(Exchange exchange, @PathVariable String name, @Body Reason body) {
+  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND, Code.REF_AMBIGUOUS, Code.UNKNOWN_FEATURE})
+  Document cancelDocument(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue @Nullable String unambiguous,
+      @Body Reason body) {
+    if (unambiguous != null && !unambiguous.equals("true") && !unambiguous.equals("false")) {
+      throw HttpProblems.invalid("unambiguous", "must be true or false");
+    }
     String rest = ref(exchange);
     String ref = rest.substring(0, rest.lastIndexOf(CANCEL));
     String reason = Objects.requireNonNullElse(body.reason(), "");
     DocumentService documents = services.open().documents();
+    if ("true".equals(unambiguous)) {
+      documents.requireUnambiguous(exchange.context(), Requests.namespace(name), ref);
+    }
     return Document.of(documents.cancel(exchange.context(), Requests.namespace(name), ref, reason));
   }
 

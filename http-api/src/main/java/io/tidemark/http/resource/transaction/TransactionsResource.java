@@ -101,6 +101,7 @@ final class TransactionsResource {
   @MayReplay
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
+    Code.DOCUMENT_NOT_FOUND,
     Code.TRANSACTION_ENDED,
     Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,
@@ -129,6 +130,7 @@ final class TransactionsResource {
   @MayReplay
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
+    Code.DOCUMENT_NOT_FOUND,
     Code.TRANSACTION_ENDED,
     Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,

@@ -90,7 +90,10 @@ final class DocumentExportTest {
         DocumentDate.parse("2026-12-18").orElseThrow(),
         State.ISSUED,
         Instant.EPOCH,
-        "");
+        "",
+        null,
+        null,
+        List.of());
   }
 
   private Page emptyPageAfterASecond() {

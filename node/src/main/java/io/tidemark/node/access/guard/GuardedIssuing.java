@@ -1,6 +1,7 @@
 package io.tidemark.node.access.guard;
 
 import io.tidemark.access.Permission;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.service.Admission;
@@ -133,6 +134,11 @@ public final class GuardedIssuing implements IdIssuing {
         request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
             ? name
             : null;
-    return authorizer.refusal(caller, Permission.ISSUE, namespace);
+    Problem refusal = authorizer.refusal(caller, Permission.ISSUE, namespace);
+    DocumentId corrects = request.corrects();
+    return refusal != null || corrects == null
+        ? refusal
+        : authorizer.refusal(
+            caller, NamespaceGuard.readOrIssue(caller, corrects.namespace()), corrects.namespace());
   }
 }

@@ -33,6 +33,11 @@ public final class GuardedTransactions {
   public TransactionStatus reserve(RequestContext context, OpenRequest opening) {
     guard.require(
         context.caller(), Permission.ISSUE, opening.items().stream().map(Item::namespace).toList());
+    for (Item item : opening.items()) {
+      if (item.corrects() != null) {
+        guard.requireReadOrIssue(context.caller(), List.of(item.corrects().namespace()));
+      }
+    }
     TransactionStatus status = transactions.reserve(context, opening);
     // An imported transaction is replayed whichever namespaces the request names.
     return status.replayed() ? ifReadable(context, status) : status;

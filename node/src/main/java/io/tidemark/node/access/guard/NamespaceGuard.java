@@ -28,10 +28,12 @@ final class NamespaceGuard {
 
   /** Requires that the caller may either read or issue in each of the namespaces. */
   void requireReadOrIssue(Caller caller, List<NamespaceName> namespaces) {
-    check(
-        caller,
-        name -> caller.may(Permission.ISSUE, name) ? Permission.ISSUE : Permission.READ,
-        namespaces);
+    check(caller, name -> readOrIssue(caller, name), namespaces);
+  }
+
+  /** Returns the permission to check where either of the two suffices. */
+  static Permission readOrIssue(Caller caller, @Nullable NamespaceName namespace) {
+    return caller.may(Permission.ISSUE, namespace) ? Permission.ISSUE : Permission.READ;
   }
 
   private void check(

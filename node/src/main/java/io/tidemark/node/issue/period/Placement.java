@@ -6,6 +6,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
@@ -81,6 +82,11 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
     return Problem.refused(
         Problem.Code.WRONG_KIND,
         "namespace %s has no periods, so a date has no meaning; leave it out".formatted(name));
+  }
+
+  /** Returns the placement of a document that corrects the given one, if any. */
+  public Placement correcting(@Nullable DocumentId target) {
+    return target == null ? this : new Placement(span, details.withCorrects(target), dated);
   }
 
   /** Returns the command that reserves exactly this many values. */

@@ -2,6 +2,8 @@ package io.tidemark.node.issue.support;
 
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
@@ -9,6 +11,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.opaque.SequenceKey;
 import io.tidemark.node.service.IdText;
 import io.tidemark.period.Period;
@@ -63,7 +66,7 @@ public record SequencePrinting(
       DocumentDetails details) {
     SequenceRule rule = namespace.sequenceAt(details.templateVersion());
     IdText text = new IdText();
-    new SequencePrinting(node, () -> epoch, random, secret)
+    inEpoch(epoch)
         .of(namespace.tenant(), namespace.name(), rule)
         .with(details)
         .print(
@@ -90,7 +93,35 @@ public record SequencePrinting(
             periodOf(rule, label), template == null ? value : Math.min(value, template.valueMax()));
   }
 
-  private static @Nullable Period periodOf(SequenceRule rule, PeriodLabel label) {
+  /**
+   * Returns the ID that a line would issue at this mark today, or null if it has none left.
+   *
+   * @param series printed as {@code *} if it is empty
+   */
+  public @Nullable String nextId(
+      View view, NamespaceRecord namespace, String series, PeriodLabel label, long mark) {
+    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+    ClusterRecord cluster = view.cluster();
+    if (mark > rule.bounded(series, cluster.epoch()).max()) {
+      return null;
+    }
+    String date =
+        PeriodCalendar.of(rule)
+            .map(
+                calendar ->
+                    calendar.dateAt(cluster.replicatedTimeMillis(), periodOf(rule, label), rule))
+            .orElse("");
+    return masked(
+        namespace, label, mark, new DocumentDetails(series, date, namespace.templateVersion()));
+  }
+
+  /** Returns a copy that prints the IDs of an earlier epoch. */
+  public SequencePrinting inEpoch(long earlier) {
+    return new SequencePrinting(node, () -> earlier, random, secret);
+  }
+
+  /** Returns the period of a line, or null if the sequence never resets. */
+  public static @Nullable Period periodOf(SequenceRule rule, PeriodLabel label) {
     return label.equals(PeriodLabel.NONE)
         ? null
         : Period.parse(rule.recurrence(), label.value()).orElseThrow();

@@ -89,6 +89,11 @@ public record Caller(
     return open || grants.allow(permission, namespace == null ? null : namespace.value());
   }
 
+  /** Returns whether the caller may be shown the IDs of a namespace. */
+  public boolean mayReadOrIssue(NamespaceName namespace) {
+    return may(Permission.READ, namespace) || may(Permission.ISSUE, namespace);
+  }
+
   /** Returns a copy that acts in another tenant. */
   public Caller in(TenantId other) {
     return new Caller(

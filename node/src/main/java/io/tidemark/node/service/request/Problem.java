@@ -108,7 +108,7 @@ public record Problem(
       case IMPORT_CONFLICT -> Code.IMPORT_CONFLICT;
       case REF_NOT_FOUND -> Code.REF_NOT_FOUND;
       case DOCUMENT_NOT_FOUND -> Code.DOCUMENT_NOT_FOUND;
-      case PART_OF_TRANSACTION -> Code.WRONG_KIND;
+      case PART_OF_TRANSACTION -> Code.PART_OF_TRANSACTION;
       case NOT_A_GAP -> Code.ID_INVALID;
       case STALE_GENERATION, WINDOW_CONFLICT, NOT_OWNER -> Code.NO_QUORUM;
     };
@@ -253,8 +253,12 @@ public record Problem(
     SERIES_INVALID(422, "Invalid series"),
     /** The namespace is chronological, and has a document with a later date. */
     DATE_OUT_OF_ORDER(409, "Date out of order"),
-    /** The ref belongs to a document of another series. */
-    REF_CONFLICT(409, "Reference in another series"),
+    /** The ref is also the ID of another document. */
+    REF_AMBIGUOUS(409, "Ambiguous reference"),
+    /** The document can only be cancelled together with the others of its transaction. */
+    PART_OF_TRANSACTION(409, "Part of a transaction"),
+    /** The ref belongs to a document of another series, or one that corrects another document. */
+    REF_CONFLICT(409, "Reference conflict"),
     /** An imported row contradicts what the cluster has or may issue. */
     IMPORT_CONFLICT(409, "Import conflict");
 

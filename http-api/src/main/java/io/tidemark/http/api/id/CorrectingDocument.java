@@ -1,0 +1,9 @@
+package io.tidemark.http.api.id;
+
+/**
+ * A document that corrects another.
+ *
+ * @param id its formatted ID
+ * @param namespace its namespace
+ */
+public record CorrectingDocument(String id, String namespace) {}

@@ -1,0 +1,101 @@
+package io.tidemark.node.document;
+
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.register.Register;
+import io.tidemark.core.state.IdempotencyIndex;
+import io.tidemark.core.state.IdempotencyRecordKey;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.issue.Fingerprints;
+import io.tidemark.node.issue.StoredNamespaces;
+import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Idempotency;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the checks of ID requests that need the register: it looks up the corrected document, and
+ * warns about a mistyped series. All other requests pass through. Thread-safe.
+ */
+public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePrinting printing)
+    implements IdIssuing {
+
+  @Override
+  public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
+    return issuing.tryIssue(request, text);
+  }
+
+  @Override
+  public CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking) {
+    if (!(request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name))) {
+      return issuing.issue(request, blocking);
+    }
+    DocumentId corrects = request.corrects();
+    CompletableFuture<Result<IssuedIds>> issued =
+        corrects == null
+            ? issuing.issue(request, blocking)
+            : blocking.run(() -> issueCorrection(request, name, corrects));
+    return request.series().isEmpty()
+        ? issued
+        : issued.thenApply(result -> withSeriesWarning(request, name, result));
+  }
+
+  private Result<IssuedIds> issueCorrection(
+      IssueRequest request, NamespaceName name, DocumentId typed) {
+    try {
+      DocumentId target =
+          new CorrectsCheck(state, printing)
+              .resolve(request.tenant(), typed, view -> isRetry(view, request, name));
+      return issuing.issue(request.correcting(target), BlockingRunner.CALLING_THREAD).join();
+    } catch (ProblemException e) {
+      return Result.failure(e.problem());
+    }
+  }
+
+  private static boolean isRetry(View view, IssueRequest request, NamespaceName name) {
+    return switch (request.idempotency()) {
+      case null -> false;
+      case Idempotency.ByRef(String ref) ->
+          Register.byRef(view, StoredNamespaces.require(view, request.tenant(), name), ref) != null;
+      case Idempotency.ByKey(String key) ->
+          IdempotencyIndex.isLive(
+              view,
+              new IdempotencyRecordKey(
+                  request.tenant(), Fingerprints.ofKey(request.context().principal(), key)));
+    };
+  }
+
+  private Result<IssuedIds> withSeriesWarning(
+      IssueRequest request, NamespaceName name, Result<IssuedIds> result) {
+    if (!(result instanceof Result.Success<IssuedIds>(IssuedIds ids))) {
+      return result;
+    }
+    Optional<String> warning =
+        state.readLocal(
+            view ->
+                Optional.ofNullable(StoredNamespaces.find(view, request.tenant(), name))
+                    .filter(
+                        namespace ->
+                            TwinSeries.arePossible(namespace) && beginsLine(namespace, ids))
+                    .flatMap(namespace -> TwinSeries.warning(view, namespace, request.series())));
+    return warning.isEmpty() ? result : Result.of(ids.withWarning(warning.get()));
+  }
+
+  /** Judges by the number, so that a retry gets the same warning. */
+  private boolean beginsLine(NamespaceRecord namespace, IssuedIds ids) {
+    long start = namespace.sequenceAt(namespace.templateVersion()).start();
+    return new SequenceIds(namespace, printing)
+        .exact(ids.ids().getFirst())
+        .filter(match -> match.value() == start)
+        .isPresent();
+  }
+}
