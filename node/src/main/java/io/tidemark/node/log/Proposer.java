@@ -323,7 +323,7 @@ public final class Proposer {
       case TransactionCommand c -> 1 + c.scope().patterns().size() / 2;
       case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
       case TokenCommand.RenewTokenIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
-      case RegisterCommand.Import c -> 1 + c.rows().size();
+      case RegisterCommand.Import c -> 1 + c.rows().size() + c.scope().patterns().size() / 2;
       case RegisterCommand.Resume c -> 1 + c.marks().size();
       case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
       case IdempotentCommand.Execute c -> requestWeightOf(c.command());

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A transaction adds its items when it opens, so that its commit never finds the row full.
  * </ol>
  *
- * @param items oldest first
+ * @param items in the order in which their documents were recorded or updated
  */
 public record Corrections(List<Item> items) {
 

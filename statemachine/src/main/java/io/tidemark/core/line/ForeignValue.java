@@ -74,7 +74,8 @@ public record ForeignValue(
     SequenceRule rule =
         namespace
             .sequenceAt(namespace.templateVersion())
-            .bounded(details.series(), view.cluster().epoch());
+            .bounded(
+                PromisedLengths.longest(view, namespace, details.series()), view.cluster().epoch());
     return rule.remainingFrom(value + rule.step())
         < Lines.reservedCapacity(view, namespace, details.series());
   }

@@ -127,15 +127,7 @@ public final class LineRules {
             : orFresh(transition, key, stored, namespace, rule, command.period());
     return line == null
         ? NamespaceRules.full()
-        : reserve(
-            transition,
-            envelope,
-            command,
-            purpose,
-            key,
-            line,
-            namespace,
-            rule.bounded(series, transition.cluster().epoch()));
+        : reserve(transition, envelope, command, purpose, key, line, namespace, rule);
   }
 
   private static Outcome reserve(
@@ -146,7 +138,11 @@ public final class LineRules {
       LineKey key,
       LineRecord line,
       NamespaceRecord namespace,
-      SequenceRule rule) {
+      SequenceRule unbounded) {
+    String longest =
+        PromisedLengths.longest(transition.view(), namespace, command.details().series());
+    long epoch = transition.cluster().epoch();
+    SequenceRule rule = unbounded.bounded(longest, epoch);
     long first = line.highWaterMark();
     long reservedCapacity =
         Lines.reservedCapacity(transition.view(), namespace, command.details().series());
@@ -155,12 +151,7 @@ public final class LineRules {
       return Rejected.of(
           RejectionReason.SEQUENCE_EXHAUSTED,
           rule.shortage(
-              namespace.name(),
-              command.details().series(),
-              transition.cluster().epoch(),
-              remaining,
-              reservedCapacity,
-              command.countMin()));
+              namespace.name(), longest, epoch, remaining, reservedCapacity, command.countMin()));
     }
     long count = Math.min(remaining, command.countWanted());
     // There can be millions of series, so their lines have no history of ranges.

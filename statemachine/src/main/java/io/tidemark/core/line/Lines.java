@@ -129,6 +129,7 @@ public final class Lines {
           SeriesRecord.RESERVED_CAPACITY,
           SeriesKey.of(namespace.tenant(), namespaceNumber, series),
           added);
+      PromisedLengths.adjust(transition, namespace, series, added);
     }
   }
 

@@ -61,8 +61,9 @@ public final class ReservedCapacity {
     if (key != null && !later.label().equals(PeriodLabel.NONE)) {
       mark = Math.max(mark, highestMark(transition.view(), key, _ -> true));
     }
+    String longest = PromisedLengths.longest(transition.view(), namespace, series);
     long left =
-        rule.bounded(series, transition.cluster().epoch()).remainingFrom(mark)
+        rule.bounded(longest, transition.cluster().epoch()).remainingFrom(mark)
             - Lines.reservedCapacity(transition.view(), namespace, series);
     if (left < later.countMin()) {
       return Rejected.of(

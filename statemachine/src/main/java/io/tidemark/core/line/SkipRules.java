@@ -117,11 +117,13 @@ public final class SkipRules {
                   .formatted(namespace.name(), from, to));
     }
     long reservedCapacity = Lines.reservedCapacity(transition.view(), namespace, series);
-    if (rule.remainingFrom(to) < reservedCapacity) {
+    String longest = PromisedLengths.longest(transition.view(), namespace, series);
+    long left = rule.bounded(longest, transition.cluster().epoch()).remainingFrom(to);
+    if (left < reservedCapacity) {
       return Rejected.of(
           RejectionReason.NUMBERS_PROMISED,
           "a mark at %d would leave %d values, and open transactions need %d; commit or void them first"
-              .formatted(command.to(), rule.remainingFrom(to), reservedCapacity));
+              .formatted(command.to(), left, reservedCapacity));
     }
     LineRules.passOver(
         transition,
