@@ -45,6 +45,7 @@ import io.tidemark.core.state.Tables;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
@@ -281,7 +282,12 @@ public final class RandomTraffic {
             random.nextBoolean() ? "" : nextId(),
             oneOf(List.of(ImportRow.State.values())));
     return switch (random.nextInt(6)) {
-      case 0 -> new IdempotentCommand.BindId(ref, name, "id-" + random.nextInt(50));
+      case 0 ->
+          new IdempotentCommand.BindId(
+              ref,
+              name,
+              "id-" + random.nextInt(50),
+              random.nextBoolean() ? null : new DocumentId(name, "id-" + random.nextInt(3)));
       case 1 -> new IdempotentCommand.CancelRef(name, RequestHash.of(List.of(ref)), "");
       case 2 -> new RegisterCommand.Resume(name, generation, List.of(value));
       case 3 ->

@@ -118,6 +118,7 @@ final class GoldenFilesTest {
     commands.add(EncryptionSamples.PAD.getClass());
     IssuerSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     RegisterSamples.commands().values().forEach(command -> commands.add(command.getClass()));
+    RegisterSamples.level7Commands().values().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
     assertEquals(
@@ -130,6 +131,7 @@ final class GoldenFilesTest {
                 LeaseSamples.outcomes(),
                 CompensationSamples.outcomes(),
                 RegisterSamples.outcomes(),
+                RegisterSamples.level7Outcomes(),
                 EncryptionSamples.OUTCOMES,
                 IssuerSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
@@ -475,6 +477,11 @@ final class GoldenFilesTest {
     for (Map.Entry<String, Command> command : RegisterSamples.commands().entrySet()) {
       goldens.add(entry("entry-registry-" + command.getKey(), 6, command.getValue()));
     }
+    for (Map.Entry<String, Command> sample : RegisterSamples.level7Commands().entrySet()) {
+      Command command = sample.getValue();
+      goldens.add(entry("entry-registry-" + sample.getKey(), command.featureLevel(), command));
+    }
+    goldens.add(replies("reply-registry-level7", RegisterSamples.level7Outcomes()));
     goldens.add(replies("reply-registry", RegisterSamples.outcomes()));
     goldens.add(replies("reply-registry-rejections", RegisterSamples.rejections()));
     for (RegisterSamples.Row<?, ?> row : RegisterSamples.rows()) {

@@ -7,9 +7,12 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.document.Cancellation;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentLink;
 import io.tidemark.core.document.IdKey;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.document.RegisterEntry;
 import io.tidemark.core.line.ForeignValue;
@@ -39,6 +42,7 @@ import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionItem.Numbers;
@@ -47,6 +51,7 @@ import io.tidemark.core.transaction.TransactionRecord.Ending;
 import io.tidemark.core.transaction.TransactionRecord.Opening;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.PeriodLabel;
@@ -82,6 +87,10 @@ final class RegisterSamples {
                   .withTemplate("{series}/{date:yyyy}/{seq:4+}", Reset.YEARLY, "UTC")
                   .withNumbering(new Numbering(864_000_000, true, false))),
           315_360_000_000L);
+
+  private static final DocumentId CORRECTED = new DocumentId(Samples.ORDERS, "INV-2026-0031");
+  private static final DocumentDetails CORRECTING =
+      DETAILS.withStatedDate("2028-01-03").withCorrects(CORRECTED);
 
   /** A key and its record. */
   record Row<K extends Comparable<? super K>, V>(TableEncoding<K, V> table, K key, V value) {}
@@ -121,6 +130,47 @@ final class RegisterSamples {
                 "note",
                 60_000),
         "transaction-commit", new TransactionCommand.Commit("t-1", List.of(PLACE)));
+  }
+
+  static Map<String, Command> level7Commands() {
+    List<ImportRow> rows =
+        Stream.of(CORRECTING, DETAILS.withStatedDate(DocumentDetails.UNKNOWN_DATE))
+            .map(details -> new ForeignValue(LABEL, PERIOD, 347, details))
+            .map(
+                value ->
+                    new ImportRow(value, 5, "order-17", "", ImportRow.State.CANCELLED, "returned"))
+            .toList();
+    SequenceRule restricted =
+        SequenceRule.DEFAULT
+            .withMode(SequenceMode.GAPLESS)
+            .withTemplate("{series}/{seq:4+}", Reset.NONE, "Asia/Kolkata")
+            .withNumbering(new Numbering(0, false, false, List.of("MH", "KA"), 16));
+    return Map.of(
+        "import-update",
+        new RegisterCommand.Import(Samples.ORDERS, 4, rows, true, IssueScope.ALL),
+        "cancel-value",
+        new RegisterCommand.CancelValue(Samples.ORDERS, "cus_aB3x", LABEL, 347, "returned"),
+        "cancel-id",
+        new RegisterCommand.CancelId(Samples.ORDERS, ID, "returned"),
+        "explain-gap",
+        new RegisterCommand.ExplainGap(Samples.ORDERS, "cus_aB3x", LABEL, 347, 349, "drafts"),
+        "bind-id-correcting",
+        new IdempotentCommand.BindId("refund-17", Samples.ORDERS, ID, CORRECTED),
+        "reserve-correcting",
+        new LineCommand.ReserveRange(
+            Samples.ORDERS, 4, LABEL, 1, 1, PERIOD, false, DETAILS.withCorrects(CORRECTED)),
+        "put-restricted",
+        TestCommands.putNamespace(
+            Samples.ORDERS, NamespaceRule.of(restricted), Precondition.none()));
+  }
+
+  static List<Outcome> level7Outcomes() {
+    return List.of(
+        new RegisterOutcome.Imported(490, 3, 7, 2),
+        new RegisterOutcome.Amended(true),
+        Outcome.Rejected.of(RejectionReason.DOCUMENT_NOT_FOUND, "no"),
+        Outcome.Rejected.of(RejectionReason.PART_OF_TRANSACTION, "no"),
+        Outcome.Rejected.of(RejectionReason.NOT_A_GAP, "no"));
   }
 
   static List<Outcome> outcomes() {
@@ -169,6 +219,13 @@ final class RegisterSamples {
             RegisterEncoding.BY_ID,
             new IdKey(Samples.TENANT, HASH, 11),
             DocumentLink.toTransaction(Samples.ORDERS, "t-1", 2)),
+        new Row<>(
+            RegisterEncoding.CORRECTIONS,
+            new RefKey(Samples.TENANT, 11, HASH),
+            new Corrections(
+                List.of(
+                    new Corrections.Item(
+                        DocumentLink.toTransaction(Samples.ORDERS, "t-1", 2), 3)))),
         new Row<>(RegisterEncoding.UNUSED, NAMESPACE, 3L),
         new Row<>(RegisterEncoding.SERIALS, NAMESPACE, 41L),
         new Row<>(
@@ -218,6 +275,19 @@ final class RegisterSamples {
                 5,
                 DETAILS,
                 new RegisterEntry(3, ID, "t-1", "key:k1", 41, "wrong customer", null))),
+        new Extended<>(
+            "correcting",
+            IdempotencyEncoding.REFS,
+            new RefRecord(
+                "refund-17",
+                LABEL,
+                PERIOD,
+                347,
+                9,
+                5,
+                CORRECTING,
+                new RegisterEntry(
+                    1, "", "", "key:k1", 41, "returned", new Cancellation(10, "key:k2")))),
         new Extended<>(
             "with-details",
             TransactionEncoding.GAPS,

@@ -3,7 +3,9 @@ package io.tidemark.simulation;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.RefKey;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -53,6 +55,18 @@ final class BrokenRegister {
               .forEach((key, line) -> tables.table(LineRecord.TABLE).put(key, undated(line)));
         }
         return Decider.REAL.apply(tables, position, entry);
+      };
+
+  /** Keeps a row of the index of corrections when its last document is deleted. */
+  static final Decider KEEPS_CORRECTIONS =
+      (tables, position, entry) -> {
+        Table<RefKey, Corrections> index = tables.table(Corrections.TABLE);
+        Map<RefKey, Corrections> before = new TreeMap<>();
+        index.scanAll((key, row) -> before.put(key, row) == null);
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        before.keySet().removeIf(key -> index.get(key) != null);
+        before.forEach(index::put);
+        return replies;
       };
 
   private static boolean hasOnly(Entry entry, Class<? extends Command> type) {

@@ -38,7 +38,10 @@ final class Coverage {
       wanted.saw(happening);
     }
     for (RejectionReason reason : RejectionReason.values()) {
-      wanted.refused(reason);
+      // The namespaces of the register have no transactions here.
+      if (reason != RejectionReason.PART_OF_TRANSACTION) {
+        wanted.refused(reason);
+      }
     }
     for (Service service : Service.values()) {
       wanted.issued(service);

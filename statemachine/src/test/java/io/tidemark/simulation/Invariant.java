@@ -66,6 +66,8 @@ enum Invariant {
   HELD_UNTIL_RESUMED,
   /** On a chronological line, a new number is dated no earlier than any before it. */
   DATES_IN_ORDER,
+  /** The index of corrections has exactly the stored documents that correct another. */
+  CORRECTIONS_LINKED_BOTH_WAYS,
   /**
    * A finished transaction keeps its state and its numbers, except that a committed one can be
    * cancelled.

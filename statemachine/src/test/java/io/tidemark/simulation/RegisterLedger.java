@@ -4,6 +4,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
+import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefKey;
@@ -15,10 +16,13 @@ import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +59,7 @@ final class RegisterLedger {
   private boolean held;
   private boolean restored;
   private long storedDocuments;
+  private boolean changed;
 
   RegisterLedger(Coverage coverage) {
     this.coverage = coverage;
@@ -91,11 +96,15 @@ final class RegisterLedger {
       refused(namespace, command, rejected, now);
       return true;
     }
+    changed = true;
     switch (command) {
       case IdempotentCommand.CancelRef cancel ->
           cancelled(new Ref(namespace, cancel.ref()), (IdempotentOutcome.RefBound) outcome, now);
       case RegisterCommand.Import rows ->
           imported(namespace, rows, (RegisterOutcome.Imported) outcome, now);
+      case RegisterCommand.CancelValue cancel ->
+          cancelledByValue(namespace, cancel, (RegisterOutcome.Amended) outcome, now);
+      case RegisterCommand.ExplainGap _ -> coverage.saw(Happening.GAP_EXPLAINED);
       case RegisterCommand.Resume resume ->
           resumed(namespace, resume, (RegisterOutcome.Resumed) outcome);
       case LineCommand.SkipValues skip -> {
@@ -114,7 +123,42 @@ final class RegisterLedger {
     if (stored < storedDocuments) {
       coverage.saw(Happening.DOCUMENT_SWEPT);
     }
+    if (changed || stored != storedDocuments) {
+      checkCorrections(after);
+    }
+    changed = false;
     storedDocuments = stored;
+  }
+
+  private void checkCorrections(SimulatedStore after) {
+    List<String> named = new ArrayList<>();
+    after
+        .table(RefRecord.TABLE)
+        .scanAll(
+            (key, record) -> {
+              DocumentId target = record.details().corrects();
+              return target == null
+                  || named.add(key.ref() + " corrects " + RefKey.hashOf(target.id()));
+            });
+    List<String> indexed = new ArrayList<>();
+    after
+        .table(Corrections.TABLE)
+        .scanAll(
+            (key, row) -> {
+              row.items()
+                  .forEach(item -> indexed.add(item.document().ref() + " corrects " + key.ref()));
+              return true;
+            });
+    named.sort(null);
+    indexed.sort(null);
+    if (!named.equals(indexed)) {
+      throw new InvariantViolation(
+          Invariant.CORRECTIONS_LINKED_BOTH_WAYS,
+          "the documents say %s, the index %s".formatted(named, indexed));
+    }
+    if (!named.isEmpty()) {
+      coverage.saw(Happening.DOCUMENT_CORRECTED);
+    }
   }
 
   private static @Nullable NamespaceName targetOf(Command command) {
@@ -123,8 +167,7 @@ final class RegisterLedger {
       case IdempotentCommand.BindId c -> c.namespace();
       case IdempotentCommand.CancelRef c -> c.namespace();
       case LineCommand.SkipValues c -> c.namespace();
-      case RegisterCommand.Import c -> c.namespace();
-      case RegisterCommand.Resume c -> c.namespace();
+      case RegisterCommand c -> c.namespace();
       default -> null;
     };
   }
@@ -208,6 +251,23 @@ final class RegisterLedger {
     coverage.saw(Happening.REF_CANCELLED);
   }
 
+  private void cancelledByValue(
+      RegisterNamespace namespace,
+      RegisterCommand.CancelValue command,
+      RegisterOutcome.Amended outcome,
+      long now) {
+    String owner = line(namespace, command.series()).owners.getOrDefault(command.value(), "");
+    Ref ref = new Ref(namespace, RefKey.hashOf(owner));
+    Document known = kept(ref, now);
+    if (known == null
+        || !known.number().equals(new Identity(command.series(), command.value(), ""))
+        || known.cancelled() != outcome.replayed()) {
+      throw changed(command, known);
+    }
+    documents.put(ref, new Document(known.number(), known.issuedMillis(), true));
+    coverage.saw(Happening.CANCELLED_BY_ID);
+  }
+
   private void imported(
       RegisterNamespace namespace,
       RegisterCommand.Import command,
@@ -232,6 +292,13 @@ final class RegisterLedger {
         take(line, foreign.value(), row.ref(), foreign.details());
       } else if (known.number().equals(number)) {
         coverage.saw(Happening.IMPORT_REPEATED);
+        if (row.state() == ImportRow.State.CANCELLED && !known.cancelled()) {
+          if (!command.update() && !isHeld(namespace)) {
+            throw changed(row, known);
+          }
+          documents.put(ref, new Document(number, known.issuedMillis(), true));
+          coverage.saw(Happening.CANCELLED_BY_IMPORT);
+        }
       } else {
         throw changed(row, known);
       }

@@ -14,15 +14,19 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers, cancels and imports documents, continues after foreign numbers, and resumes after a
- * restore. It uses few refs and values, so that the commands of different nodes collide.
+ * Numbers, corrects, cancels and imports documents, explains gaps, continues after foreign numbers,
+ * and resumes after a restore. It uses few refs and values, so that the commands of different nodes
+ * collide.
  */
 final class RegisterWorkload {
 
@@ -65,9 +69,11 @@ final class RegisterWorkload {
   }
 
   private Command ofGapless(RegisterNamespace namespace, long generation) {
-    return switch (chance.between(0, 13)) {
+    return switch (chance.between(0, 15)) {
       case 0 -> cancel(namespace);
-      case 1, 2, 3 -> new RegisterCommand.Import(namespace.id(), generation, rows(namespace));
+      case 1, 2, 3 ->
+          new RegisterCommand.Import(
+              namespace.id(), generation, rows(namespace), chance.percent(50), IssueScope.UNSTATED);
       case 4 ->
           new LineCommand.SkipValues(
               namespace.id(),
@@ -79,6 +85,23 @@ final class RegisterWorkload {
               GapRecord.Cause.EXTERNAL,
               "");
       case 5, 6 -> new RegisterCommand.Resume(namespace.id(), generation, lastNumbers(namespace));
+      case 7 ->
+          new RegisterCommand.CancelValue(
+              namespace.id(),
+              chance.oneOf(RegisterNamespace.SERIES),
+              namespace.label(),
+              chance.between(1, FOREIGN_VALUES),
+              "sent back");
+      case 8 -> {
+        long first = foreignValue(namespace);
+        yield new RegisterCommand.ExplainGap(
+            namespace.id(),
+            chance.oneOf(RegisterNamespace.SERIES),
+            namespace.label(),
+            first,
+            first + chance.between(0, 2),
+            "drafts");
+      }
       default -> {
         int ref = chance.between(1, REFS);
         yield namespace.bind(generation, ref(ref), details(series(ref)));
@@ -99,8 +122,15 @@ final class RegisterWorkload {
     }
     String ref = ref(chance.between(1, 3));
     return namespace == RegisterNamespace.PAYMENTS
-        ? new IdempotentCommand.BindId(ref, namespace.id(), Long.toHexString(chance.anyLong()))
-        : namespace.bind(known.generation(), ref, DocumentDetails.NONE);
+        ? new IdempotentCommand.BindId(
+            ref, namespace.id(), Long.toHexString(chance.anyLong()), corrected())
+        : namespace.bind(known.generation(), ref, DocumentDetails.NONE.withCorrects(corrected()));
+  }
+
+  private @Nullable DocumentId corrected() {
+    return chance.percent(25)
+        ? new DocumentId(RegisterNamespace.BILLS.id(), "north/2027/00000" + chance.between(1, 3))
+        : null;
   }
 
   private Command cancel(RegisterNamespace namespace) {
@@ -114,7 +144,13 @@ final class RegisterWorkload {
     for (RefRecord lost : booksOf(namespace)) {
       if (chance.percent(40)) {
         ForeignValue number = namespace.value(lost.value(), lost.details());
-        rows.add(new ImportRow(number, 1, lost.ref(), "", ImportRow.State.UNSTATED));
+        rows.add(
+            new ImportRow(
+                number,
+                1,
+                lost.ref(),
+                "",
+                chance.percent(20) ? ImportRow.State.CANCELLED : ImportRow.State.UNSTATED));
       }
     }
     int foreign = chance.between(rows.isEmpty() ? 1 : 0, 2);
@@ -167,6 +203,7 @@ final class RegisterWorkload {
     if (today < 31 && chance.percent(30)) {
       today++;
     }
-    return RegisterNamespace.details(series, chance.percent(20) ? chance.between(1, today) : today);
+    return RegisterNamespace.details(series, chance.percent(20) ? chance.between(1, today) : today)
+        .withCorrects(corrected());
   }
 }

@@ -158,7 +158,7 @@ final class RandomRegisterTest {
       for (int i = 0; i < steps; i++) {
         Line line = oneOf(LINES);
         String name = "d" + ++names;
-        switch (random.nextInt(13)) {
+        switch (random.nextInt(15)) {
           case 0, 1 -> recordDocument(line, handOut(line, cluster.number(line, name)), name, "");
           case 2 -> byKey(line, name);
           case 3, 4 -> open(line, name);
@@ -170,6 +170,8 @@ final class RandomRegisterTest {
                   cluster.continuing(line, cluster.mark(line) + random.nextInt(4) * stepOf(line)));
           case 10 -> repeatOrCancel();
           case 11 -> payment(name);
+          case 12 -> cancelByValue();
+          case 13 -> explain(line);
           default -> cluster.pass(random.nextInt(60_000));
         }
       }
@@ -275,6 +277,19 @@ final class RandomRegisterTest {
       }
     }
 
+    private void cancelByValue() {
+      if (!books.isEmpty()) {
+        Booking known = oneOf(books);
+        cluster.granted(RegisterOutcome.Amended.class, known.line().cancel(known.value(), ""));
+      }
+    }
+
+    private void explain(Line line) {
+      long step = stepOf(line);
+      long first = 1 + random.nextLong(cluster.mark(line) / step + 1) * step;
+      cluster.propose(line.explain(first, first + random.nextInt(3) * step, "drafts"));
+    }
+
     private void backUp() {
       cluster.backUp();
       LINES.forEach(line -> marksInBackup.put(line, cluster.mark(line)));
@@ -340,6 +355,9 @@ final class RandomRegisterTest {
           }
         }
         checkAccounting(line);
+        assertEquals(
+            cluster.documents(line.namespace()).reversed(),
+            cluster.newestFirst(line.namespace(), 7));
       }
       assertEquals(
           List.of(),

@@ -14,6 +14,7 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
+import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.line.ForeignValue;
@@ -35,7 +36,9 @@ import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -49,6 +52,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.encoding.EntryEncoding;
@@ -116,6 +120,14 @@ final class RegisterCluster {
 
     ImportRow row(long value, String ref, String transaction) {
       return new ImportRow(value(value), 0, ref, transaction, ImportRow.State.UNSTATED);
+    }
+
+    Command cancel(long value, String reason) {
+      return new RegisterCommand.CancelValue(name(), series, label(), value, reason);
+    }
+
+    Command explain(long first, long last, String reason) {
+      return new RegisterCommand.ExplainGap(name(), series, label(), first, last, reason);
     }
 
     private static long startOf(int year) {
@@ -333,6 +345,62 @@ final class RegisterCluster {
               (_, document) -> document == null || documents.add(document));
           return documents;
         });
+  }
+
+  /** Lists the documents backward, in pages of this many rows. */
+  List<Document> newestFirst(String name, int pageRows) {
+    NamespaceRecord namespace = namespace(name);
+    return read(
+        view -> {
+          List<Document> documents = new ArrayList<>();
+          List<Position> page = new ArrayList<>(List.of(Position.END));
+          do {
+            Position from = page.getLast();
+            page.clear();
+            Register.scanBackward(
+                view,
+                namespace,
+                null,
+                null,
+                from,
+                (position, document) ->
+                    page.add(position)
+                        && page.size() <= pageRows
+                        && (document == null || documents.add(document)));
+          } while (page.size() > pageRows);
+          return documents;
+        });
+  }
+
+  Command byKey(Line line, String key, int count) {
+    RequestHash hash = RequestHash.of(List.of(key));
+    return new IdempotentCommand.Execute(hash, hash, reserve(line, count));
+  }
+
+  Command updating(String namespace, ImportRow... rows) {
+    return new RegisterCommand.Import(
+        new NamespaceName(namespace),
+        namespace(namespace).generation(),
+        List.of(rows),
+        true,
+        IssueScope.UNSTATED);
+  }
+
+  /** Returns all records of a table. */
+  <K extends Comparable<? super K>, V> List<V> records(TableId<K, V> table) {
+    return read(
+        view -> {
+          List<V> records = new ArrayList<>();
+          view.table(table).scanAll((_, record) -> records.add(record));
+          return records;
+        });
+  }
+
+  List<String> events(String action) {
+    return records(EventRecord.TABLE).stream()
+        .map(EventRecord::line)
+        .filter(line -> line.contains('"' + action + '"'))
+        .toList();
   }
 
   private long generation(Line line) {
