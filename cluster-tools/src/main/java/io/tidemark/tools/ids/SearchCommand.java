@@ -4,8 +4,10 @@ import io.tidemark.http.api.cluster.LoggedRequest;
 import io.tidemark.http.api.event.Event;
 import io.tidemark.http.api.id.Document;
 import io.tidemark.http.api.id.IdReading;
+import io.tidemark.http.api.namespace.Gap;
 import io.tidemark.http.api.search.SearchMatch;
 import io.tidemark.http.api.search.SearchResult;
+import io.tidemark.http.api.search.SearchedNumber;
 import io.tidemark.http.api.transaction.Transaction;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
@@ -17,6 +19,7 @@ import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.NewRoute;
 import io.tidemark.tools.output.Pages;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,6 +40,7 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  tidemark search INV-2026-004711",
+      "  tidemark search 'invoice 31'",
       "  tidemark search order-8812 -o json",
       "  tidemark search 4711 --namespace invoices"
     },
@@ -54,7 +58,8 @@ public final class SearchCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "TEXT",
       description =
-          "An ID, a document's number or ref, a transaction's id or ref, or a request id.")
+          "An ID, a document's number or ref, a transaction's id or ref, a request id, a namespace"
+              + " or a key's id.")
   private String text = "";
 
   @Option(names = "--namespace", paramLabel = "NAME", description = "Look only in this namespace.")
@@ -79,7 +84,9 @@ public final class SearchCommand implements Callable<Integer> {
           case TABLE ->
               rows.isEmpty()
                   ? "nothing that you may read matches"
-                  : Columns.aligned(MATCHES, rows) + events(found);
+                  : answer(found)
+                      + Columns.aligned(MATCHES, withNames(found, rows))
+                      + events(found);
         });
     if (!found.complete()) {
       spec.commandLine()
@@ -89,6 +96,37 @@ public final class SearchCommand implements Callable<Integer> {
                   + " --namespace, or use tidemark events list");
     }
     return ExitCode.OK.code();
+  }
+
+  /** Describes the best match. A node of an earlier release sends no summary. */
+  private static String answer(SearchResult found) {
+    SearchMatch best = found.matches().getFirst();
+    if (best.summary() == null) {
+      return "";
+    }
+    List<String> lines = new ArrayList<>(List.of(best.summary()));
+    Document document = best.document();
+    if (document != null && document.cancelledAt() != null) {
+      lines.add("Cancelled at " + document.cancelledAt() + by(found, document.cancelledBy()));
+    }
+    Transaction transaction = best.transaction();
+    if (transaction != null && transaction.endedAt() != null) {
+      lines.add("Ended at " + transaction.endedAt() + by(found, transaction.by()));
+    }
+    return String.join("\n", lines) + "\n\n";
+  }
+
+  private static String by(SearchResult found, @Nullable String principal) {
+    return principal == null ? "" : " by " + named(found, principal);
+  }
+
+  private static List<List<String>> withNames(SearchResult found, List<List<String>> rows) {
+    return rows.stream().map(row -> row.stream().map(cell -> named(found, cell)).toList()).toList();
+  }
+
+  private static String named(SearchResult found, String principal) {
+    String name = found.names() == null ? null : found.names().get(principal);
+    return name == null ? principal : "%s (%s)".formatted(name, principal);
   }
 
   private static List<String> row(String query, SearchMatch match) {
@@ -125,7 +163,28 @@ public final class SearchCommand implements Callable<Integer> {
           request.time(),
           match.by());
     }
+    SearchedNumber number = match.number();
     IdReading id = match.reading();
+    if (number != null) {
+      Gap gap = number.gap();
+      return gap == null
+          ? Pages.cells(
+              match.type(),
+              match.namespace(),
+              "sequence " + number.id(),
+              null,
+              number.status(),
+              id == null ? null : id.reservedAt(),
+              null)
+          : Pages.cells(
+              match.type(),
+              match.namespace(),
+              "sequence " + number.id(),
+              null,
+              gap.cause(),
+              gap.time(),
+              gap.by());
+    }
     if (id != null) {
       Instant time =
           Optional.ofNullable(id.issuedAt())
@@ -140,7 +199,7 @@ public final class SearchCommand implements Callable<Integer> {
           time,
           id.by());
     }
-    return Pages.cells(match.type(), null, query, null, null, null, null);
+    return Pages.cells(match.type(), match.namespace(), query, null, null, null, null);
   }
 
   private static String events(SearchResult found) {
@@ -156,6 +215,6 @@ public final class SearchCommand implements Callable<Integer> {
                         event.principal(),
                         event.requestId()))
             .toList();
-    return rows.isEmpty() ? "" : "\n" + Columns.aligned(EVENTS, rows);
+    return rows.isEmpty() ? "" : "\n" + Columns.aligned(EVENTS, withNames(found, rows));
   }
 }

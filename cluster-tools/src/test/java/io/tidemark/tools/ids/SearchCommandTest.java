@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.server.FakeNode;
 import io.tidemark.tools.CommandRun;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class SearchCommandTest {
@@ -47,6 +48,25 @@ final class SearchCommandTest {
       CommandRun alone = run("search", "a", "--endpoints", old.url());
       assertEquals(1, alone.exit());
       assertTrue(alone.err().contains("upgrade a node"), alone::err);
+    }
+  }
+
+  @Test
+  void theAnswerComesFirstAndPrincipalsHaveNames() {
+    String found =
+        """
+        {"query":"7","complete":true,"events":[],"names":{"key:a":"Support"},"matches":[
+         {"type":"document","summary":"INV-7 was cancelled",
+          "document":{"id":"INV-7","cancelled_at":"2026-12-22T11:00:00Z","cancelled_by":"key:a"}},
+         {"type":"id","namespace":"receipts","number":{"id":"R-7","status":"not_issued"}}]}
+        """;
+    try (FakeNode node = FakeNode.answering(200, found)) {
+      String out = run("search", "7", "--endpoints", node.url()).out().replaceAll(" +", " ");
+
+      assertEquals(
+          List.of("INV-7 was cancelled", "Cancelled at 2026-12-22T11:00:00Z by Support (key:a)"),
+          out.lines().limit(2).toList());
+      assertTrue(out.contains("id receipts sequence R-7 - not_issued"), out);
     }
   }
 }

@@ -25,6 +25,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/search}: what a pasted text stands for. */
@@ -47,7 +48,8 @@ final class SearchResource {
    * Find an ID, a document, a transaction or a request. Any role may search, and finds only what it
    * may read.
    *
-   * @param q an ID, a document's number or ref, a transaction's id or ref, or a request id
+   * @param q an ID, a document's number or ref, a transaction's id or ref, a request id, a
+   *     namespace, a key's id, or words such as {@code invoice 31}
    * @param namespace look only in this namespace
    */
   @Get("/v1/search")
@@ -72,15 +74,29 @@ final class SearchResource {
     boolean isLogged = !matches.isEmpty();
     matches.addAll(
         0,
-        found.matches().stream()
-            .filter(match -> !(isLogged && match instanceof SearchService.Match.OfRequest))
+        found.ranked().stream()
+            .filter(each -> !isLogged || staysBesideLoggedRequest(each))
             .map(SearchMatch::of)
             .toList());
+    List<JsonNode> events = found.events().stream().map(SearchResource::json).toList();
     return new SearchResult(
         Redaction.apply(q.strip()),
         found.complete(),
         matches,
-        found.events().stream().map(SearchResource::json).toList());
+        events,
+        services.open().access().names(exchange.context().caller(), principals(matches, events)));
+  }
+
+  private static boolean staysBesideLoggedRequest(SearchService.Ranked each) {
+    return !each.rank().isGuess() && !(each.match() instanceof SearchService.Match.OfRequest);
+  }
+
+  private static List<String> principals(List<SearchMatch> matches, List<JsonNode> events) {
+    JsonNode all = ApiJson.MAPPER.valueToTree(List.of(matches, events));
+    return Stream.of("by", "cancelled_by", "principal")
+        .flatMap(field -> all.findValuesAsText(field).stream())
+        .distinct()
+        .toList();
   }
 
   private static JsonNode json(EventService.Event event) {

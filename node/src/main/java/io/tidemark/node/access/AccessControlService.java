@@ -215,6 +215,7 @@ public final class AccessControlService {
           Map<String, String> names = new LinkedHashMap<>();
           for (String principal : principals) {
             PrincipalNames.of(view, caller, new Principal(principal))
+                .filter(name -> !name.isBlank())
                 .ifPresent(name -> names.put(principal, name));
           }
           return names;

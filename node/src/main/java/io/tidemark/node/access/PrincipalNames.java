@@ -18,7 +18,7 @@ public final class PrincipalNames {
 
   private PrincipalNames() {}
 
-  /** Returns a principal's name; empty if it has none, or the caller may not see it. */
+  /** Returns the description, possibly blank, of a principal's key, if the caller may see it. */
   public static Optional<String> of(View view, Caller caller, Principal principal) {
     return principal
         .key()
@@ -27,7 +27,6 @@ public final class PrincipalNames {
             key ->
                 principal.equals(caller.principal())
                     || (key.tenant().equals(caller.tenant()) && caller.may(Permission.READ, null)))
-        .map(key -> key.terms().description())
-        .filter(name -> !name.isBlank());
+        .map(key -> key.terms().description());
   }
 }

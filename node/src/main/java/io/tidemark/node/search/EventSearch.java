@@ -20,8 +20,11 @@ import io.tidemark.node.event.EventSelection;
 import io.tidemark.node.event.EventService;
 import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -49,6 +52,10 @@ final class EventSearch {
   private final EventSelection selection;
   private final Effort scanned = new Effort(SCANNED_MAX);
   private final NavigableMap<Long, EventService.Event> found = new TreeMap<>();
+
+  /** For a summary, the first event after the issue that it reports, up to a minute late. */
+  private final Map<Long, Long> belongsBefore = new HashMap<>();
+
   private final Set<String> transactions = new HashSet<>();
   private boolean skipped;
 
@@ -60,9 +67,16 @@ final class EventSearch {
     this.selection = new EventSelection(view, caller, EventFilter.ALL);
   }
 
-  /** Returns the events, newest first. */
+  /** Returns the events in the order in which things happened, newest first. */
   List<EventService.Event> events() {
-    return found.descendingMap().values().stream().limit(FOUND_MAX).toList();
+    Comparator<Long> oldestFirst =
+        Comparator.comparing((Long number) -> belongsBefore.getOrDefault(number, number))
+            .thenComparing(number -> !belongsBefore.containsKey(number));
+    return found.descendingMap().entrySet().stream()
+        .sorted(Map.Entry.comparingByKey(oldestFirst.reversed()))
+        .map(Map.Entry::getValue)
+        .limit(FOUND_MAX)
+        .toList();
   }
 
   boolean isComplete() {
@@ -213,7 +227,7 @@ final class EventSearch {
   }
 
   /** Reads a window from each start, in ascending order, and notes if any events lie outside. */
-  private void scan(List<Long> starts, Predicate<EventRecord> wanted, boolean onlyOne) {
+  private void scan(List<Long> starts, Predicate<EventRecord> wanted, boolean isSummary) {
     long next = starts.getFirst();
     boolean hasGap = false;
     boolean[] done = {false};
@@ -227,7 +241,10 @@ final class EventSearch {
               (number, event) -> {
                 if (selection.isOfTenant(event) && wanted.test(event)) {
                   found.put(number, EventLines.event(event));
-                  done[0] = onlyOne;
+                  done[0] = isSummary;
+                  if (isSummary) {
+                    belongsBefore.merge(number, starts.getFirst(), Math::min);
+                  }
                 }
                 return !done[0] && scanned.take();
               });

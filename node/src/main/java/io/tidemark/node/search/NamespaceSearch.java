@@ -3,10 +3,7 @@ package io.tidemark.node.search;
 import io.tidemark.access.Permission;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
-import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
-import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
@@ -16,24 +13,21 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
-import io.tidemark.node.decode.DecodingService;
+import io.tidemark.layout.CopiedText;
 import io.tidemark.node.decode.Reading;
 import io.tidemark.node.decode.Reading.Owner;
-import io.tidemark.node.document.DocumentPrinting;
 import io.tidemark.node.document.DocumentService;
-import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.search.NumberStatus.Place;
 import io.tidemark.node.search.SearchService.Match;
 import io.tidemark.node.service.request.Caller;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Looks a text up as an ID, a ref and a document's number. No index spans the namespaces for the
@@ -46,24 +40,35 @@ final class NamespaceSearch {
   /** Lookups of a ref; each form of the text needs one in each namespace. */
   private static final int REFS_MAX = 200_000;
 
-  /** Namespaces and number lines in which a number is looked up. */
-  private static final int NUMBERS_MAX = 5_000;
+  /** Namespaces with whose rule the text is decoded. */
+  private static final int RULES_MAX = 5_000;
 
+  /** Namespaces in which similar texts are looked for. */
+  private static final int SIMILAR_NAMESPACES_MAX = 1_000;
+
+  /** Samples and lookups for similar refs. */
+  private static final int SIMILAR_REFS_MAX = 20_000;
+
+  /** A shorter snowflake would be from the first hours of its epoch. */
+  private static final int SNOWFLAKE_DIGITS_MIN = 12;
+
+  private final Scope scope;
   private final View view;
   private final Caller caller;
-  private final DecodingService decoding;
-  private final SequencePrinting printing;
+  private final Ranking ranking;
   private final String text;
+  private final String unwrapped;
+  private final boolean isNumber;
   private final Map<String, RequestHash> refs = new LinkedHashMap<>();
-  private final OptionalLong number;
   private final TemplateSieve sieve;
+  private final NumberSearch numbers;
+
   private final Effort namespaces = new Effort(NAMESPACES_MAX);
   private final Effort refLookups = new Effort(REFS_MAX);
-  private final Effort numberLookups = new Effort(NUMBERS_MAX);
+  private final Effort rules = new Effort(RULES_MAX);
+  private final Effort similarRefs = new Effort(SIMILAR_REFS_MAX);
 
-  private final Map<List<Object>, Match.OfDocument> documents = new LinkedHashMap<>();
-  private final List<Match.OfId> reserved = new ArrayList<>();
-  private final List<Match.OfId> wellFormed = new ArrayList<>();
+  private final List<NamespaceRecord> readable = new ArrayList<>();
   private final Set<String> transactions = new LinkedHashSet<>();
 
   /**
@@ -71,33 +76,28 @@ final class NamespaceSearch {
    *
    * @param forms the text as it was pasted, and then with less and less around it
    */
-  NamespaceSearch(
-      View view,
-      Caller caller,
-      DecodingService decoding,
-      SequencePrinting printing,
-      List<String> forms) {
-    this.view = view;
-    this.caller = caller;
-    this.decoding = decoding;
-    this.printing = printing;
+  NamespaceSearch(Scope scope, Ranking ranking, List<String> forms) {
+    this.scope = scope;
+    this.view = scope.view();
+    this.caller = scope.caller();
+    this.ranking = ranking;
     this.text = forms.getFirst();
+    this.unwrapped = forms.getLast();
+    this.isNumber = CopiedText.isDigits(unwrapped);
     this.sieve = new TemplateSieve(forms);
+    this.numbers = new NumberSearch(scope, ranking, Words.of(unwrapped).withoutFillers());
     forms.forEach(form -> refs.put(form, RefKey.hashOf(form)));
-    this.number =
-        forms.getLast().matches("[0-9]{1,18}")
-            ? OptionalLong.of(Long.parseLong(forms.getLast()))
-            : OptionalLong.empty();
   }
 
   /** Searches one namespace, if it exists. */
   void within(NamespaceName name) {
-    NamespaceRecord namespace = stored(name);
+    NamespaceRecord namespace = scope.namespace(name);
     if (namespace != null) {
       byRef(namespace);
-      if (caller.may(Permission.READ, name)) {
+      if (scope.mayRead(namespace)) {
         byRule(namespace);
         byNumber(namespace);
+        keepForSimilar(namespace);
       }
     }
   }
@@ -105,7 +105,7 @@ final class NamespaceSearch {
   /** Searches the namespaces of the caller's tenant. */
   void everywhere() {
     if (caller.may(Permission.READ, null)) {
-      decoding.byFormat(view, caller, text).forEach(this::addByFormat);
+      scope.decoding().byFormat(view, caller, text).forEach(this::addByFormat);
     } else if (!caller.may(Permission.ISSUE, null)) {
       return;
     }
@@ -113,34 +113,43 @@ final class NamespaceSearch {
         .scanGroup(
             NamespaceKey.first(caller.tenant()),
             key -> key.tenant().equals(caller.tenant()),
-            (key, namespace) -> {
-              // A sequence that isn't frozen has issued nothing.
-              if (namespace.isFrozen()) {
-                byRef(namespace);
-                if (namespace.rule().sequence() != null
-                    && caller.may(Permission.READ, key.name())) {
-                  if (sieve.passes(namespace) && numberLookups.take()) {
-                    byRule(namespace);
-                  }
-                  byNumber(namespace);
-                }
+            (_, namespace) -> {
+              // A sequence that isn't frozen has issued nothing, which matters only if it is
+              // gapless.
+              if (namespace.isFrozen() || namespace.isGapless()) {
+                search(namespace);
               }
-              return documents.size() <= SearchService.MATCHES_MAX && namespaces.take();
+              return ranking.hasRoom() && namespaces.take();
             });
   }
 
-  Collection<Match.OfDocument> documents() {
-    return documents.values();
+  private void search(NamespaceRecord namespace) {
+    byRef(namespace);
+    if (scope.mayRead(namespace)) {
+      if (namespace.rule().sequence() != null && sieve.passes(namespace) && rules.take()) {
+        byRule(namespace);
+      }
+      byNumber(namespace);
+      keepForSimilar(namespace);
+    }
   }
 
-  /** Returns the IDs that a node or a transaction is known to have reserved. */
-  List<Match.OfId> reserved() {
-    return reserved;
+  private void keepForSimilar(NamespaceRecord namespace) {
+    if (!namespace.deleted() && readable.size() < SIMILAR_NAMESPACES_MAX) {
+      readable.add(namespace);
+    }
   }
 
-  /** Returns the readings that only the form of the text supports. */
-  List<Match.OfId> wellFormed() {
-    return wellFormed;
+  /**
+   * Looks for what resembles the text, in the namespaces that were searched for the text itself.
+   */
+  void similar() {
+    for (NamespaceRecord namespace : readable) {
+      bySimilarRef(namespace);
+      if (!isNumber) {
+        numbers.in(namespace);
+      }
+    }
   }
 
   /** Returns the ids of the transactions whose UUID the text spells in some way. */
@@ -150,136 +159,175 @@ final class NamespaceSearch {
 
   boolean isComplete() {
     return sieve.isComplete()
+        && numbers.isComplete()
         && !namespaces.isExceeded()
         && !refLookups.isExceeded()
-        && !numberLookups.isExceeded();
-  }
-
-  private @Nullable NamespaceRecord stored(NamespaceName name) {
-    return view.table(NamespaceRecord.TABLE).get(new NamespaceKey(caller.tenant(), name));
+        && !rules.isExceeded();
   }
 
   private void addByFormat(Reading reading) {
     Owner owner = ReadingParts.of(text, reading).owner();
     if (owner == null) {
-      wellFormed.add(new Match.OfId(null, reading));
+      addIfPlausible(reading);
     } else if (owner.namespace().isPresent()) {
-      byRule(Objects.requireNonNull(stored(owner.namespace().get())));
+      byRule(Objects.requireNonNull(scope.namespace(owner.namespace().get())));
     } else {
       owner.transaction().ifPresent(transaction -> transactions.add(transaction.id()));
+    }
+  }
+
+  /** Every number has the form of a sequence's value and of a snowflake, so that says little. */
+  private void addIfPlausible(Reading reading) {
+    Reading meant = reading instanceof Reading.Respelled respelled ? respelled.reading() : reading;
+    if (meant instanceof Reading.Snowflake snowflake) {
+      long millis = snowflake.time().toEpochMilli();
+      if (ReadingParts.of(text, reading).id().length() >= SNOWFLAKE_DIGITS_MIN
+          && millis < view.cluster().replicatedTimeMillis() + TimeUnit.DAYS.toMillis(1)) {
+        ranking.add(Rank.FORM, millis, new Match.OfId(null, reading));
+      }
+    } else if (!(meant instanceof Reading.Value)) {
+      ranking.add(Rank.FORM, new Match.OfId(null, reading));
     }
   }
 
   private void byRef(NamespaceRecord namespace) {
     if (refLookups.isExceeded()
         || namespace.deleted()
-        || !(caller.may(Permission.READ, namespace.name())
-            || caller.may(Permission.ISSUE, namespace.name()))) {
+        || !(scope.mayRead(namespace) || caller.may(Permission.ISSUE, namespace.name()))) {
       return;
     }
     refs.forEach(
         (ref, hash) -> {
           RefKey key = new RefKey(namespace.tenant(), namespace.number(), hash);
           if (refLookups.take() && view.table(RefRecord.TABLE).get(key) != null) {
-            Document entry = Register.byRef(view, namespace, ref);
-            // The hash of an erased ref remains, but must not lead to the document.
-            if (entry != null && !entry.ref().isEmpty()) {
-              add(namespace, entry, 0, null);
-            }
+            addRef(namespace, ref, Rank.EXACT);
           }
         });
   }
 
+  private void bySimilarRef(NamespaceRecord namespace) {
+    List<String> samples = new ArrayList<>();
+    view.table(RefRecord.TABLE)
+        .scanUnordered(
+            new RefKey(namespace.tenant(), namespace.number(), RequestHash.LOWEST),
+            null,
+            key ->
+                key.tenant().equals(namespace.tenant())
+                    && key.namespaceNumber() == namespace.number(),
+            (_, row) ->
+                similarRefs.take()
+                    && samples.add(row.ref())
+                    && samples.size() < Spellings.SAMPLES_MAX);
+    if (!samples.isEmpty()) {
+      Spellings spellings = new Spellings(unwrapped);
+      samples.forEach(spellings::learn);
+      spellings.forEach(
+          (ref, rank) -> {
+            if (similarRefs.take()) {
+              addRef(namespace, ref, rank);
+            }
+          });
+    }
+  }
+
+  private void addRef(NamespaceRecord namespace, String ref, Rank rank) {
+    Document entry = Register.byRef(view, namespace, ref);
+    // The hash of an erased ref remains, but must not lead to the document.
+    if (entry != null && !entry.ref().isEmpty()) {
+      ranking.add(rank, scope.match(namespace, scope.document(namespace, entry, 0)));
+    }
+  }
+
+  /** Without a template, a bare number is the whole ID, which {@link #byRule} finds. */
+  private void byNumber(NamespaceRecord namespace) {
+    if (isNumber && hasTemplate(namespace)) {
+      numbers.in(namespace);
+    }
+  }
+
+  private static boolean hasTemplate(NamespaceRecord namespace) {
+    SequenceRule rule = namespace.rule().sequence();
+    return rule != null && rule.template() != null;
+  }
+
   private void byRule(NamespaceRecord namespace) {
-    Reading reading = decoding.byRule(view, caller, namespace, text).orElse(null);
+    Reading reading = scope.reading(namespace, text);
     if (reading == null) {
       return;
     }
     ReadingParts parts = ReadingParts.of(text, reading);
-    if (parts.owner() == null || namespace.deleted() || !addRegistered(namespace, parts, reading)) {
+    Reading.Value number = parts.number();
+    if (number != null && !namespace.deleted() && !parts.hasWrongCheckDigits()) {
+      addValue(namespace, number.value(), parts, reading);
+    } else if (parts.owner() == null
+        || namespace.deleted()
+        || !addRegistered(namespace, parts.id(), reading)) {
       boolean isKnown = parts.owner() != null || parts.origin().isPresent();
-      (isKnown ? reserved : wellFormed).add(new Match.OfId(namespace.name(), reading));
+      Rank ofNumber = isKnown ? Rank.KNOWN_NUMBER : Rank.UNLIKELY;
+      Rank ofId = isKnown ? Rank.KNOWN_ID : Rank.FORM;
+      ranking.add(
+          number != null && isBare(namespace, parts) ? ofNumber : ofId,
+          new Match.OfId(namespace.name(), reading));
     }
   }
 
-  /** Adds the document of an ID, and returns whether it has one. */
-  private boolean addRegistered(NamespaceRecord namespace, ReadingParts parts, Reading reading) {
-    Reading.Value value = parts.number();
-    if (value != null) {
-      LineKey line = Lines.key(view, namespace, parts.series(), new PeriodLabel(parts.period()));
-      return line != null && addValue(namespace, line, value.value(), reading);
+  /** Returns whether the text is a number that any other sequence could have as well. */
+  private boolean isBare(NamespaceRecord namespace, ReadingParts parts) {
+    Reading.Value number = parts.number();
+    return !hasTemplate(namespace)
+        || (isNumber
+            && (!parts.id().equals(unwrapped)
+                || (number != null && unwrapped.equals(Long.toString(number.value())))));
+  }
+
+  private void addValue(
+      NamespaceRecord namespace, long value, ReadingParts parts, Reading reading) {
+    NumberLine line =
+        new NumberLine(scope, namespace, parts.series(), new PeriodLabel(parts.period()));
+    DocumentService.Document document = line.document(value);
+    if (document == null) {
+      NumberStatus number = line.status(value, parts.id());
+      ranking.add(
+          rank(namespace, line, parts, number),
+          line.mark(),
+          new Match.OfNumber(namespace.name(), number, reading));
+    } else if (parts.owner() != null) {
+      ranking.add(Rank.EXACT, new Match.OfDocument(namespace.name(), document, reading));
+    } else {
+      // The text has the document's number, but another date, series or template.
+      ranking.add(Rank.DESCRIBED_NUMBER, scope.match(namespace, document));
     }
-    for (Register.Owner owner : Register.byId(view, caller.tenant(), parts.id())) {
+  }
+
+  private Rank rank(
+      NamespaceRecord namespace, NumberLine line, ReadingParts parts, NumberStatus number) {
+    boolean isKnown = number.place() == Place.IN_GAP || parts.origin().isPresent();
+    if (isBare(namespace, parts)) {
+      return isKnown ? Rank.KNOWN_NUMBER : NumberSearch.rankOfGuess(namespace, number, true);
+    }
+    if (isKnown) {
+      return Rank.KNOWN_ID;
+    }
+    // Any word passes for a series, also the first of "order 9004".
+    boolean isCertain =
+        parts.series().isEmpty() || (Lines.areBySeries(namespace) && line.isOfKnownSeries());
+    return isCertain ? Rank.UNKNOWN_ID : Rank.UNLIKELY;
+  }
+
+  /** Adds the document of an ID that is not from a sequence, and returns whether it has one. */
+  private boolean addRegistered(NamespaceRecord namespace, String id, Reading reading) {
+    for (Register.Owner owner : Register.byId(view, caller.tenant(), id)) {
       Document entry = owner.document();
       if (entry != null && owner.namespace().name().equals(namespace.name())) {
-        add(namespace, entry, entry.ids().indexOf(parts.id()), reading);
+        ranking.add(
+            Rank.EXACT,
+            new Match.OfDocument(
+                namespace.name(),
+                scope.document(namespace, entry, entry.ids().indexOf(id)),
+                reading));
         return true;
       }
     }
     return false;
-  }
-
-  /** Finds INV-2026-004711 for 4711, in every period and series. */
-  private void byNumber(NamespaceRecord namespace) {
-    SequenceRule rule = namespace.rule().sequence();
-    if (number.isEmpty()
-        || rule == null
-        || rule.template() == null
-        || namespace.deleted()
-        || !numberLookups.take()
-        || Objects.requireNonNull(rule.compiled()).isOpaque()) {
-      return;
-    }
-    if (Lines.areBySeries(namespace)) {
-      SeriesRecord.scan(
-          view,
-          namespace,
-          null,
-          (_, series) -> {
-            inPeriods(namespace, series.number());
-            return numberLookups.take();
-          });
-    } else {
-      inPeriods(namespace, namespace.number());
-    }
-  }
-
-  private void inPeriods(NamespaceRecord namespace, long counter) {
-    long value = number.getAsLong();
-    view.table(LineRecord.TABLE)
-        .scanGroup(
-            new LineKey(namespace.tenant(), counter, PeriodLabel.NONE),
-            key -> key.tenant().equals(namespace.tenant()) && key.namespaceNumber() == counter,
-            (key, line) -> {
-              if (value < line.highWaterMark()) {
-                addValue(namespace, key, value, null);
-              }
-              return documents.size() <= SearchService.MATCHES_MAX && numberLookups.take();
-            });
-  }
-
-  private boolean addValue(
-      NamespaceRecord namespace, LineKey line, long value, @Nullable Reading reading) {
-    Document entry = Register.byValue(view, namespace, line, value);
-    if (entry != null) {
-      add(
-          namespace,
-          entry,
-          (int) ((value - entry.range().first()) / entry.range().step()),
-          reading);
-    }
-    return entry != null;
-  }
-
-  private void add(NamespaceRecord namespace, Document entry, int index, @Nullable Reading known) {
-    DocumentService.Document document =
-        new DocumentPrinting(view, namespace, printing, caller).at(entry, index);
-    Reading reading = known;
-    if (known == null && caller.may(Permission.READ, namespace.name())) {
-      reading = decoding.byRule(view, caller, namespace, document.id()).orElse(null);
-    }
-    documents.putIfAbsent(
-        List.of(namespace.name(), document.id()),
-        new Match.OfDocument(namespace.name(), document, reading));
   }
 }

@@ -32,6 +32,10 @@ record ReadingParts(String id, @Nullable Owner owner, Reading.@Nullable Value nu
     return Optional.ofNullable(number).flatMap(Reading.Value::origin);
   }
 
+  boolean hasWrongCheckDigits() {
+    return printed().filter(id -> id.check() == PrintedId.Check.INVALID).isPresent();
+  }
+
   String series() {
     return printed().flatMap(PrintedId::series).orElse("");
   }

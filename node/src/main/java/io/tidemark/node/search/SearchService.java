@@ -1,11 +1,13 @@
 package io.tidemark.node.search;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
+import io.tidemark.access.Principal;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.View;
-import io.tidemark.core.transaction.TransactionKey;
-import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.layout.CopiedText;
+import io.tidemark.node.access.PrincipalNames;
 import io.tidemark.node.decode.DecodingService;
 import io.tidemark.node.decode.Reading;
 import io.tidemark.node.document.DocumentService;
@@ -17,10 +19,9 @@ import io.tidemark.node.search.SearchService.Found;
 import io.tidemark.node.search.SearchService.Match;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
-import io.tidemark.node.transaction.TransactionPrinting;
 import io.tidemark.node.transaction.TransactionStatus;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,9 +31,6 @@ public final class SearchService {
 
   /** The most matches in a result. */
   public static final int MATCHES_MAX = 50;
-
-  /** How many transactions are compared with a ref, which has no index. */
-  private static final int TRANSACTIONS_MAX = 20_000;
 
   private final ClusterState state;
   private final ScanThread scans;
@@ -48,8 +46,9 @@ public final class SearchService {
   }
 
   /**
-   * Looks a text up as an ID, a document's number, a ref, a transaction id and a request id. What
-   * the caller may not read is treated as if it didn't exist.
+   * Looks a text up as an ID, a document's number, a ref, a transaction id, a request id, a
+   * namespace and a key. If it is none of these, looks for what resembles it. What the caller may
+   * not read is treated as if it didn't exist.
    *
    * @param namespace the only namespace to look in; empty for all
    */
@@ -70,61 +69,68 @@ public final class SearchService {
     if (forms.isEmpty()) {
       return new Found(List.of(), List.of(), true);
     }
-    NamespaceSearch ids = new NamespaceSearch(view, caller, decoding, printing, forms);
+    Scope scope = new Scope(view, caller, decoding, printing);
+    Ranking ranking = new Ranking();
+    NamespaceSearch ids = new NamespaceSearch(scope, ranking, forms);
     namespace.ifPresentOrElse(ids::within, ids::everywhere);
-    List<Match> matches = new ArrayList<>(ids.documents());
-    Stream.concat(forms.stream(), ids.transactions().stream())
-        .distinct()
-        .filter(TransactionKey::isId)
-        .map(id -> view.table(TransactionRecord.TABLE).get(new TransactionKey(caller.tenant(), id)))
-        .filter(
-            row ->
-                row != null
-                    && isIn(row, namespace)
-                    && mayRead(caller, row, Permission.READ, Permission.ISSUE))
-        .forEach(row -> matches.add(match(view, caller, row)));
+    TransactionSearch transactions = new TransactionSearch(scope, ranking, namespace);
+    Stream.concat(forms.stream(), ids.transactions().stream()).forEach(transactions::byId);
 
     // What has no index is scanned only if the lookups found nothing.
-    Effort transactions = new Effort(TRANSACTIONS_MAX);
-    if (matches.isEmpty() && caller.may(Permission.READ, namespace.orElse(null))) {
-      view.table(TransactionRecord.TABLE)
-          .scanUnordered(
-              new TransactionKey(caller.tenant(), TransactionKey.ID_LOWEST),
-              null,
-              key -> key.tenant().equals(caller.tenant()),
-              (_, row) -> {
-                if (forms.contains(row.opening().ref())
-                    && isIn(row, namespace)
-                    && mayRead(caller, row, Permission.READ)) {
-                  matches.add(match(view, caller, row));
-                }
-                return matches.size() <= MATCHES_MAX && transactions.take();
-              });
+    if (!ranking.has(Rank.NUMBER)) {
+      transactions.scan(forms);
     }
     boolean mayAudit = caller.may(Permission.AUDIT, null);
     EventSearch events = new EventSearch(view, caller);
-    if (matches.isEmpty()
+    if (!ranking.has(Rank.NUMBER)
         && mayAudit
         && namespace.isEmpty()
         && events.addRequest(forms.getLast())) {
-      matches.add(new Match.OfRequest(forms.getLast()));
+      ranking.add(Rank.EXACT, new Match.OfRequest(forms.getLast()));
+    }
+    if (!ranking.has(Rank.NUMBER) && namespace.isEmpty()) {
+      addNamespace(scope, ranking, forms.getLast());
+      addKey(scope, ranking, forms.getLast());
+    }
+    if (!ranking.has(Rank.UNKNOWN_ID)) {
+      ids.similar();
     }
 
-    matches.addAll(ids.reserved());
-    if (matches.isEmpty()) {
-      matches.addAll(ids.wellFormed());
-    }
-    List<Match> shown = matches.stream().limit(MATCHES_MAX).toList();
+    List<Ranked> matches = ranking.bestFirst();
+    List<Ranked> shown = matches.stream().limit(MATCHES_MAX).toList();
     if (mayAudit) {
-      shown.forEach(match -> addEvents(events, text, match));
+      shown.stream()
+          .filter(each -> !each.rank().isGuess())
+          .forEach(each -> addEvents(events, text, each.match()));
     }
     return new Found(
         shown,
         events.events(),
         shown.size() == matches.size()
             && ids.isComplete()
-            && !transactions.isExceeded()
+            && transactions.isComplete()
             && events.isComplete());
+  }
+
+  /** Finds {@code credit-notes} also for {@code Credit note}. */
+  private static void addNamespace(Scope scope, Ranking ranking, String text) {
+    String typed = text.toLowerCase(Locale.ROOT).replace(' ', '-');
+    for (String name : List.of(typed, typed + "s")) {
+      NamespaceRecord namespace =
+          NamespaceName.isValid(name) ? scope.namespace(new NamespaceName(name)) : null;
+      if (namespace != null && !namespace.deleted() && scope.mayRead(namespace)) {
+        ranking.add(
+            name.equals(text) ? Rank.EXACT : Rank.SIMILAR_NAME,
+            new Match.OfNamespace(namespace.name()));
+      }
+    }
+  }
+
+  private static void addKey(Scope scope, Ranking ranking, String text) {
+    Principal principal =
+        AccessKeyId.isValid(text) ? Principal.of(new AccessKeyId(text)) : new Principal(text);
+    PrincipalNames.of(scope.view(), scope.caller(), principal)
+        .ifPresent(name -> ranking.add(Rank.EXACT, new Match.OfKey(principal, name)));
   }
 
   private static void addEvents(EventSearch events, String text, Match match) {
@@ -137,37 +143,33 @@ public final class SearchService {
           events.addId(namespace, ReadingParts.of(text, found.reading()));
         }
       }
+      case Match.OfNumber found -> {
+        Reading reading = found.reading();
+        if (reading != null) {
+          events.addId(found.namespace(), ReadingParts.of(text, reading));
+        }
+      }
       case Match.OfRequest _ -> {} // It was found by its events.
+      case Match.OfNamespace _, Match.OfKey _ -> {} // The audit log lists their many events.
     }
-  }
-
-  private Match match(View view, Caller caller, TransactionRecord row) {
-    return new Match.OfTransaction(
-        new TransactionPrinting(printing).status(view, caller, row, true));
-  }
-
-  private static boolean isIn(TransactionRecord row, Optional<NamespaceName> namespace) {
-    return namespace.isEmpty()
-        || row.items().stream().anyMatch(item -> item.namespace().equals(namespace.get()));
-  }
-
-  /** Returns whether the caller has one of the permissions in each namespace of a transaction. */
-  private static boolean mayRead(Caller caller, TransactionRecord row, Permission... anyOf) {
-    return Stream.of(anyOf).anyMatch(permission -> caller.may(permission, null))
-        && row.items().stream()
-            .allMatch(
-                item ->
-                    Stream.of(anyOf)
-                        .anyMatch(permission -> caller.may(permission, item.namespace())));
   }
 
   /**
    * The result of a search.
    *
+   * @param ranked the matches, the best first
    * @param events the events of the matches, newest first
    * @param complete false if a limit ended the search early
    */
-  public record Found(List<Match> matches, List<EventService.Event> events, boolean complete) {}
+  public record Found(List<Ranked> ranked, List<EventService.Event> events, boolean complete) {
+
+    public List<Match> matches() {
+      return ranked.stream().map(Ranked::match).toList();
+    }
+  }
+
+  /** A match, and how well it answers the search. */
+  public record Ranked(Match match, Rank rank) {}
 
   /** One thing that the text stands for. */
   public sealed interface Match {
@@ -182,6 +184,19 @@ public final class SearchService {
     record OfDocument(
         NamespaceName namespace, DocumentService.Document document, @Nullable Reading reading)
         implements Match {}
+
+    /**
+     * A number of a sequence that has no document. The reading is null if part of its ID is
+     * unknown.
+     */
+    record OfNumber(NamespaceName namespace, NumberStatus number, @Nullable Reading reading)
+        implements Match {}
+
+    /** A namespace. */
+    record OfNamespace(NamespaceName namespace) implements Match {}
+
+    /** An API key; its name may be empty. */
+    record OfKey(Principal principal, String name) implements Match {}
 
     /** A transaction. */
     record OfTransaction(TransactionStatus transaction) implements Match {}

@@ -20,9 +20,12 @@ import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.Kind;
+import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
@@ -61,6 +64,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,8 +166,8 @@ final class SearchServiceTest {
   @Test
   void anIdWithoutADocumentIsOnlyDecoded() {
     node.put("orders", SequenceRule.DEFAULT);
-    Match.OfId reserved =
-        assertInstanceOf(Match.OfId.class, only(find(SHOP, issue(request("orders")))));
+    Match.OfNumber reserved =
+        assertInstanceOf(Match.OfNumber.class, only(find(SHOP, issue(request("orders")))));
     assertEquals(new NamespaceName("orders"), reserved.namespace());
     Match.OfId foreign =
         assertInstanceOf(
@@ -187,10 +192,63 @@ final class SearchServiceTest {
   }
 
   @Test
+  void theIssueComesBeforeACancellationInTheSameMinute() {
+    issue("books", "a");
+    granted(() -> documents.cancel(SHOP, BOOKS, "a", ""));
+    endMinute();
+
+    assertEquals(List.of("document.cancelled", "ids.issued"), actions(find(SHOP, "a")));
+  }
+
+  @Test
+  void thePatternOfRefsLeadsToThoseThatAreNotAmongTheSamples() {
+    List<String> refs =
+        IntStream.range(0, Spellings.SAMPLES_MAX + 20)
+            .mapToObj(i -> "Web/SO-00" + (9_000 + i))
+            .toList();
+    refs.forEach(ref -> issue("books", ref));
+
+    for (int i = 0; i < refs.size(); i++) {
+      assertEquals(refs.get(i), document(find(SHOP, "so " + (9_000 + i))).document().ref());
+    }
+  }
+
+  @Test
+  void afterARestoreNoNumberThatTheLostClusterMayHaveIssuedIsCalledUnissued() {
+    node.put("held", GAPLESS.withTemplate("H-{seq}", Reset.NONE, "UTC"));
+    node.put("skipped", GAPLESS.withTemplate("S-{seq}", Reset.NONE, "UTC"));
+    var restore =
+        new RestoreHistory.Restore(
+            1,
+            100,
+            TestingClock.START_MILLIS,
+            1,
+            0,
+            List.of(),
+            List.of(NamespacePattern.parse("held").orElseThrow()));
+    node.log
+        .store()
+        .writeOnly(
+            tables ->
+                tables
+                    .table(RestoreHistory.TABLE)
+                    .put(OneRow.KEY, RestoreHistory.of(tables).then(restore)));
+
+    assertEquals(
+        List.of(
+            NumberStatus.Place.HELD, NumberStatus.Place.UNRECORDED, NumberStatus.Place.BEYOND_MARK),
+        Stream.of("H-500", "S-50", "S-500")
+            .map(
+                id -> assertInstanceOf(Match.OfNumber.class, only(find(SHOP, id))).number().place())
+            .toList());
+  }
+
+  @Test
   void anErasedRefFindsNothingAndIsNotShown() {
     String id = issue("books", "ann@example.com");
     documents.erase(SHOP, BOOKS, "ann@example.com");
     assertEquals(new Found(List.of(), List.of(), true), find(SHOP, "ann@example.com"));
+    assertEquals(List.of(), find(SHOP, "Ann@Example.com").matches());
     Found found = find(SHOP, id);
     assertEquals(List.of("ref.erased"), actions(found));
     assertFalse(found.toString().contains("ann@"), found::toString);
@@ -213,7 +271,7 @@ final class SearchServiceTest {
   void aTransactionIsFoundByItsIdRefAndNumbers() {
     TransactionStatus opened = open();
     String number = opened.numbers().getFirst().ids().getLast();
-    assertInstanceOf(Match.OfId.class, only(find(SHOP, number)));
+    assertInstanceOf(Match.OfNumber.class, only(find(SHOP, number)));
     granted(() -> transactions.commit(SHOP, opened.id(), false, TransactionAttempts.NONE));
     for (String text : List.of(opened.id(), opened.id().toUpperCase(Locale.ROOT), "basket 7")) {
       assertEquals(
@@ -244,7 +302,19 @@ final class SearchServiceTest {
     node.put("payments", NamespaceRule.of(Kind.UUID7));
     List<String> texts =
         List.of(
-            issue("books", "a"), "a", "1", issue("payments", "b"), open().id(), "basket 7", "r-1");
+            issue("books", "a"),
+            "a",
+            "1",
+            issue("payments", "b"),
+            open().id(),
+            "basket 7",
+            "r-1",
+            "book 1",
+            "book 99",
+            "A",
+            "Basket-7",
+            "7",
+            "books");
     for (RequestContext outsider :
         List.of(
             as(Role.ADMIN, "other"),
@@ -275,6 +345,7 @@ final class SearchServiceTest {
     assertNull(match.reading());
     assertInstanceOf(Match.OfTransaction.class, only(find(issuer, transaction)));
     assertEquals(List.of(), find(issuer, id).matches());
+    assertEquals(List.of(), find(issuer, "A").matches());
     assertEquals(List.of(), find(issuer, "basket 7").matches());
     assertEquals(List.of(), find(as(Role.READER, "*"), transaction).events());
   }

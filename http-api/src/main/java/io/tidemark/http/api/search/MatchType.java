@@ -5,5 +5,7 @@ public enum MatchType {
   ID,
   DOCUMENT,
   TRANSACTION,
-  REQUEST
+  REQUEST,
+  NAMESPACE,
+  KEY
 }
