@@ -91,7 +91,7 @@ record Ownership(View view, Caller caller, boolean stale) {
         transaction(document.transaction()).map(this::stateOf),
         document.cancelled() ? "cancelled" : "issued",
         document.details().series(),
-        document.details().date(),
+        document.details().documentDate(),
         Instant.ofEpochMilli(document.issuedMillis()),
         PersonRecord.resolve(view, document.by()),
         stale);
