@@ -24,7 +24,7 @@ final class SearchAnswersTest extends SharedServer {
     sequence("orders", "'start':10000");
     post(
         "/v1/namespaces/invoices/documents/import",
-        "{'documents':[{'id':'INV-2025-000031','ref':'old-a'},{'id':'INV-2026-000031','ref':'old-b'},{'id':'INV-2026-000060','ref':'old-c'}]}");
+        "{'documents':[{'id':'INV-2025-000031','ref':'old-a','date':'2026-01-02'},{'id':'INV-2026-000031','ref':'old-b'},{'id':'INV-2026-000060','ref':'old-c'}]}");
     post("/generate", "{'namespace':'invoices','ref':'order-9004'}");
     post("/generate", "{'namespace':'receipts','ref':'till','series':'LIS'}");
     post("/generate", "{'namespace':'orders'}");
@@ -72,6 +72,11 @@ final class SearchAnswersTest extends SharedServer {
     assertAnswer("LIS-1 was issued for till", "lis-1", "receipt 1", "receipt lis 1");
     assertEquals(1, search("2026-000031").path("matches").size());
     assertTrue(search("invoice 31").at("/matches/0/approximate").asBoolean());
+  }
+
+  @Test
+  void theReadingHasTheDateThatAnImportStated() throws Exception {
+    assertEquals("2026-01-02", search("old-a").at("/matches/0/reading/date").asText());
   }
 
   @Test

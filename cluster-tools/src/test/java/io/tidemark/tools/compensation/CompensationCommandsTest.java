@@ -79,4 +79,15 @@ final class CompensationCommandsTest {
       assertEquals("POST /v1/destinations/shop/rotate {}", request(node, 1));
     }
   }
+
+  @Test
+  void theListCanBeLimitedToCallsThatKeepFailing() {
+    try (FakeNode node = FakeNode.answering(200, "{\"compensations\":[]}")) {
+      assertEquals(
+          0, CommandRun.run("saga", "list", "--failing", "--endpoints", node.url()).exit());
+      assertTrue(
+          node.calls().getFirst().startsWith("GET /v1/compensations?failing=true"),
+          node.calls()::toString);
+    }
+  }
 }
