@@ -289,7 +289,7 @@ public final class Template {
    * Parses what {@link #printMasked} printed with a mask; returns empty unless the rest identifies
    * the period and the value.
    */
-  public Optional<PrintedId> readMasked(String id) {
+  Optional<PrintedId> readMasked(String id) {
     Predicate<Token> series = token -> token instanceof Token.Series;
     Predicate<Token> date =
         token -> token instanceof Token.Date part && !dates.isConstant(part.field());

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,6 +63,12 @@ public final class TypedIds {
     return match;
   }
 
+  /** As {@link #read}, but also accepts the {@code *} of {@link Template#printMasked}. */
+  public Match readMasked(String text) throws UnreadableIdException {
+    Optional<Match> masked = firstMatch(text, Template::readMasked);
+    return masked.isPresent() ? masked.get() : read(text);
+  }
+
   private Optional<Match> exact(String text) {
     if (templates.isEmpty()) {
       return CopiedText.isDigits(text)
@@ -70,8 +77,13 @@ public final class TypedIds {
               .findFirst()
           : Optional.empty();
     }
+    return firstMatch(text, Template::read);
+  }
+
+  private Optional<Match> firstMatch(
+      String text, BiFunction<Template, String, Optional<PrintedId>> reader) {
     for (int index = 0; index < templates.size(); index++) {
-      Optional<PrintedId> printed = templates.get(index).read(text);
+      Optional<PrintedId> printed = reader.apply(templates.get(index), text);
       if (printed.isPresent()) {
         return Optional.of(new Match(text, index, printed.get()));
       }

@@ -40,13 +40,14 @@ final class CommandHints {
     commands.put("POST " + NAMESPACE + "/resume", "namespace resume $1");
     commands.put("POST " + NAMESPACE + "/preview", "namespace preview $1");
     commands.put("GET " + NAMESPACE + "/gaps", "gaps $1");
-    commands.put("POST " + NAMESPACE + "/gaps/explain", "gaps explain $1 FIRST LAST --reason TEXT");
+
     commands.put("GET " + NAMESPACE + "/series", "namespace series $1");
     commands.put("PUT " + NAMESPACE, "namespace put $1 kind=KIND");
     commands.put("PATCH " + NAMESPACE, "namespace set $1 FIELD=VALUE");
     commands.put("DELETE " + NAMESPACE, "namespace delete $1");
     commands.put("GET " + NAMESPACE, "namespace get $1");
     commands.put("GET /v1/namespaces", "namespace list");
+    commands.put("POST /v1/transactions/([\\w.-]+)/cancel", "tx cancel $1");
     commands.put("PATCH /v1/cluster/limits", "cluster limits set");
     commands.put("GET /v1/cluster", "cluster status -o json");
     commands.put("PUT /v1/destinations/NAME", "destination put NAME URL");

@@ -72,7 +72,15 @@ public final class SequenceIds {
 
   /** Returns the one ID that the text stands for. */
   public Match read(String text) throws UnreadableIdException {
-    TypedIds.Match match = typed.read(text);
+    return traced(typed.read(text));
+  }
+
+  /** As {@link #read}, but also accepts the {@code *} that the IDs of a gap may have. */
+  public Match readMasked(String text) throws UnreadableIdException {
+    return traced(typed.readMasked(text));
+  }
+
+  private Match traced(TypedIds.Match match) {
     int version = versions.isEmpty() ? 0 : versions.get(match.templateIndex());
     SequenceRule rule = namespace.sequenceAt(version);
     Template template = rule.compiled();

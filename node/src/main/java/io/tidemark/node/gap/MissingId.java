@@ -1,22 +1,16 @@
 package io.tidemark.node.gap;
 
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.node.document.SequenceIds;
 import io.tidemark.node.issue.support.KnownSeries;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.period.Period;
-import io.tidemark.template.PrintedId;
-import io.tidemark.template.Template;
-import io.tidemark.template.TypedIds;
 import io.tidemark.template.UnreadableIdException;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * An ID that a caller names as one end of a gap.
@@ -33,40 +27,18 @@ record MissingId(String id, Place place) {
    */
   static MissingId parse(
       View view, NamespaceRecord namespace, SequencePrinting printing, String field, String text) {
-    List<SequenceRule> rules =
-        IntStream.rangeClosed(0, namespace.templateVersion())
-            .mapToObj(namespace::sequenceAt)
-            .toList()
-            .reversed();
-    TypedIds.Match match =
-        match(
-            view,
-            namespace,
-            rules.stream().flatMap(rule -> Stream.ofNullable(rule.compiled())).toList(),
-            field,
-            text);
-    SequenceRule rule = rules.get(match.templateIndex());
-    PrintedId printed = match.printed();
-    String series =
-        rule.hasSeriesLines()
-            ? printed.series().orElseThrow(() -> invalid(field, text, "must name its series"))
-            : "";
-    long value = printing.of(namespace.tenant(), namespace.name(), rule).valueOf(printed);
-    return new MissingId(
-        match.id(), new Place(series, printed.period().map(Period::label).orElse(""), value));
-  }
-
-  private static TypedIds.Match match(
-      View view, NamespaceRecord namespace, List<Template> templates, String field, String text) {
-    for (int index = 0; index < templates.size(); index++) {
-      Optional<PrintedId> masked = templates.get(index).readMasked(text);
-      if (masked.isPresent()) {
-        return new TypedIds.Match(text, index, masked.get());
-      }
-    }
     try {
-      return new TypedIds(templates, series -> KnownSeries.find(view, namespace, series))
-          .read(text);
+      SequenceIds.Match match =
+          new SequenceIds(namespace, printing, series -> KnownSeries.find(view, namespace, series))
+              .readMasked(text);
+      String series =
+          Lines.areBySeries(namespace)
+              ? match
+                  .printed()
+                  .series()
+                  .orElseThrow(() -> invalid(field, text, "must name its series"))
+              : "";
+      return new MissingId(match.id(), new Place(series, match.label().value(), match.value()));
     } catch (UnreadableIdException e) {
       throw invalid(
           field,

@@ -13,11 +13,9 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
-import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.period.Period;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,7 +59,7 @@ public final class LineEnds {
         key.label(),
         lastId(view, namespace, series, key, mark),
         mark,
-        nextId(view, namespace, series, key.label(), mark));
+        printing.nextId(view, namespace, series, key.label(), mark));
   }
 
   /** Returns the line of an ID as it is once the mark is set after that ID. */
@@ -72,27 +70,7 @@ public final class LineEnds {
         label,
         last.id(),
         last.mark(),
-        nextId(view, namespace, last.details().series(), label, last.mark()));
-  }
-
-  /**
-   * Returns the ID that a line would issue at this mark today, or null if it has none left.
-   *
-   * @param series printed as {@code *} if it is empty
-   */
-  @Nullable String nextId(
-      View view, NamespaceRecord namespace, String series, PeriodLabel label, long mark) {
-    SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
-    Period period =
-        rule.resets() ? Period.parse(rule.recurrence(), label.value()).orElse(null) : null;
-    String date =
-        PeriodCalendar.of(rule)
-            .map(calendar -> calendar.dateAt(view.cluster().replicatedTimeMillis(), period, rule))
-            .orElse("");
-    DocumentDetails details = new DocumentDetails(series, date, namespace.templateVersion());
-    return mark > rule.bounded(series, view.cluster().epoch()).max()
-        ? null
-        : printing.masked(namespace, label, mark, details);
+        printing.nextId(view, namespace, last.details().series(), label, last.mark()));
   }
 
   private static MarkService.LineEnd of(

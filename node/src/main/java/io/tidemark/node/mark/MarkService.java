@@ -63,6 +63,7 @@ public final class MarkService {
   private final Peers peers;
   private final ClusterState state;
   private final InstantSource wall;
+  private final SequencePrinting printing;
   private final LineEnds ends;
 
   public MarkService(
@@ -75,6 +76,7 @@ public final class MarkService {
     this.peers = peers;
     this.state = state;
     this.wall = wall;
+    this.printing = printing;
     this.ends = new LineEnds(printing);
   }
 
@@ -125,7 +127,8 @@ public final class MarkService {
                 replayed,
                 namespace == null || namespace.rule().sequence() == null
                     ? null
-                    : ends.nextId(view, namespace, raising.series(), raising.label(), outcome.to()),
+                    : printing.nextId(
+                        view, namespace, raising.series(), raising.label(), outcome.to()),
                 raising.warnings()));
   }
 

@@ -30,8 +30,6 @@ import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
-import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -110,19 +108,17 @@ final class DocumentsResource {
     NamespaceName namespace = Requests.namespace(name);
     DocumentService.Filter filter =
         new DocumentService.Filter(
-            given(period),
-            given(series),
+            Filters.given(period),
+            Filters.given(series),
             state(state),
-            day("from", from),
-            day("to", to),
+            Filters.day("from", from),
+            Filters.day("to", to),
             isNewestFirst(order));
-    if (filter.from() != null && filter.to() != null && filter.to().isBefore(filter.from())) {
-      throw HttpProblems.invalid("to", "must not be earlier than from");
-    }
+    Filters.requireOrdered(filter.from(), filter.to());
     DocumentService documents = services.open().documents();
     if (mediaType.equals(ResponseFactory.JSON)) {
       CsvRequests.rejectFormat(exchange);
-      Optional<String> token = Optional.ofNullable(given(pageToken));
+      Optional<String> token = Optional.ofNullable(Filters.given(pageToken));
       DocumentService.Page page =
           documents.list(exchange.context(), namespace, filter, limit, token);
       return responses.json(exchange, HttpResponse.ok(DocumentPage.of(page)));
@@ -168,11 +164,6 @@ final class DocumentsResource {
     };
   }
 
-  /** An empty parameter counts as absent, as in the query that a form sends. */
-  private static @Nullable String given(@Nullable String text) {
-    return text == null || text.isEmpty() ? null : text;
-  }
-
   private static DocumentService.@Nullable State state(@Nullable String text) {
     return switch (text) {
       case null -> null;
@@ -181,13 +172,5 @@ final class DocumentsResource {
       case "cancelled" -> DocumentService.State.CANCELLED;
       default -> throw HttpProblems.invalid("state", "must be issued or cancelled");
     };
-  }
-
-  private static @Nullable LocalDate day(String parameter, @Nullable String text) {
-    try {
-      return text == null || text.isEmpty() ? null : LocalDate.parse(text);
-    } catch (DateTimeParseException e) {
-      throw HttpProblems.invalid(parameter, "must be a date such as 2026-12-31");
-    }
   }
 }
