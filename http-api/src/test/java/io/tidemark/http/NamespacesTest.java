@@ -158,7 +158,7 @@ final class NamespacesTest extends SharedServer {
         "{\"kind\":\"sequence\",\"template\":\"A-%d\"}|template",
         "{\"kind\":\"sequence\",\"template\":\"{seq}\",\"reset\":\"daily\"}|template",
         "{\"kind\":\"sequence\",\"reset\":\"often\"}|reset",
-        "{\"kind\":\"sequence\",\"zone\":\"Europe/Berlin\"}|zone",
+        "{\"kind\":\"sequence\",\"zone\":\"Europe/Nowhere\"}|zone",
         "{\"kind\":\"sequence\",\"cycle\":true}|cycle",
         "{\"kind\":\"uuid7\",\"mode\":\"range\"}|mode",
         "{\"kind\":\"ulid\",\"start\":1}|start",
@@ -332,7 +332,9 @@ final class NamespacesTest extends SharedServer {
     createNamespace(NAME, SEQUENCE);
     Reply reply = server.post(ORDERS + "/raise", "{\"to\":\"5000\"}");
     assertEquals(200, reply.status(), reply.body());
-    assertEquals("{\"name\":\"orders\",\"from\":\"1\",\"to\":\"5000\"}", reply.body());
+    assertEquals(
+        "{\"name\":\"orders\",\"from\":\"1\",\"to\":\"5000\",\"next_id\":\"5000\",\"dry_run\":false,\"warnings\":[]}",
+        reply.body());
     assertEquals(
         "9223372035854775807",
         server
