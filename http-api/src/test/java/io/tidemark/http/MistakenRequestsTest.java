@@ -91,4 +91,11 @@ final class MistakenRequestsTest extends RegisterServer {
     gapless("a", "{series}/{seq:1+}", "'max_length':5,'start':9");
     assertEquals("MH/10", id(generate("a", "ref=r&series=MH")));
   }
+
+  @Test
+  void aClientMayStillTagItsRequestsWithAnOrder() throws Exception {
+    gapless("a", "N{seq:2}");
+
+    assertEquals("N01", id(generate("a", "ref=r&order=8812")));
+  }
 }

@@ -64,7 +64,7 @@ final class QueryParametersTest extends SharedServer {
     }
     foreign.removeAll(honoured);
     foreign.remove("tenant");
-    foreign.remove("from"); // Ignored, as released.
+    foreign.removeAll(List.of("from", "order")); // Ignored, as released.
     assertFalse(foreign.isEmpty());
 
     honoured.remove("tenant");

@@ -119,7 +119,9 @@ public final class QueryParameters implements QueryCheck {
       if (UNPAGED.contains(call.route())) {
         refused.remove("limit");
       }
-      refused.remove("from"); // Released clients may tag their requests with it.
+      // Released clients may tag their requests with these.
+      refused.remove("from");
+      refused.remove("order");
       refused.remove(TENANT); // The permission check honours it.
       return Map.copyOf(refused);
     }
