@@ -29,7 +29,12 @@ public record DocumentDate(LocalDate day, OptionalInt hour) {
       return Optional.empty();
     }
     try {
-      LocalDate day = LocalDate.parse(text.substring(0, DAY_LENGTH));
+      // Lists parse the date of every document, and LocalDate.parse is several times slower.
+      LocalDate day =
+          LocalDate.of(
+              Integer.parseInt(text, 0, 4, 10),
+              Integer.parseInt(text, 5, 7, 10),
+              Integer.parseInt(text, 8, DAY_LENGTH, 10));
       OptionalInt hour =
           text.length() == DAY_LENGTH
               ? OptionalInt.empty()
