@@ -5,11 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tidemark.core.namespace.NamespaceCommand;
+import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.namespace.Precondition;
+import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.tls.CertificateAuthority;
 import io.tidemark.node.tls.PemText;
 import java.io.IOException;
@@ -23,6 +30,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -76,6 +84,28 @@ final class RedisServerTest {
       server.stop();
     }
     assertThrows(IOException.class, () -> new Socket(address.host(), address.port()).close());
+  }
+
+  @Test
+  void aKeyStopsAtItsMaximumLength() throws IOException {
+    SequenceRule rule =
+        SequenceRule.DEFAULT
+            .withStart(9)
+            .withNumbering(new Numbering(0, false, false, List.of(), 1));
+    node.commit(
+        RequestContext.ofNode(),
+        new NamespaceCommand.PutNamespace(
+            new NamespaceName("a"), NamespaceRule.of(rule), Precondition.none(), false));
+    HostPort address = freeAddress();
+    RedisServer server = start(address, null);
+    try (Socket first = new Socket(address.host(), address.port());
+        Socket second = new Socket(address.host(), address.port())) {
+      assertEquals(":9\r\n+OK\r\n", send(first, "INCR a"));
+      String refusal = send(second, "INCR a");
+      assertTrue(refusal.startsWith("-") && refusal.contains("max_length"), refusal);
+    } finally {
+      server.stop();
+    }
   }
 
   @Test

@@ -14,11 +14,13 @@ import io.tidemark.core.fault.Fault;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
+import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.AccessControlService;
@@ -31,6 +33,7 @@ import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
+import io.tidemark.node.issuernode.LocalIssuing;
 import io.tidemark.node.log.RecordedFaults;
 import io.tidemark.node.mark.MarkService.Raise;
 import io.tidemark.node.member.TestPorts;
@@ -45,6 +48,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.tls.TestingAuthority;
+import io.tidemark.period.Reset;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import java.io.IOException;
@@ -153,6 +157,8 @@ final class IssuerNodeTest {
     idsAreUniqueAcrossNodes();
     theVoterKnowsTheTrafficOfEveryNode();
     changesAreInForceOnIssuers();
+    issuersKeepToTheMaximumLength();
+    correctionsAreLeftToVoters();
     RequestContext admin = aRevokedKeyStopsAtOnce();
     withoutAVoterIssuersStopAndThenResume(admin);
 
@@ -198,6 +204,29 @@ final class IssuerNodeTest {
             new NamespaceBounds(List.of(), List.of(), RestorePlan.EARLY_MILLIS_DEFAULT));
     RestoredDirectory.write(SnapshotSource.of(backup), plan, config.dataDir(), N1, null);
     startVoter();
+  }
+
+  private void issuersKeepToTheMaximumLength() {
+    IssueRequest.Source source = new IssueRequest.Source.OfNamespace(new NamespaceName("short"));
+    SequenceRule rule =
+        SequenceRule.DEFAULT.withTemplate("S{seq:1+}", Reset.NONE, "UTC").withStart(9);
+    put(ANYONE, "short", NamespaceRule.of(rule));
+    take(first, ANYONE, source); // It now holds longer IDs.
+
+    put(
+        ANYONE,
+        "short",
+        NamespaceRule.of(rule.withNumbering(new Numbering(0, false, false, List.of(), 2))));
+
+    assertEquals(Problem.Code.SEQUENCE_EXHAUSTED, codeOf(issue(first, ANYONE, source)));
+  }
+
+  private void correctionsAreLeftToVoters() {
+    IssueRequest request =
+        new IssueRequest(ANYONE, SEQUENCE, 1).correcting(new DocumentId(ORDERS, "1"));
+    assertEquals(
+        Result.failure(LocalIssuing.FOR_VOTERS),
+        first.issue(request, IdIssuing.BlockingRunner.CALLING_THREAD).join());
   }
 
   private void idsAreUniqueAcrossNodes() {

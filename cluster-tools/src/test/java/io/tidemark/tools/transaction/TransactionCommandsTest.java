@@ -62,6 +62,19 @@ final class TransactionCommandsTest {
   }
 
   @Test
+  void reserveSendsTheCorrectedDocumentOfItsOnlyNamespace() {
+    try (FakeNode node = FakeNode.answering(201, COMMITTED)) {
+      String url = node.url();
+      run("tx", "reserve", "a", "--corrects=7", "--corrects-namespace=b", "--endpoints", url);
+      assertEquals(
+          "POST /v1/transactions"
+              + " {'reserve':[{'namespace':'a','corrects':'7','corrects_namespace':'b'}]}",
+          request(node, 0).replace('"', '\''));
+      assertEquals(2, run("tx", "reserve", "a", "b", "--corrects=7", "--endpoints", url).exit());
+    }
+  }
+
+  @Test
   void commitVoidCancelAndShowSendTheirRequests() {
     try (FakeNode node = FakeNode.answering(200, COMMITTED)) {
       String url = node.url();

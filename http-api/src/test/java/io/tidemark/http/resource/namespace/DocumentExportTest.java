@@ -67,7 +67,7 @@ final class DocumentExportTest {
             () -> 0)) {
       assertEquals(
           IntStream.range(0, 200)
-              .mapToObj(id -> id + ",r,,,,2026-12-18,issued,1970-01-01T00:00:00Z,")
+              .mapToObj(id -> id + ",r,,,,2026-12-18,issued,1970-01-01T00:00:00Z,,,,,")
               .toList(),
           new String(export.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).toList());
     }
