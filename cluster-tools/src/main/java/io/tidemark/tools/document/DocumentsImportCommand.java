@@ -1,15 +1,15 @@
 package io.tidemark.tools.document;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.http.file.document.Column;
+import io.tidemark.http.file.document.DateOrder;
+import io.tidemark.http.file.document.DocumentFile;
+import io.tidemark.http.file.document.UnreadableFileException;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
-import io.tidemark.tools.document.csv.Column;
-import io.tidemark.tools.document.csv.DateOrder;
-import io.tidemark.tools.document.csv.DocumentFile;
-import io.tidemark.tools.document.csv.UnreadableFileException;
 import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.FileInputStream;

@@ -2,12 +2,12 @@ package io.tidemark.tools.document;
 
 import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.file.document.DocumentFile;
+import io.tidemark.http.file.document.DocumentRow;
+import io.tidemark.http.file.document.RowProblem;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
-import io.tidemark.tools.document.csv.DocumentFile;
-import io.tidemark.tools.document.csv.DocumentRow;
-import io.tidemark.tools.document.csv.RowProblem;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.tidemark.tools.document;
 
-import io.tidemark.tools.document.csv.RowProblem;
+import io.tidemark.http.file.document.RowProblem;
 import java.util.List;
 
 /**

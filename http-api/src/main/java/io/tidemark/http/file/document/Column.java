@@ -1,4 +1,4 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 import java.util.Locale;
 

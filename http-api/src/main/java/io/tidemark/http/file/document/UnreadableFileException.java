@@ -1,4 +1,4 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 /** The file as a whole can't be read. The message names the cause and the remedy. */
 public final class UnreadableFileException extends Exception {

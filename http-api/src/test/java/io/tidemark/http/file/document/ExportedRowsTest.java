@@ -1,4 +1,4 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

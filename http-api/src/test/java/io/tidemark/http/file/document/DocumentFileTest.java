@@ -1,11 +1,11 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.tools.document.csv.DocumentFile.Hints;
+import io.tidemark.http.file.document.DocumentFile.Hints;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.Charset;
 import java.util.List;

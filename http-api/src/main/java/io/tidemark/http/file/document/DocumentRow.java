@@ -1,4 +1,4 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 /**
  * One document of a file. A text that the row doesn't give is empty.

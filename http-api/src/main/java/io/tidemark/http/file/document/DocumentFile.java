@@ -1,4 +1,4 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;

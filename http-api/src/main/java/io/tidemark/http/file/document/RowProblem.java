@@ -1,4 +1,4 @@
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 /**
  * Why a row can't be imported.

@@ -1,5 +1,5 @@
 /** Reads documents from CSV files as people and spreadsheets save them. */
 @NullMarked
-package io.tidemark.tools.document.csv;
+package io.tidemark.http.file.document;
 
 import org.jspecify.annotations.NullMarked;
