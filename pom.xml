@@ -79,6 +79,7 @@
     <nimbus.version>10.10</nimbus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <fastcsv.version>4.4.0</fastcsv.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <postgresql.version>42.7.8</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
@@ -173,6 +174,11 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.dhatim</groupId>
+        <artifactId>fastexcel-reader</artifactId>
+        <version>${fastexcel.version}</version>
       </dependency>
       <dependency>
         <groupId>org.webjars.npm</groupId>

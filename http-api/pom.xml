@@ -57,6 +57,11 @@
       <groupId>de.siegmar</groupId>
       <artifactId>fastcsv</artifactId>
     </dependency>
+    <!-- WorkbookCheck also uses its parsers, Aalto and Commons Compress. -->
+    <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel-reader</artifactId>
+    </dependency>
     <!-- The libraries of the console and of /docs. -->
     <dependency>
       <groupId>org.webjars.npm</groupId>

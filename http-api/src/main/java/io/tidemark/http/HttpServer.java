@@ -242,7 +242,8 @@ public final class HttpServer {
         entry(tls + "port", boundPort),
         entry(tls + "key-name", NodeCertificate.NAME),
         entry(tls + "protocols", List.of("TLSv1.3", "TLSv1.2")),
-        entry("micronaut.server.max-request-size", ServerLimits.BODY_BYTES_MAX),
+        // RequestRunner holds the routes that take no file to the lower limit.
+        entry("micronaut.server.max-request-size", ServerLimits.UPLOAD_BYTES_MAX),
         entry("micronaut.server.idle-timeout", ServerLimits.IDLE_MILLIS_MAX + "ms"),
         entry(loops + "default.transport", TRANSPORTS),
         // The default is twice as many, and one committed entry would wake them all.

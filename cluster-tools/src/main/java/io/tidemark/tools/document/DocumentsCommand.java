@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
       DocumentsListCommand.class,
       DocumentsExportCommand.class,
       DocumentsImportCommand.class,
+      DocumentsReconcileCommand.class,
       DocumentsCancelCommand.class
     })
 public final class DocumentsCommand {}

@@ -1,158 +1,173 @@
 package io.tidemark.tools.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import io.tidemark.http.file.document.Column;
-import io.tidemark.http.file.document.DateOrder;
-import io.tidemark.http.file.document.DocumentFile;
-import io.tidemark.http.file.document.UnreadableFileException;
+import io.tidemark.http.api.file.FileImportReport;
+import io.tidemark.http.api.file.RowProblem;
+import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.file.FileImport;
+import io.tidemark.http.file.document.FileOptions;
+import io.tidemark.http.file.table.FileLimits;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.server.command.ExitCode;
-import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
-import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.CommandOutput;
-import java.io.FileInputStream;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.nio.charset.Charset;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Imports the documents of a CSV file. */
+/** Imports the documents of a file. */
 @Command(
     name = "import",
     description = {
-      "Record the documents that another system numbered, from a CSV file.",
-      "Checks the whole file first, and writes nothing if a row has a problem. Safe to repeat."
+      "Record the documents that another system numbered, from its export.",
+      "Needs a gapless sequence. Checks the whole file first, and writes nothing if a row has a"
+          + " problem. Safe to repeat."
     },
     footer = {"", "Example:", "  tidemark documents import invoices invoices.csv --dry-run"})
 final class DocumentsImportCommand implements Callable<Integer> {
+
+  /** The documents of a file are held in memory. */
+  private static final int ROWS_MAX = 500_000;
+
+  private static final int TEXT_CHARS_MAX = 128 << 20;
+  private static final long PROGRESS_NANOS = 1_000_000_000;
+
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private FileArguments file;
+  @Mixin private ConfirmationPrompt prompt;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "A gapless sequence.")
-  private String name = "";
-
-  @Parameters(
-      index = "1",
-      paramLabel = "FILE",
-      description =
-          "CSV with the columns id and ref, and optionally date, state and transaction; - for"
-              + " standard input.")
-  private String file = "";
-
-  @Option(names = "--dry-run", description = "Only check the file.")
+  @Option(names = "--dry-run", description = "Only check the file, and print the next IDs.")
   private boolean dryRun;
 
   @Option(
-      names = "--date-format",
-      paramLabel = "ORDER",
-      description = "How to read a date such as 01/02/2026: dmy, mdy or ymd.")
-  private @Nullable String dateFormat;
-
-  @Option(
-      names = "--encoding",
-      paramLabel = "NAME",
-      description = "The file's encoding, unless it is UTF-8, UTF-16 or Windows-1252.")
-  private @Nullable Charset encoding;
-
-  @Option(
-      names = "--column",
-      paramLabel = "COLUMN=HEADING",
+      names = "--update",
       description =
-          "A column's heading in the file, such as id='Invoice no'. An empty heading ignores the"
-              + " column.")
-  private Map<Column, String> headings = new EnumMap<>(Column.class);
+          "Also apply the file's cancellations to recorded documents, and fill in their missing"
+              + " refs, dates, reasons and links.")
+  private boolean update;
 
   @Option(
-      names = "--allow-missing-refs",
-      description = "Accept rows that have neither a ref nor a transaction.")
-  private boolean allowsMissingRefs;
+      names = "--allow-jump",
+      description = "Accept a row that skips over 1,000 numbers. They can never be issued.")
+  private boolean allowsJump;
 
   @Override
-  public Integer call() throws InterruptedException, JsonProcessingException {
-    DocumentFile.Hints hints =
-        new DocumentFile.Hints(encoding, dateOrder(), headings, allowsMissingRefs);
-    ApiClient api = new ApiClient(client.endpoints());
-    DocumentFile documents;
-    try (InputStream in = file.equals("-") ? System.in : new FileInputStream(file)) {
-      documents = DocumentFile.read(in, hints);
-    } catch (IOException e) {
-      return fail("can't read " + e.getMessage());
-    } catch (UnreadableFileException e) {
-      return fail(file + " " + e.getMessage());
-    }
-    if (documents.rows().isEmpty() && documents.problems().isEmpty()) {
-      notice(file + " has no rows below its header");
-    } else if (documents.isEncodingAssumed()) {
-      notice(file + " is not UTF-8 and is read as Windows-1252; pass --encoding if that is wrong");
-    }
-    documents.warnings().forEach(warning -> notice(file + " " + warning));
-    ImportClient requests =
-        new ImportClient(
-            call -> api.call(client.addressed(call)), NamespacePath.of(name), this::notice);
+  public Integer call() {
+    FileOptions options =
+        file.options()
+            .with("update", String.valueOf(update))
+            .with("allow_jump", String.valueOf(allowsJump));
+    FileMessages messages = new FileMessages(spec, file.name());
+    RegisterClient register = new RegisterClient(client, file.namespace(), messages::notice);
+    FileLimits limits =
+        FileLimits.ofProcess(
+            ROWS_MAX, TEXT_CHARS_MAX, "split it, and import the parts one after another");
+    Progress progress = new Progress(messages);
     try {
-      return print(new FileImport(requests, this::notice).run(documents, dryRun));
-    } catch (ImportFailedException e) {
-      return CommandOutput.fail(spec, e.failure());
+      return print(
+          new FileImport(register, file.content(), limits, progress).run(options, dryRun),
+          messages);
+    } catch (IOException | UncheckedIOException e) {
+      return messages.fail(e);
+    } catch (RequestFailedException e) {
+      return progress.stop(e.failure());
+    } catch (FileImport.LateConflictException e) {
+      return progress.stop(Failure.of(ExitCode.CONFLICT, String.valueOf(e.getMessage())));
     }
   }
 
-  private @Nullable DateOrder dateOrder() {
-    try {
-      return dateFormat == null ? null : DateOrder.parse(dateFormat);
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(spec.commandLine(), "--date-format " + e.getMessage(), e);
-    }
-  }
-
-  private int print(ImportReport report) throws JsonProcessingException {
-    boolean isJson = client.output() == ClientOptions.Output.JSON;
-    if (isJson) {
+  private int print(FileImportReport report, FileMessages messages) throws IOException {
+    messages.describe(report.file(), report.skipped(), report.warnings());
+    if (client.output() == ClientOptions.Output.JSON) {
       CommandOutput.print(spec, ApiJson.MAPPER.writeValueAsString(report));
     }
     if (!report.problems().isEmpty()) {
-      List<String> lines = new ArrayList<>();
-      int count = report.problems().size();
-      lines.add(
-          "%s has %d problem%s; nothing was imported"
-              .formatted(file, count, count == 1 ? "" : "s"));
-      if (!isJson) {
-        report.problems().forEach(problem -> lines.add("  " + problem.describe()));
-      }
-      return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, lines));
-    } else if (!isJson) {
+      return messages.refuse("nothing was imported", report.problems(), report.suggestedOptions());
+    }
+    if (client.output() == ClientOptions.Output.TABLE) {
+      CommandOutput.print(spec, summary(report));
+      report.lines().forEach(line -> CommandOutput.print(spec, nextId(line)));
+    } else if (client.output() == ClientOptions.Output.PLAIN) {
       CommandOutput.print(
           spec,
-          client.output() == ClientOptions.Output.PLAIN
-              ? report.imported() + "\t" + report.unchanged()
-              : "%s %d, unchanged %d"
-                  .formatted(
-                      dryRun ? "would import" : "imported", report.imported(), report.unchanged()));
+          report.imported() + "\t" + report.unchanged() + (update ? "\t" + report.updated() : ""));
+      report.lines().forEach(line -> messages.notice(nextId(line)));
     }
     return ExitCode.OK.code();
   }
 
-  private void notice(String line) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println(line);
-    err.flush();
+  private String summary(FileImportReport report) {
+    String counts =
+        "%s %d, unchanged %d"
+            .formatted(dryRun ? "would import" : "imported", report.imported(), report.unchanged());
+    return update || report.updated() > 0
+        ? "%s, %s %d".formatted(counts, dryRun ? "would update" : "updated", report.updated())
+        : counts;
   }
 
-  private int fail(String message) {
-    return CommandOutput.fail(spec, Failure.of(ExitCode.FAILED, message));
+  private String nextId(ImportResult.ImportedLine line) {
+    String which =
+        (line.series() == null ? "" : " of series " + line.series())
+            + (line.period() == null ? "" : " in " + line.period());
+    String verb = dryRun ? "would be" : "is";
+    return line.nextId() == null
+        ? "no ID%s %s left".formatted(which, verb)
+        : "the next ID%s %s %s"
+            .formatted(which, line.to() == line.from() ? "stays" : verb, line.nextId());
+  }
+
+  private final class Progress implements FileImport.Listener {
+    private final FileMessages messages;
+    private long reportedNanos = System.nanoTime();
+    private @Nullable String written;
+
+    Progress(FileMessages messages) {
+      this.messages = messages;
+    }
+
+    @Override
+    public void checked(int done, int total) {
+      report("checked", done, total);
+    }
+
+    @Override
+    public void written(int done, int total) {
+      written = "%d of %d rows".formatted(done, total);
+      report("processed", done, total);
+    }
+
+    @Override
+    public boolean confirmsJumps(List<RowProblem> jumps) {
+      if (!prompt.canConfirm()) {
+        return false;
+      }
+      jumps.forEach(jump -> messages.notice(messages.text(jump)));
+      return prompt.confirm("An import that skips numbers can't be undone.", file.namespace());
+    }
+
+    private void report(String verb, int done, int total) {
+      if (done > 0 && (done == total || System.nanoTime() - reportedNanos >= PROGRESS_NANOS)) {
+        messages.notice("%s %d of %d rows".formatted(verb, done, total));
+        reportedNanos = System.nanoTime();
+      }
+    }
+
+    int stop(Failure failure) {
+      List<String> lines = new ArrayList<>(failure.lines());
+      if (written != null) {
+        lines.add("stopped after %s; run the command again to import the rest".formatted(written));
+      }
+      return CommandOutput.fail(spec, new Failure(failure.exitCode(), lines));
+    }
   }
 }

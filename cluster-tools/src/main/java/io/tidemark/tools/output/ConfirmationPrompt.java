@@ -21,6 +21,13 @@ public final class ConfirmationPrompt {
       description = "Don't prompt for confirmation.")
   private boolean yes;
 
+  /** Returns whether there is a terminal, or no need for one. */
+  @SuppressWarnings("SystemConsoleNull") // JDK 25 returns null when there is no terminal.
+  public boolean canConfirm() {
+    @Nullable Console console = System.console();
+    return yes || (console != null && console.isTerminal());
+  }
+
   /**
    * Prompts for confirmation, unless {@code --yes} was given.
    *

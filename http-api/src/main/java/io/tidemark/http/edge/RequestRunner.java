@@ -8,6 +8,7 @@ import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.body.ByteBody;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.UriRouteInfo;
+import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import jakarta.inject.Singleton;
@@ -82,24 +83,15 @@ final class RequestRunner {
         problem -> responses.complete(exchange, responses.problem(exchange, problem)));
   }
 
-  /**
-   * Runs a handler on a virtual thread once the whole body has arrived. The server limits the size
-   * of the body.
-   */
+  /** Runs a handler on a virtual thread once the whole body has arrived, unless it is too large. */
   CompletionStage<HttpResponse<?>> withBody(HttpRequest<?> request, BodyHandler handler) {
     Exchange exchange = of(request);
     ByteBody body = ((ServerHttpRequest<?>) request).byteBody();
     if (body.expectedLength().orElse(-1) == 0) {
       return blocking(exchange, NO_BODY, handler);
     }
-    return body.split(ByteBody.SplitBackpressureMode.FASTEST)
-        .buffer()
-        .thenCompose(
-            available -> {
-              try (available) {
-                return blocking(exchange, available.toByteArray(), handler);
-              }
-            });
+    return LimitedBody.read(body, ServerLimits.BODY_BYTES_MAX)
+        .thenCompose(bytes -> blocking(exchange, bytes, handler));
   }
 
   /** Returns the exchange of a request, creating it on first use. */
@@ -120,7 +112,7 @@ final class RequestRunner {
             });
   }
 
-  private static void requireReadable(Exchange exchange, byte[] body) {
+  static void requireReadable(Exchange exchange, byte[] body) {
     HttpHeaders headers = exchange.request().getHeaders();
     Problem refusal =
         body.length == 0

@@ -50,7 +50,7 @@ final class RouteArguments {
                 ? body
                 : Requests.bind(Requests.fields(body), parameter.getType());
       } else if (parameter.getType() == List.class) {
-        values[i] = exchange.request().getParameters().getAll(parameter.getName());
+        values[i] = exchange.request().getParameters().getAll(name(parameter));
       } else {
         values[i] = scalar(route, exchange, parameter);
       }
@@ -61,7 +61,7 @@ final class RouteArguments {
   private static @Nullable Object scalar(
       MethodBasedRouteMatch<?, ?> route, Exchange exchange, Argument<?> parameter) {
     AnnotationMetadata annotations = parameter.getAnnotationMetadata();
-    String name = annotations.stringValue(Bindable.class).orElse(parameter.getName());
+    String name = name(parameter);
     Optional<String> given;
     if (annotations.hasAnnotation(PathVariable.class)) {
       given = Optional.ofNullable(route.getVariableValues().get(name)).map(Object::toString);
@@ -72,6 +72,13 @@ final class RouteArguments {
     }
     Optional<String> text = given.or(() -> annotations.stringValue(Bindable.class, "defaultValue"));
     return text.isEmpty() ? null : convert(name, text.get(), parameter);
+  }
+
+  private static String name(Argument<?> parameter) {
+    return parameter
+        .getAnnotationMetadata()
+        .stringValue(Bindable.class)
+        .orElse(parameter.getName());
   }
 
   private static Object convert(String name, String text, Argument<?> parameter) {

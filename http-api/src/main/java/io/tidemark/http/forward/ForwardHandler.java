@@ -66,6 +66,14 @@ public final class ForwardHandler extends ChannelDuplexHandler {
    */
   private static final int FREE_BODY_BYTES = ServerLimits.HEADERS_BYTES_MAX;
 
+  private static final Pattern UPLOAD =
+      Pattern.compile("/v1/namespaces/[^/]+/documents/(import-file|reconcile)");
+  private static final Problem FILE_TOO_LARGE =
+      Problem.refused(
+          Problem.Code.BODY_TOO_LARGE,
+          "an issuer node forwards files of up to %d MiB; send this one to a voter, or use the tidemark command"
+              .formatted(ServerLimits.BODY_BYTES_MAX >> 20));
+
   private static final int BODY_SECONDS_MAX = 30;
   private static final Problem BODY_TOO_SLOW =
       Problem.unavailable(
@@ -212,9 +220,13 @@ public final class ForwardHandler extends ChannelDuplexHandler {
         return ForwardedClient.UNVERIFIED;
       }
       return HttpUtil.getContentLength(request, 0L) > ServerLimits.BODY_BYTES_MAX
-          ? HttpProblems.bodyTooLarge()
+          ? tooLarge()
           : ContentCodings.check(
               List.of(), request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING));
+    }
+
+    private Problem tooLarge() {
+      return UPLOAD.matcher(path).matches() ? FILE_TOO_LARGE : HttpProblems.bodyTooLarge();
     }
 
     void collect(HttpContent part) {
@@ -223,7 +235,7 @@ public final class ForwardHandler extends ChannelDuplexHandler {
         closes = true;
         failed(HttpProblems.malformedBody());
       } else if (length > ServerLimits.BODY_BYTES_MAX - body.size()) {
-        failed(HttpProblems.bodyTooLarge());
+        failed(tooLarge());
       } else if (!reserve(body.size() + length)) {
         failed(Forwarder.OVERLOADED);
       } else {

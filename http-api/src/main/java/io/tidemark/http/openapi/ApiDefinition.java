@@ -32,6 +32,9 @@ import io.tidemark.http.api.ProblemDetails;
       @Tag(
           name = "IDs",
           description = "Issue and decode IDs, and look up the numbers of documents."),
+      @Tag(
+          name = "Files",
+          description = "Import the export of another system, or reconcile it with the register."),
       @Tag(name = "Search", description = "Find out what an ID, a ref or a request id stands for."),
       @Tag(name = "Namespaces", description = "Manage the rules by which IDs are generated."),
       @Tag(

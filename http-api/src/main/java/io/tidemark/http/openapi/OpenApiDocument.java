@@ -89,7 +89,10 @@ final class OpenApiDocument {
       ((ObjectNode) parameter).set(SCHEMA, schemas.convert(schema, false));
     }
     if (json.get("requestBody") instanceof ObjectNode body) {
-      body.put("required", document.bodySchema(operation).has("required"));
+      body.put(
+          "required",
+          document.bodySchema(operation).has("required")
+              || body.path(CONTENT).has(MediaType.APPLICATION_OCTET_STREAM));
       convertContent(body, false);
     }
     completeResponses(json.withObjectProperty(RESPONSES), method);

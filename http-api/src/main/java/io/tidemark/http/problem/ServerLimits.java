@@ -6,6 +6,9 @@ public final class ServerLimits {
   /** The maximum size of a body. */
   public static final int BODY_BYTES_MAX = 1 << 20;
 
+  /** The maximum size of a body that is a file to import or reconcile. */
+  public static final int UPLOAD_BYTES_MAX = 10 << 20;
+
   /** The maximum size of a request line. */
   public static final int REQUEST_LINE_BYTES_MAX = 8_192;
 

@@ -1,13 +1,16 @@
 package io.tidemark.http.forward;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
@@ -55,14 +58,27 @@ final class ForwardHandlerTest {
 
   /** Returns a connection that has sent a part of a body. */
   private EmbeddedChannel uploading(int bytes) {
+    return uploading("/v1/keys", bytes);
+  }
+
+  private EmbeddedChannel uploading(String path, int bytes) {
     RequestIds ids = new RequestIds(RandomGenerator.of("L64X128MixRandom"));
     EmbeddedChannel client =
         new EmbeddedChannel(new ForwardHandler(forwarder, ids.series(), () -> DATE, () -> 0));
     client.freezeTime();
     client.writeInbound(
-        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/v1/keys"),
+        new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, path),
         new DefaultHttpContent(Unpooled.wrappedBuffer(new byte[bytes])));
     return client;
+  }
+
+  @Test
+  void aLargeFileIsReferredToAVoter() {
+    EmbeddedChannel client =
+        uploading("/v1/namespaces/a/documents/reconcile", ServerLimits.BODY_BYTES_MAX + 1);
+
+    assertEquals(413, client.<HttpResponse>readOutbound().status().code());
+    assertTrue(client.<HttpContent>readOutbound().content().toString(UTF_8).contains("to a voter"));
   }
 
   @Test

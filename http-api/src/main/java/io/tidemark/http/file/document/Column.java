@@ -2,13 +2,16 @@ package io.tidemark.http.file.document;
 
 import java.util.Locale;
 
-/** The columns that an import reads. */
-public enum Column {
+/** The columns that are read from a file. */
+enum Column {
   ID,
   REF,
   DATE,
   STATE,
-  TRANSACTION;
+  TRANSACTION,
+  REASON,
+  CORRECTS,
+  CORRECTS_NAMESPACE;
 
   /** Returns the default heading. */
   @Override

@@ -3,13 +3,13 @@ package io.tidemark.http.file.document;
 import java.util.Locale;
 
 /** The order of day, month and year in a date such as {@code 01/02/26}. */
-public enum DateOrder {
+enum DateOrder {
   DMY,
   MDY,
   YMD;
 
   /** Parses an order such as {@code dmy}, or takes it from a pattern such as {@code dd/MM/yyyy}. */
-  public static DateOrder parse(String text) {
+  static DateOrder parse(String text) {
     String letters =
         text.toUpperCase(Locale.ROOT).replaceAll("[^A-Z]", "").replaceAll("(.)\\1+", "$1");
     for (DateOrder order : values()) {

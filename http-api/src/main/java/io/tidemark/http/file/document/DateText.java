@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Month;
+import java.time.MonthDay;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -29,13 +30,16 @@ final class DateText {
   /** Day 0 of the serial dates of spreadsheets. */
   private static final LocalDate SERIAL_EPOCH = LocalDate.of(1899, 12, 30);
 
+  private static final String LEAP_YEAR = "2000";
+
+  private static final Pattern DAY_AND_MONTH = Pattern.compile("(\\d\\d?)(\\d\\d)");
   private static final Pattern SERIAL = Pattern.compile("(\\d{5})(?:[.,]\\d+)?");
   private static final Pattern COMPACT = Pattern.compile("(\\d{4})(\\d{2})(\\d{2})");
   private static final Pattern WITH_HOUR = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(t\\d\\d)");
   private static final Pattern WITH_TIME =
       Pattern.compile(
           "(.+?)[t ,]+(\\d\\d?):(\\d\\d)(?::(\\d\\d)(?:[.,]\\d+)?)? ?(?:([ap])\\.?m\\.?)?"
-              + " ?(z|utc|gmt|[+-]\\d\\d(?::?\\d\\d)?)?");
+              + " ?(?:utc|gmt)??(z|utc|gmt|[+-]\\d\\d(?::?\\d\\d)?)?");
   private static final Pattern PART = Pattern.compile("(\\d+)(?:st|nd|rd|th|er)?|\\p{L}+");
   private static final Pattern FILLER =
       Pattern.compile(
@@ -45,7 +49,8 @@ final class DateText {
 
   /**
    * Returns the date in the API's format for each order in which the text is valid. A text whose
-   * order is evident has the same meaning in all orders.
+   * order is evident has the same meaning in all orders. A date without a year is returned like
+   * {@code --01-31}.
    */
   static Map<DateOrder, String> meanings(String cell) {
     Map<DateOrder, String> meanings = new EnumMap<>(DateOrder.class);
@@ -58,6 +63,9 @@ final class DateText {
     boolean hasHour = hour.matches();
     boolean hasTime = time.matches();
     List<String> parts = parts(hasHour ? hour.group(1) : hasTime ? time.group(1) : text);
+    if (parts.size() == 2) {
+      return withoutYear(parts);
+    }
     for (DateOrder order : DateOrder.values()) {
       try {
         LocalDate day = day(parts, order);
@@ -67,6 +75,32 @@ final class DateText {
               hasTime
                   ? withTime(day, time)
                   : day + (hasHour ? hour.group(2).toUpperCase(Locale.ROOT) : ""));
+        }
+      } catch (DateTimeException e) {
+        // There is no such date in this order.
+      }
+    }
+    return meanings;
+  }
+
+  static boolean isDate(String cell) {
+    return !cell.isEmpty() && !meanings(cell).isEmpty();
+  }
+
+  static boolean lacksYear(String meaning) {
+    return meaning.startsWith("--");
+  }
+
+  private static Map<DateOrder, String> withoutYear(List<String> parts) {
+    Map<DateOrder, String> meanings = new EnumMap<>(DateOrder.class);
+    for (DateOrder order : DateOrder.values()) {
+      try {
+        LocalDate day =
+            day(
+                List.of(parts.get(0), parts.get(1), LEAP_YEAR),
+                order == DateOrder.YMD ? DateOrder.MDY : order);
+        if (day != null) {
+          meanings.put(order, MonthDay.from(day).toString());
         }
       } catch (DateTimeException e) {
         // There is no such date in this order.
@@ -96,10 +130,16 @@ final class DateText {
   private static List<String> parts(String text) {
     Matcher serial = SERIAL.matcher(text);
     Matcher compact = COMPACT.matcher(text);
-    if (serial.matches()) {
+    Matcher dayAndMonth = DAY_AND_MONTH.matcher(text);
+    if (dayAndMonth.matches()) {
+      return List.of(dayAndMonth.group(1), dayAndMonth.group(2));
+    } else if (serial.matches()) {
       return parts(SERIAL_EPOCH.plusDays(Integer.parseInt(serial.group(1))).toString());
     } else if (compact.matches()) {
-      return List.of(compact.group(1), compact.group(2), compact.group(3));
+      // In 05012026, the century is where the month would be.
+      return compact.group(2).equals("19") || compact.group(2).equals("20")
+          ? List.of(text.substring(0, 2), text.substring(2, 4), text.substring(4))
+          : List.of(compact.group(1), compact.group(2), compact.group(3));
     }
     List<String> parts = new ArrayList<>();
     for (Matcher part = PART.matcher(text); part.find(); ) {

@@ -1,214 +1,275 @@
 package io.tidemark.http.file.document;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRecord;
+import io.tidemark.http.api.file.FileLayout;
+import io.tidemark.http.file.table.FileLimits;
+import io.tidemark.http.file.table.Table;
+import io.tidemark.http.file.table.TableFile;
+import io.tidemark.http.file.table.TableRow;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
-import java.nio.charset.Charset;
-import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The documents in a CSV file.
- *
- * @param rows the rows that have an ID, including some with problems, so that they can be checked
- *     further
- * @param isEncodingAssumed whether it is not Unicode, and was read as Windows-1252
- * @param warnings what may have been misread, each to follow the file's name
- */
-public record DocumentFile(
-    List<DocumentRow> rows,
-    List<RowProblem> problems,
-    boolean isEncodingAssumed,
-    List<String> warnings) {
+/** Streams the documents of a file once, and records everything else in its findings. */
+public final class DocumentFile {
 
-  /** The limits of one file, which is held in memory. */
-  public static final int ROWS_MAX = 500_000;
+  /** A longer row might exceed the size of a request. */
+  private static final int ROW_CHARS_MAX = 10_000;
 
-  public static final int BYTES_MAX = 128 << 20;
-
-  private static final int HEADER_SEARCH_CHARS = 64 << 10;
-
-  private static final Set<String> CANCELLED = Set.of("cancelled", "canceled", "void", "voided");
-
-  /** How databases export a missing value. */
-  private static final Set<String> NULLS = Set.of("NULL", "\\N");
+  /** What a decoder substitutes for invalid bytes. */
+  private static final char REPLACEMENT = '\ufffd';
 
   /** A long number that a spreadsheet has rounded, or one of its error values. */
   private static final Pattern DAMAGED =
       Pattern.compile("\\d(?:[.,]\\d+)?E\\+\\d\\d|#N/A|#(?:REF|VALUE|NUM|DIV/0)!|#NAME\\?|#{3,}");
 
-  /**
-   * What the user says about a file.
-   *
-   * @param headings the headings that differ from the default; an empty one ignores the column
-   */
-  public record Hints(
-      @Nullable Charset encoding,
-      @Nullable DateOrder dateOrder,
-      Map<Column, String> headings,
-      boolean allowsMissingRefs) {}
+  private final TableFile file;
+  private final ChosenColumns columns;
+  private final FileLimits limits;
+  private final FileFindings findings;
+  private final RowFilter filter;
+  private final DateColumn dates;
+  private final StateColumns states;
+  private final OtherRows otherRows;
+  private final @Nullable ExportedRows exported;
 
-  /** Reads a whole file. */
-  public static DocumentFile read(InputStream in, Hints hints)
-      throws IOException, UnreadableFileException {
-    byte[] bytes = in.readNBytes(BYTES_MAX + 1);
-    if (bytes.length > BYTES_MAX) {
-      throw tooLarge((BYTES_MAX >> 20) + " MiB");
+  /** The latest row with an ID, and why it was left out; its line items share its fate. */
+  private String previousId = "";
+
+  private @Nullable SkipReason previousExclusion;
+
+  private DocumentFile(
+      TableFile file,
+      ChosenColumns columns,
+      FileOptions options,
+      IdFormat ids,
+      FileLimits limits,
+      FileFindings findings) {
+    this.file = file;
+    this.columns = columns;
+    this.limits = limits;
+    this.findings = findings;
+    this.filter = new RowFilter(columns.header(), options);
+    this.dates = new DateColumn(columns, options, ids, findings);
+    this.states = new StateColumns(columns, options, findings);
+    this.otherRows = new OtherRows(columns, ids, dates, findings);
+    this.exported = ExportedRows.of(columns);
+  }
+
+  /** Finds the table and its columns. If that fails, the findings have the layout so far. */
+  public static DocumentFile of(
+      TableFile file, FileOptions options, IdFormat ids, FileLimits limits, FileFindings findings)
+      throws IOException {
+    List<Table> tables = file.tables();
+    List<String> sheets = SheetChoice.names(tables);
+    findings.setLayout(new FileLayout(sheets, null, List.of(), Map.of(), List.of()));
+    Header header = SheetChoice.header(tables, options, ids, limits);
+    String sheet = header.table().sheet();
+    findings.setLayout(new FileLayout(sheets, sheet, header.headings(), Map.of(), List.of()));
+    ChosenColumns columns = new ColumnChoice(header, options, ids, limits).choose();
+    DocumentFile documents = new DocumentFile(file, columns, options, ids, limits, findings);
+    Map<String, String> chosen = new LinkedHashMap<>();
+    columns
+        .positions()
+        .keySet()
+        .forEach(column -> chosen.put(column.toString(), columns.heading(column)));
+    findings.setLayout(
+        new FileLayout(sheets, sheet, header.headings(), chosen, documents.states.marks()));
+    documents.warnOfLayout(options, ids);
+    return documents;
+  }
+
+  private void warnOfLayout(FileOptions options, IdFormat ids) {
+    if (file.isEncodingAssumed()) {
+      findings.warn(
+          "the file is not UTF-8 and is read as Windows-1252; pass --encoding if that is wrong");
     }
-    Charset charset = TextEncoding.of(bytes, hints.encoding());
-    Header header =
-        Header.find(
-            new String(bytes, 0, Math.min(bytes.length, HEADER_SEARCH_CHARS), charset),
-            hints.headings());
-    List<RowProblem> problems = new ArrayList<>();
-    try (Reader reader = TextEncoding.reader(bytes, charset)) {
-      var _ = reader.skip(header.offset());
-      List<DocumentRow> rows = rows(reader, header, TextEncoding.isValid(bytes, charset), problems);
-      List<String> warnings = new ArrayList<>(header.warnings());
-      if (header.exported() != null) {
-        warnOfDamage(rows, problems, warnings);
-        rows = ExportedRows.withoutSharedNotes(rows, warnings::add);
+    String ignored = columns.header().quoted(columns.others());
+    if (!ignored.isEmpty() && !columns.has(Column.DATE) && options.heading(Column.DATE) == null) {
+      findings.warn(
+          "the file has no column 'date'; if it is among the ignored columns (%.400s), pass"
+              + " --column date=HEADING",
+          ignored);
+    }
+    if (!ignored.isEmpty()
+        && !columns.has(Column.STATE)
+        && options.heading(Column.STATE) == null
+        && states.marks().isEmpty()) {
+      findings.warn(
+          "the file has no column 'state'; if one of the ignored columns (%.400s) shows"
+              + " cancellations, name it with --column or --cancelled-if",
+          ignored);
+    }
+    for (TableRow title : columns.header().titles()) {
+      if (ids.fitsExactly(columns.text(title, Column.ID))) {
+        findings.warn(
+            "row %d is above the header in row %d and is skipped, although it may have an ID",
+            title.number(), columns.header().number());
       }
-      if (!hints.allowsMissingRefs() && !header.isExport()) {
-        rows.stream()
-            .filter(row -> row.ref().isEmpty() && row.transaction().isEmpty())
-            .forEach(
-                row ->
-                    problems.add(
-                        row.problem("has no ref; fill it in, or pass --allow-missing-refs")));
-      }
-      return new DocumentFile(
-          DateColumn.resolve(rows, hints.dateOrder(), problems),
-          problems,
-          hints.encoding() == null && charset.equals(TextEncoding.WINDOWS),
-          warnings);
     }
   }
 
-  /**
-   * An export may have such a ref, but a spreadsheet that keeps the dates may also have made it.
-   */
-  private static void warnOfDamage(
-      List<DocumentRow> rows, List<RowProblem> problems, List<String> warnings) {
-    if (problems.isEmpty()) {
-      rows.stream()
-          .filter(row -> DAMAGED.matcher(row.ref()).matches())
-          .findFirst()
-          .ifPresent(
-              row ->
-                  warnings.add(
-                      "has the ref '%s' in row %d; if a spreadsheet has saved this file, import the original export instead"
-                          .formatted(row.ref(), row.row())));
-    }
+  /** Returns whether Tidemark wrote the file, whose documents need not have refs. */
+  public boolean isExport() {
+    return columns.header().headings().containsAll(List.of("issued_at", "by"));
   }
 
-  /**
-   * @param isValid whether the file has no invalid bytes, so that a U+FFFD is part of the text
-   */
-  private static List<DocumentRow> rows(
-      Reader reader, Header header, boolean isValid, List<RowProblem> problems)
-      throws IOException, UnreadableFileException {
-    List<DocumentRow> rows = new ArrayList<>();
-    List<String> headings = null;
-    ExportedRows exported = header.exported();
-    int line = header.linesAbove();
-    try (CsvReader<CsvRecord> csv = Header.parser(header.separator()).ofCsvRecord(reader)) {
-      for (CsvRecord record : csv) {
-        line = header.linesAbove() + (int) record.getStartingLineNumber();
-        List<String> cells = record.getFields();
-        List<String> key = List.of(header.cell(cells, Column.ID), header.cell(cells, Column.REF));
-        headings = headings == null ? key : headings;
-        DocumentRow exact = exported == null ? null : exported.read(cells, line);
-        if (exact != null && (isValid || exact.ref().indexOf(TextEncoding.REPLACEMENT) < 0)) {
-          rows.add(exact);
-        } else if (!key.equals(headings) && !isBlank(cells)) { // Joined files repeat their header.
-          add(header, cells, line, rows, problems);
+  public String idHeading() {
+    return columns.heading(Column.ID);
+  }
+
+  /** Returns the heading of the refs; empty if there is no such column. */
+  public String refHeading() {
+    return columns.heading(Column.REF);
+  }
+
+  /** Returns the heading of {@link DocumentRow#type}; empty if there is no such column. */
+  public String typeHeading() {
+    return columns.heading(columns.type());
+  }
+
+  /** Passes on each row that has an ID, even with a problem, so that it can be checked further. */
+  public void read(Consumer<DocumentRow> documents) throws IOException {
+    int count = 0;
+    long chars = 0;
+    try (Stream<TableRow> rows = columns.header().rows()) {
+      for (Iterator<TableRow> each = rows.iterator(); each.hasNext(); ) {
+        limits.deadline().run();
+        DocumentRow document = readRow(each.next());
+        if (document == null) {
+          continue;
         }
-        if (rows.size() > ROWS_MAX || problems.size() > ROWS_MAX) {
-          throw tooLarge(ROWS_MAX + " rows");
+        chars += document.length();
+        if (++count > limits.rowsMax()) {
+          throw limits.exceeded(limits.rowsMax() + " rows");
+        } else if (chars > limits.textCharsMax()) {
+          throw limits.exceeded((limits.textCharsMax() >> 20) + " MiB of text");
+        } else if (document.length() > ROW_CHARS_MAX) {
+          findings.problem(
+              document.row(),
+              document.id(),
+              "is far too long; look for a quote that is not closed");
+        } else {
+          documents.accept(document);
         }
       }
-    } catch (CsvParseException e) {
-      throw new UnreadableFileException(
-          "is not valid CSV after row %d; look for a quote that is not closed or not doubled"
-              .formatted(line));
     }
-    return rows;
+    if (count == 0 && !findings.hasProblems()) {
+      findings.warn("the file has no rows below its header that are documents");
+    }
   }
 
-  private static void add(
-      Header header,
-      List<String> cells,
-      int line,
-      List<DocumentRow> rows,
-      List<RowProblem> problems) {
-    String state = value(header, cells, Column.STATE).toLowerCase(Locale.ROOT);
-    DocumentRow row =
-        new DocumentRow(
-            line,
-            value(header, cells, Column.ID),
-            value(header, cells, Column.REF),
-            value(header, cells, Column.DATE),
-            CANCELLED.contains(state) ? "cancelled" : state.equals("issued") ? state : "",
-            value(header, cells, Column.TRANSACTION));
-    if (cells.size() > header.width() && !isBlank(cells.subList(header.width(), cells.size()))) {
-      problems.add(
-          row.problem(
-              "has %d cells, but the header has %d; put cells that contain the separator in quotes"
-                  .formatted(cells.size(), header.width())));
+  private @Nullable DocumentRow readRow(TableRow row) throws IOException {
+    Function<Column, String> exact = exported == null ? null : exported.read(row);
+    Function<Column, String> cells = exact == null ? column -> columns.text(row, column) : exact;
+    String id = cells.apply(Column.ID);
+    if (id.isEmpty() && row.filled().isEmpty()) {
+      return null;
+    }
+    SkipReason reason = exact == null ? otherRows.classify(row, id) : null;
+    // The cells of a row that is too wide are shifted, so it may only seem to lack a number.
+    if ((reason == null || reason == SkipReason.NO_NUMBER) && !checkWidth(row, id)) {
+      return null;
+    }
+    RowState state = null;
+    if (reason == null) {
+      reason = exclusion(row, id);
+      state = reason == null ? states.read(row, id) : null;
+      reason = state == RowState.SKIP ? SkipReason.STATE : reason;
+      previousId = id;
+      previousExclusion = reason;
+    }
+    if (reason != null) {
+      findings.skip(row.number(), reason);
+      return null;
+    }
+    checkText(row, id, cells.apply(Column.REF), exact != null);
+    checkText(row, id, cells.apply(Column.TRANSACTION), exact != null);
+    boolean isCancelled = state == RowState.CANCELLED;
+    return new DocumentRow(
+        row.number(),
+        id,
+        cells.apply(Column.REF),
+        exact == null ? dates.read(row, id) : cells.apply(Column.DATE),
+        isCancelled ? DocumentRow.CANCELLED : state == null ? "" : DocumentRow.ISSUED,
+        cells.apply(Column.TRANSACTION),
+        isCancelled ? cells.apply(Column.REASON) : "",
+        cells.apply(Column.CORRECTS),
+        cells.apply(Column.CORRECTS_NAMESPACE),
+        row.text(columns.type()));
+  }
+
+  private @Nullable SkipReason exclusion(TableRow row, String id) {
+    boolean continues = id.equals(previousId);
+    if (continues && filter.isSilentOn(row)
+        ? previousExclusion == SkipReason.WHERE
+        : !filter.keeps(row)) {
+      return SkipReason.WHERE;
+    }
+    return continues
+            && previousExclusion == SkipReason.STATE
+            && columns.text(row, Column.STATE).isEmpty()
+        ? SkipReason.STATE
+        : null;
+  }
+
+  private boolean checkWidth(TableRow row, String id) {
+    int width = columns.header().headings().size();
+    for (int i = width; i < row.cells().size() && columns.header().table().sheet() == null; i++) {
+      if (!row.text(i).isEmpty()) {
+        findings.problem(
+            row.number(),
+            id,
+            "has %d cells, but the header has %d; put cells that contain the separator in quotes"
+                .formatted(row.cells().size(), width));
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void checkText(TableRow row, String id, String text, boolean isExact) {
+    if (text.isEmpty()) {
       return;
     }
-    if (row.id().isEmpty()) {
-      problems.add(row.problem("has no id; fill it in, or remove the row"));
-      return;
-    }
-    if (row.state().isEmpty() && !state.isEmpty()) {
-      problems.add(
-          row.problem(
-              "state '%s' must be issued or cancelled; to ignore the column, pass --column state="
-                  .formatted(state)));
-    }
-    for (String text : List.of(row.ref(), row.transaction())) {
-      if (DAMAGED.matcher(text).matches()) {
-        problems.add(
-            row.problem(
-                "'%s' was damaged by a spreadsheet; export the column again as text"
-                    .formatted(text)));
-      } else if (text.indexOf('\n') >= 0 && text.indexOf(header.separator()) >= 0) {
-        problems.add(row.problem("has a cell that contains other rows; look for a stray quote"));
-      } else if (text.chars().anyMatch(DocumentFile::isUnreadable)) {
-        problems.add(
-            row.problem(
-                "'%s' has an unreadable character; save the file as UTF-8, or pass --encoding"
-                    .formatted(text)));
+    if (isExact
+        ? file.hasInvalidBytes() && text.indexOf(REPLACEMENT) >= 0
+        : text.chars().anyMatch(DocumentFile::isUnreadable)) {
+      findings.problem(
+          row.number(),
+          id,
+          "'%s' has an unreadable character; save the file as UTF-8, or pass --encoding"
+              .formatted(text));
+    } else if (isExact) {
+      // An export may have such a ref, but a spreadsheet that keeps the dates may have made it.
+      if (isDamaged(text)) {
+        findings.warn(
+            "row %d has '%s'; if a spreadsheet has saved this file, use the original export"
+                + " instead",
+            row.number(), text);
       }
+    } else if (isDamaged(text)) {
+      findings.problem(
+          row.number(),
+          id,
+          "'%s' was damaged by a spreadsheet; export the column again as text".formatted(text));
+    } else if (columns.header().table().mayContainRows(text)) {
+      findings.problem(
+          row.number(), id, "has a cell that contains other rows; look for a stray quote");
     }
-    rows.add(row);
+  }
+
+  static boolean isDamaged(String cell) {
+    return DAMAGED.matcher(cell).matches();
   }
 
   private static boolean isUnreadable(int c) {
-    return c == TextEncoding.REPLACEMENT || (c < ' ' && !Character.isWhitespace(c));
-  }
-
-  private static String value(Header header, List<String> cells, Column column) {
-    String text = header.cell(cells, column);
-    return NULLS.contains(text) ? "" : text;
-  }
-
-  private static boolean isBlank(List<String> cells) {
-    return cells.stream().allMatch(cell -> Cells.text(cell).isEmpty());
-  }
-
-  private static UnreadableFileException tooLarge(String limit) {
-    return new UnreadableFileException(
-        "has more than %s; split it, and import the parts one after another".formatted(limit));
+    return c == REPLACEMENT || (c < ' ' && !Character.isWhitespace(c));
   }
 }

@@ -1,24 +1,94 @@
 package io.tidemark.http.file.document;
 
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /**
  * One document of a file. A text that the row doesn't give is empty.
  *
  * @param row the line of the file on which the row begins, from 1
+ * @param date in the API's format
+ * @param type the kind of booking, such as "Payment"; only used for advice
  */
 public record DocumentRow(
-    int row, String id, String ref, String date, String state, String transaction) {
+    int row,
+    String id,
+    String ref,
+    String date,
+    String state,
+    String transaction,
+    String reason,
+    String corrects,
+    String correctsNamespace,
+    String type) {
 
-  /** Returns a problem of this row. */
-  public RowProblem problem(String detail) {
-    return new RowProblem(row, id, detail);
+  public static final String ISSUED = "issued";
+  public static final String CANCELLED = "cancelled";
+
+  /** Returns the row with these {@link #texts}. */
+  public static DocumentRow of(int row, List<String> texts) {
+    Iterator<String> text = texts.iterator();
+    return new DocumentRow(
+        row,
+        text.next(),
+        text.next(),
+        text.next(),
+        text.next(),
+        text.next(),
+        text.next(),
+        text.next(),
+        text.next(),
+        text.next());
   }
 
-  /** Returns a copy with another ref. */
-  public DocumentRow withRef(String other) {
-    return new DocumentRow(row, id, other, date, state, transaction);
+  /** Returns the texts in the order of the columns, and then the type. */
+  public List<String> texts() {
+    return List.of(id, ref, date, state, transaction, reason, corrects, correctsNamespace, type);
   }
 
-  DocumentRow withDate(String other) {
-    return new DocumentRow(row, id, ref, other, state, transaction);
+  /** Returns the total length of the texts. */
+  public int length() {
+    int length = 0;
+    for (String text : texts()) {
+      length += text.length();
+    }
+    return length;
+  }
+
+  public boolean isCancelled() {
+    return state.equals(CANCELLED);
+  }
+
+  /** Returns a copy without the ref. */
+  public DocumentRow withoutRef() {
+    return new DocumentRow(
+        row, id, "", date, state, transaction, reason, corrects, correctsNamespace, type);
+  }
+
+  /** Returns the name of a column in which another row of this document says something else. */
+  public Optional<String> contradiction(DocumentRow other) {
+    List<String> mine = texts();
+    List<String> theirs = other.texts();
+    for (int i = 1; i < Column.values().length; i++) {
+      if (!mine.get(i).isEmpty()
+          && !theirs.get(i).isEmpty()
+          && !mine.get(i).equals(theirs.get(i))) {
+        return Optional.of(Column.values()[i].toString());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns a copy whose empty texts are taken from another row of this document. */
+  public DocumentRow completedBy(DocumentRow other) {
+    List<String> mine = texts();
+    List<String> theirs = other.texts();
+    return of(
+        row,
+        IntStream.range(0, mine.size())
+            .mapToObj(i -> mine.get(i).isEmpty() ? theirs.get(i) : mine.get(i))
+            .toList());
   }
 }

@@ -1,154 +1,110 @@
 package io.tidemark.http.file.document;
 
-import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import java.text.Normalizer;
-import java.util.EnumMap;
+import io.tidemark.http.file.table.Cells;
+import io.tidemark.http.file.table.Table;
+import io.tidemark.http.file.table.TableRow;
+import io.tidemark.http.file.table.UnreadableFileException;
+import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The header row of a file, which also determines the separator.
+ * The row of a table that most looks like its header.
  *
- * @param offset the number of characters before it
- * @param linesAbove the number of lines before it
- * @param width the number of its cells
- * @param isExport whether Tidemark wrote the file, whose documents need not have refs
- * @param exported reads the rows that Tidemark wrote; null unless the file has an export's columns
- * @param warnings about columns that may have been missed because of their headings
+ * @param number the number of that row
+ * @param titles the rows above it
+ * @param score how much it looks like a header
  */
-record Header(
-    int offset,
-    int linesAbove,
-    char separator,
-    int width,
-    boolean isExport,
-    @Nullable ExportedRows exported,
-    Map<Column, Integer> positions,
-    List<String> warnings) {
+record Header(Table table, int number, List<String> headings, List<TableRow> titles, int score) {
 
-  private static final int LINES_ABOVE_MAX = 100;
-  private static final String SEPARATORS = ",;\t|";
-  private static final Pattern DECLARATION = Pattern.compile("(?i)\"?sep=([^\"\\r\\n])");
-  private static final Pattern LINE_END = Pattern.compile("\r\n|\r|\n");
+  /** A heading that the user has named outweighs all usual ones, and those outweigh other text. */
+  private static final int NAMED_SCORE = 10_000;
 
-  /**
-   * Finds the first row that names the ID column and the ref column.
-   *
-   * @param start the beginning of the file
-   * @param headings the headings that differ from the default
-   */
-  static Header find(String start, Map<Column, String> headings) throws UnreadableFileException {
-    int offset = start.startsWith(TextEncoding.BOM) ? 1 : 0;
-    Matcher declaration = DECLARATION.matcher(start).region(offset, start.length());
-    String separators = (declaration.lookingAt() ? declaration.group(1) : "") + SEPARATORS;
-    Matcher lineEnd = LINE_END.matcher(start);
-    for (int line = 0; line <= LINES_ABOVE_MAX; line++) {
-      for (int i = 0; i < separators.length(); i++) {
-        char separator = separators.charAt(i);
-        List<String> cells = firstRow(start.substring(offset), separator);
-        if (cells.contains(heading(Column.ID, headings))
-            && cells.contains(heading(Column.REF, headings))) {
-          Map<Column, Integer> positions = positions(cells, headings);
-          return new Header(
-              offset,
-              line,
-              separator,
-              cells.size(),
-              cells.containsAll(List.of("issued_at", "by")),
-              ExportedRows.of(cells, positions),
-              positions,
-              warnings(cells, positions, headings));
-        }
-      }
-      if (!lineEnd.find()) {
-        break;
-      }
-      offset = lineEnd.end();
-    }
-    throw new UnreadableFileException(
-        "has no header with the columns '%s' and '%s'; add one, or name yours, such as --column id='Invoice no' --column ref=Order"
-            .formatted(heading(Column.ID, headings), heading(Column.REF, headings)));
-  }
+  private static final int USUAL_SCORE = 5;
+  private static final int HEADING_LENGTH_MAX = 200;
 
-  /** Returns a parser for rows of any width. */
-  static CsvReader.CsvReaderBuilder parser(char separator) {
-    return CsvReader.builder()
-        .fieldSeparator(separator)
-        .skipEmptyLines(false)
-        .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
-        .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-        .trimWhitespacesAroundQuotes(true)
-        .allowUnclosedQuote(false);
-  }
-
-  /** Returns the text of a row's cell; empty if the file or the row lacks the column. */
-  String cell(List<String> cells, Column column) {
-    Integer position = positions.get(column);
-    return position == null || position >= cells.size() ? "" : Cells.text(cells.get(position));
-  }
-
-  private static List<String> firstRow(String text, char separator) {
-    try {
-      return parser(separator).ofCsvRecord(text).stream()
-          .limit(1)
-          .flatMap(row -> row.getFields().stream())
-          .map(Header::normalized)
-          .toList();
-    } catch (CsvParseException e) {
-      return List.of(); // A title need not be valid CSV.
-    }
-  }
-
-  private static Map<Column, Integer> positions(List<String> cells, Map<Column, String> headings)
-      throws UnreadableFileException {
-    Map<Column, Integer> positions = new EnumMap<>(Column.class);
-    for (Column column : Column.values()) {
-      String heading = heading(column, headings);
-      int position = heading.isEmpty() ? -1 : cells.indexOf(heading);
-      if (position >= 0 && position != cells.lastIndexOf(heading)) {
-        throw new UnreadableFileException(
-            "has two columns named '%s'; rename or remove one".formatted(heading));
-      } else if (position >= 0) {
-        positions.put(column, position);
-      } else if (headings.containsKey(column) && !heading.isEmpty()) {
-        throw new UnreadableFileException(
-            "has no column '%s'; check --column %s".formatted(heading, column));
+  /** Returns the header, unless no row looks like one. */
+  static Optional<Header> find(Table table, FileOptions options) throws IOException {
+    Set<String> named =
+        Stream.of(Column.ID, Column.REF)
+            .map(
+                column ->
+                    Cells.folded(
+                        Objects.requireNonNullElse(options.heading(column), column.toString())))
+            .collect(Collectors.toSet());
+    List<TableRow> rows = table.firstRows();
+    Header best = null;
+    for (int i = 0; i < rows.size(); i++) {
+      TableRow row = rows.get(i);
+      int score = row.filled().stream().distinct().mapToInt(cell -> score(cell, named)).sum();
+      if (score > (best == null ? 0 : best.score)) {
+        List<String> headings =
+            row.cells().stream().map(cell -> Cells.oneLine(Cells.text(cell))).toList();
+        best = new Header(table, row.number(), headings, List.copyOf(rows.subList(0, i)), score);
       }
     }
-    return positions;
+    return Optional.ofNullable(best);
   }
 
-  /** A column "Status" would otherwise be dropped silently, with all its cancellations. */
-  private static List<String> warnings(
-      List<String> cells, Map<Column, Integer> positions, Map<Column, String> headings) {
-    List<String> ignored =
-        IntStream.range(0, cells.size())
-            .filter(i -> !positions.containsValue(i) && !cells.get(i).isEmpty())
-            .mapToObj(i -> "'" + cells.get(i) + "'")
-            .toList();
-    return Stream.of(Column.DATE, Column.STATE)
-        .filter(column -> !positions.containsKey(column) && !headings.containsKey(column))
-        .filter(_ -> !ignored.isEmpty())
-        .map(
-            column ->
-                "has no column '%s'; if it is among the ignored columns (%s), pass --column %s=HEADING"
-                    .formatted(column, String.join(", ", ignored), column))
+  private static int score(String cell, Set<String> named) {
+    if (cell.length() > HEADING_LENGTH_MAX) {
+      return 0;
+    } else if (named.contains(Cells.folded(cell))) {
+      return NAMED_SCORE;
+    } else if (cell.chars().anyMatch(c -> ",;\t|".indexOf(c) >= 0) || cell.contains("  ")) {
+      return 0; // Probably several cells, split in the wrong way.
+    } else if (Headings.isUsual(cell)) {
+      return USUAL_SCORE;
+    } else if (IdFormat.hasDigit(cell)) {
+      return cell.chars().filter(Character::isDigit).count() > 2 ? -1 : 0;
+    }
+    return cell.chars().anyMatch(Character::isLetter) ? 1 : 0;
+  }
+
+  /** Returns the position of the column with this heading, or -1. */
+  int find(String heading) {
+    String folded = Cells.folded(Cells.text(heading));
+    List<Integer> found = positions(each -> Cells.folded(each).equals(folded));
+    if (found.size() > 1) {
+      throw new UnreadableFileException(
+          "has two columns named '%s'; rename or remove one".formatted(heading));
+    }
+    return found.isEmpty() ? -1 : found.getFirst();
+  }
+
+  /** Returns the position of a column that the user has named in an option. */
+  int require(String heading, String option) {
+    int position = find(heading);
+    if (position < 0) {
+      throw new UnreadableFileException(
+          "has no column '%s'; check %s. Its columns are %s"
+              .formatted(heading, option, quoted(positions(_ -> true))));
+    }
+    return position;
+  }
+
+  /** Returns the positions of the columns that have such a heading. */
+  List<Integer> positions(Predicate<String> heading) {
+    return IntStream.range(0, headings.size())
+        .filter(i -> !headings.get(i).isEmpty() && heading.test(headings.get(i)))
+        .boxed()
         .toList();
   }
 
-  private static String heading(Column column, Map<Column, String> headings) {
-    return normalized(headings.getOrDefault(column, column.toString()));
+  String quoted(List<Integer> positions) {
+    return positions.stream()
+        .map(i -> "'" + headings.get(i) + "'")
+        .collect(Collectors.joining(", "));
   }
 
-  private static String normalized(String heading) {
-    return Normalizer.normalize(Cells.text(heading), Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+  /** Reads the rows below the header. The caller closes the stream. */
+  Stream<TableRow> rows() throws IOException {
+    return table.rowsFrom(number).skip(1);
   }
 }

@@ -1,4 +1,4 @@
-/** Reads documents from CSV files as people and spreadsheets save them. */
+/** Finds the documents in a table, as people and accounting systems save it. */
 @NullMarked
 package io.tidemark.http.file.document;
 

@@ -7,6 +7,7 @@ import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ImportRequest;
@@ -14,8 +15,10 @@ import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.ServiceSet;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.service.request.Problem.Code;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 
 /** Imports the documents of another system. */
@@ -44,13 +47,17 @@ final class ImportResource {
   })
   ImportResult importDocuments(
       Exchange exchange, @PathVariable String name, @Body ImportRequest body) {
+    return importBatch(services.open(), exchange.context(), Requests.namespace(name), body);
+  }
+
+  static ImportResult importBatch(
+      ServiceSet node, RequestContext context, NamespaceName name, ImportRequest body) {
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
     boolean update = Boolean.TRUE.equals(body.update());
     List<ImportService.Row> rows =
         body.documents().stream().map(ImportRequest.ImportRow::toRow).toList();
-    ImportService imports = services.open().imports();
+
     return ImportResult.of(
-        imports.importDocuments(exchange.context(), Requests.namespace(name), rows, dryRun, update),
-        dryRun);
+        node.imports().importDocuments(context, name, rows, dryRun, update), dryRun);
   }
 }

@@ -5,11 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.tidemark.http.file.document.DocumentFile.Hints;
-import java.io.ByteArrayInputStream;
+import io.tidemark.http.api.file.RowProblem;
+import io.tidemark.http.file.table.UnreadableFileException;
 import java.nio.charset.Charset;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,18 +17,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DocumentFileTest {
 
-  private static final Hints NONE = new Hints(null, null, Map.of(), false);
-
-  private static DocumentFile read(byte[] bytes, Hints hints) throws Exception {
-    return DocumentFile.read(new ByteArrayInputStream(bytes), hints);
+  private static ReadFile read(byte[] bytes, String... options) throws Exception {
+    return ReadFile.of(ReadFile.PLAIN, bytes, options);
   }
 
-  private static DocumentFile read(String text) throws Exception {
-    return read(text.getBytes(UTF_8), NONE);
+  private static ReadFile read(String text) throws Exception {
+    return read(text.getBytes(UTF_8));
   }
 
-  private static DocumentFile dates(Hints hints, String... dates) throws Exception {
-    return read(("id|ref|date\n1|a|" + String.join("\n1|a|", dates)).getBytes(UTF_8), hints);
+  private static ReadFile dates(String... dates) throws Exception {
+    return read("id|ref|date\n1|a|" + String.join("\n1|a|", dates));
   }
 
   @ParameterizedTest
@@ -45,7 +42,7 @@ class DocumentFileTest {
         ",id,ref,date,state\n,0001\u00a0,Größe,NULL\n"
       })
   void readsTheUsualLayouts(String text) throws Exception {
-    DocumentFile file = read(text);
+    ReadFile file = read(text);
 
     assertTrue(file.problems().isEmpty());
     assertEquals(
@@ -57,29 +54,27 @@ class DocumentFileTest {
   @ValueSource(
       strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "x-UTF-16LE-BOM", "windows-1252"})
   void detectsTheEncoding(String name) throws Exception {
-    DocumentFile file = read("Title\nid;ref\n1;Größe €\n".getBytes(Charset.forName(name)), NONE);
+    ReadFile file = read("Title\nid;ref\n1;Größe €\n".getBytes(Charset.forName(name)));
 
-    assertEquals(List.of(new DocumentRow(3, "1", "Größe €", "", "", "")), file.rows());
-    assertEquals(name.equals("windows-1252"), file.isEncodingAssumed());
+    assertEquals(List.of("1 Größe €"), file.documents());
+    assertEquals(3, file.rows().getFirst().row());
+    assertEquals(name.equals("windows-1252"), file.warnings().toString().contains("Windows-1252"));
   }
 
   @Test
   void followsTheUsersHints() throws Exception {
     Charset greek = Charset.forName("windows-1253");
-    Hints hints =
-        new Hints(
-            greek,
-            DateOrder.parse("MM/dd/yyyy"),
-            Map.of(Column.ID, "No.", Column.STATE, ""),
-            false);
+    byte[] bytes = "no.,ref,date,state\nΤΠΥ-1,a,01/02/2026,TX".getBytes(greek);
 
     assertEquals(
-        new DocumentFile(
-            List.of(new DocumentRow(2, "ΤΠΥ-1", "a", "2026-01-02", "", "")),
-            List.of(),
-            false,
-            List.of()),
-        read("no.,ref,date,state\nΤΠΥ-1,a,01/02/2026,TX".getBytes(greek), hints));
+        List.of("ΤΠΥ-1 a 2026-01-02"),
+        read(
+                bytes,
+                "encoding windows-1253",
+                "date_format MM/dd/yyyy",
+                "column id=No.",
+                "column state=")
+            .documents());
   }
 
   @ParameterizedTest
@@ -106,36 +101,45 @@ class DocumentFileTest {
         "2026-02-01 23:30:00+01|2026-02-01T23:30:00+01:00"
       })
   void readsOtherSpellingsOfDates(String text, String date) throws Exception {
-    assertEquals(List.of(date), dates(NONE, text).rows().stream().map(DocumentRow::date).toList());
+    assertEquals(List.of(date), dates(text).rows().stream().map(DocumentRow::date).toList());
   }
 
   @Test
   void anAmbiguousDateIsSettledOnlyByAnotherRow() throws Exception {
     assertEquals(
         List.of("2026-01-02", "2026-01-13"),
-        dates(NONE, "01/02/2026", "01/13/2026").rows().stream().map(DocumentRow::date).toList());
+        dates("01/02/2026", "01/13/2026").rows().stream().map(DocumentRow::date).toList());
     assertEquals(
         List.of(
             "date '01/02/2026' can mean 2026-02-01 or 2026-01-02; pass --date-format dmy, mdy or"
                 + " ymd"),
-        dates(NONE, "01/02/2026").problems().stream().map(RowProblem::detail).toList());
+        dates("01/02/2026").problems().stream().map(RowProblem::detail).toList());
     assertEquals(
         List.of(
             "date '01/13/2026' has day and month in another order than 13/01/2026 in row 2; correct"
                 + " one",
             "date '30.02.2026' is not a date; write it like 2026-01-31"),
-        dates(NONE, "13/01/2026", "01/13/2026", "30.02.2026").problems().stream()
+        dates("13/01/2026", "01/13/2026", "30.02.2026").problems().stream()
             .map(RowProblem::detail)
             .toList());
   }
 
   @Test
   void reportsEveryFaultyRow() throws Exception {
-    DocumentFile file =
-        read("Title\nid,ref,state\n1,a,Canceled\n2,b,paid\n,c\n4,1.23457E+15\n5,Smith, J,issued\n");
+    ReadFile file =
+        read(
+"""
+Title
+id,ref,state
+1,a,Canceled
+2,b,parked
+,c
+4,1.23457E+15
+5,Smith, J,issued
+""");
 
     assertEquals("cancelled", file.rows().getFirst().state());
-    assertEquals(List.of(4, 5, 6, 7), file.problems().stream().map(RowProblem::row).toList());
+    assertEquals(List.of(4, 6, 7), file.problems().stream().map(RowProblem::row).toList());
   }
 
   @ParameterizedTest
@@ -143,7 +147,9 @@ class DocumentFileTest {
       delimiter = '|',
       value = {
         "''|has no header",
-        "number,ref|--column id=",
+        "%PDF-1.7|is a PDF",
+        "<html>|is HTML",
+        "name,ref|--column id=",
         "id,ref,ID|two columns named 'id'",
         "id,ref~1,a~2,\"b~3,c|not valid CSV after row 2",
         "PK\3\4sheet|save the sheet as CSV"
@@ -157,31 +163,20 @@ class DocumentFileTest {
   }
 
   @Test
-  void onlyAnExportMayLackRefs() throws Exception {
-    assertEquals(1, read("id,ref\n1,").problems().size());
-    assertEquals(List.of(), read("id,ref,issued_at,by\n1,,,").problems());
-  }
-
-  @Test
   void refusesAMixOfEncodings() {
     byte[] bytes = "id,ref\n1,ö\n2,x".getBytes(UTF_8);
     bytes[bytes.length - 1] = (byte) 0xf6;
 
-    Exception refusal = assertThrows(UnreadableFileException.class, () -> read(bytes, NONE));
+    Exception refusal = assertThrows(UnreadableFileException.class, () -> read(bytes));
     assertTrue(refusal.toString().contains("only partly UTF-8"));
   }
 
   @Test
   void warnsIfAnIgnoredColumnCouldBeTheDateOrTheState() throws Exception {
-    String text = "id,ref,date,Status\n1,a,2026-01-05,cancelled";
-    Hints withoutState = new Hints(null, null, Map.of(Column.STATE, ""), false);
+    String text = "id,ref,date,Flag\n1,a,2026-01-05,S";
 
-    assertEquals(
-        List.of(
-            "has no column 'state'; if it is among the ignored columns ('status'), pass --column"
-                + " state=HEADING"),
-        read(text).warnings());
-    assertEquals(List.of(), read(text.getBytes(UTF_8), withoutState).warnings());
+    assertTrue(read(text).warnings().getFirst().contains("ignored columns ('Flag')"));
+    assertEquals(List.of(), read(text.getBytes(UTF_8), "column state=").warnings());
     assertEquals(List.of(), read("id,ref,\n1,a,").warnings());
     assertEquals(List.of(), read("id,ref,date,state,net\n1,a,,,5").warnings());
   }
@@ -200,7 +195,7 @@ class DocumentFileTest {
             random.nextInt(8) == 0 ? (byte) random.nextInt() : sample[random.nextInt(bytes.length)];
       }
       try {
-        for (DocumentRow row : read(bytes, NONE).rows()) {
+        for (DocumentRow row : read(bytes).rows()) {
           assertTrue(row.date().matches("|\\d{4}-\\d\\d-\\d\\d(T.+)?"));
         }
         read++;

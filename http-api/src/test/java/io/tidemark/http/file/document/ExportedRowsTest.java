@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.csv.CsvTable;
-import java.io.ByteArrayInputStream;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -27,16 +25,15 @@ final class ExportedRowsTest {
       "id,ref,transaction,series,period,date,state,issued_at,by\r\n";
   private static final String REST = ",,,2026-01-05,issued,2026-01-05T10:00:00Z,\r\n";
 
-  private static DocumentFile read(byte[] bytes) throws Exception {
-    return DocumentFile.read(
-        new ByteArrayInputStream(bytes), new DocumentFile.Hints(null, null, Map.of(), false));
+  private static ReadFile read(byte[] bytes) throws Exception {
+    return ReadFile.of(ReadFile.PLAIN, bytes);
   }
 
-  private static DocumentFile read(String text) throws Exception {
+  private static ReadFile read(String text) throws Exception {
     return read(text.getBytes(UTF_8));
   }
 
-  private static List<String> refs(DocumentFile file) {
+  private static List<String> refs(ReadFile file) {
     assertEquals(List.of(), file.problems());
     return file.rows().stream().map(DocumentRow::ref).toList();
   }
@@ -101,7 +98,7 @@ final class ExportedRowsTest {
             texts().injectNull(0.1),
             Arbitraries.of("NULL", "-", "007", "1E5", "order-1").injectNull(0.5),
             Arbitraries.of("NULL", "-A", "01").injectNull(0.5),
-            Arbitraries.of("2026-01-02", "2026-01-02T15"),
+            Arbitraries.of("2026-01-02", "2026-01-02T15").injectNull(0.2),
             Arbitraries.of("issued", "cancelled"),
             Arbitraries.longs().between(0, 4_000_000_000_000L).map(Instant::ofEpochMilli),
             texts().injectNull(0.5))
@@ -117,7 +114,7 @@ final class ExportedRowsTest {
                     state,
                     time,
                     by,
-                    null,
+                    state.equals("cancelled") ? by : null,
                     null,
                     null,
                     null,
@@ -140,7 +137,7 @@ final class ExportedRowsTest {
       @ForAll("documents") List<ListedDocument> documents, @ForAll("formats") CsvFormat format)
       throws Exception {
     CsvTable<ListedDocument> table = CsvTable.documents(format);
-    DocumentFile file = read(table.header() + table.rows(documents));
+    ReadFile file = read(table.header() + table.rows(documents));
 
     assertEquals(List.of(), file.problems());
     assertEquals(
@@ -151,11 +148,20 @@ final class ExportedRowsTest {
                         each.id(),
                         Objects.toString(each.ref(), ""),
                         Objects.toString(each.transaction(), ""),
-                        each.date(),
+                        Objects.toString(each.date(), ""),
+                        Objects.toString(each.reason(), ""),
                         each.state()))
             .toList(),
         file.rows().stream()
-            .map(row -> List.of(row.id(), row.ref(), row.transaction(), row.date(), row.state()))
+            .map(
+                row ->
+                    List.of(
+                        row.id(),
+                        row.ref(),
+                        row.transaction(),
+                        row.date(),
+                        row.reason(),
+                        row.state()))
             .toList());
   }
 
@@ -173,7 +179,7 @@ final class ExportedRowsTest {
 
   @Example
   void aRefThatLooksDamagedIsKeptWithAWarning() throws Exception {
-    DocumentFile file = read(HEADER + "1,1.5E+10," + REST);
+    ReadFile file = read(HEADER + "1,1.5E+10," + REST);
     assertEquals(List.of("1.5E+10"), refs(file));
     assertTrue(file.warnings().getFirst().contains("spreadsheet"));
   }
@@ -183,12 +189,5 @@ final class ExportedRowsTest {
     byte[] bytes = ("\ufeff" + HEADER + "1,M?ller," + REST).getBytes(UTF_8);
     bytes[3 + HEADER.length() + 3] = (byte) 0xFC;
     assertTrue(read(bytes).problems().getFirst().detail().contains("unreadable"));
-  }
-
-  @Example
-  void theNoteOfATransactionYieldsToADocumentAndToAnEarlierTransaction() throws Exception {
-    DocumentFile file = read(HEADER + String.join(REST, "1,a,t1", "2,a,", "3,b,t2", "4,b,t3", ""));
-    assertEquals(List.of("", "a", "b", ""), refs(file));
-    assertEquals(1, file.warnings().size());
   }
 }

@@ -1,17 +1,21 @@
-package io.tidemark.http.file.document;
+package io.tidemark.http.file.table;
 
+import java.text.Normalizer;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Undoes what spreadsheets and exports add to a cell. */
-final class Cells {
+public final class Cells {
 
   /** In a formula's string: a doubled quote, or the joint between two parts of a long text. */
   private static final Pattern ESCAPE = Pattern.compile("(\")\"|\"&\"");
 
+  private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
+
   private Cells() {}
 
   /** Returns the text without surrounding space; for {@code ="0001"}, the text in the quotes. */
-  static String text(String cell) {
+  public static String text(String cell) {
     int from = 0;
     int to = cell.length();
     while (from < to && isPadding(cell.charAt(from))) {
@@ -24,10 +28,20 @@ final class Cells {
   }
 
   /** Returns the text in the quotes of {@code ="0001"}, and any other text unchanged. */
-  static String withoutFormula(String text) {
+  public static String withoutFormula(String text) {
     return text.length() > 2 && text.startsWith("=\"") && text.endsWith("\"")
         ? ESCAPE.matcher(text.substring(2, text.length() - 1)).replaceAll("$1")
         : text;
+  }
+
+  /** Returns the text with one space for each run of spaces, line breaks and control characters. */
+  public static String oneLine(String text) {
+    return SPACE.matcher(text).replaceAll(" ").strip();
+  }
+
+  /** Returns the form in which a cell is compared with what the user has typed. */
+  public static String folded(String text) {
+    return oneLine(Normalizer.normalize(text, Normalizer.Form.NFKC)).toLowerCase(Locale.ROOT);
   }
 
   /** Includes no-break and zero-width spaces, byte order marks, and the end-of-file mark of DOS. */

@@ -1,0 +1,93 @@
+package io.tidemark.tools.document;
+
+import io.tidemark.http.api.file.FileLayout;
+import io.tidemark.http.api.file.RowProblem;
+import io.tidemark.http.api.file.SkippedRows;
+import io.tidemark.http.api.file.SuggestedOption;
+import io.tidemark.http.file.table.Cells;
+import io.tidemark.server.command.ExitCode;
+import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.output.CommandOutput;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Prints on standard error how a file was read, and why it was refused. */
+record FileMessages(CommandSpec spec, String file) {
+
+  /** Prints one line, without control characters from the file. */
+  void notice(String line) {
+    PrintWriter err = spec.commandLine().getErr();
+    err.println(Cells.oneLine(line));
+    err.flush();
+  }
+
+  void describe(FileLayout layout, List<SkippedRows> skipped, List<String> warnings) {
+    if (layout.sheet() != null) {
+      notice("sheet: " + layout.sheet());
+    }
+    List<String> columns = new ArrayList<>();
+    layout
+        .columns()
+        .forEach((column, heading) -> columns.add("%s is '%s'".formatted(column, heading)));
+    layout.cancelledIf().forEach(mark -> columns.add("cancelled if '%s'".formatted(mark)));
+    if (!columns.isEmpty()) {
+      notice("columns: " + String.join(", ", columns));
+    }
+    skipped.forEach(
+        each ->
+            notice(
+                "skipped %d: %s (%s)"
+                    .formatted(each.count(), each.detail(), rows(each.rows(), each.count()))));
+    warnings.forEach(warning -> notice("warning: " + warning));
+  }
+
+  /** Prints the problems and the command that would work, and returns the exit code. */
+  int refuse(String consequence, List<RowProblem> problems, List<SuggestedOption> options) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "%s has %d problem%s; %s"
+            .formatted(file, problems.size(), problems.size() == 1 ? "" : "s", consequence));
+    problems.forEach(problem -> lines.add("  " + text(problem)));
+    if (!options.isEmpty()) {
+      lines.addAll(SuggestedCommand.lines(spec, options));
+    }
+    return CommandOutput.fail(spec, new Failure(ExitCode.FAILED, lines));
+  }
+
+  String text(RowProblem problem) {
+    if (problem.row() == 0) {
+      return Cells.oneLine(file + " " + problem.detail());
+    }
+    String id = problem.id().isEmpty() ? "" : " (%.60s)".formatted(problem.id());
+    String others =
+        problem.count() == 1
+            ? ""
+            : " (%d times: also %s)"
+                .formatted(
+                    problem.count(),
+                    rows(problem.rows().subList(1, problem.rows().size()), problem.count() - 1));
+    return Cells.oneLine("row %d%s: %s%s".formatted(problem.row(), id, problem.detail(), others));
+  }
+
+  private static String rows(List<Integer> first, int count) {
+    return (count == 1 ? "row " : "rows ")
+        + first.stream().map(String::valueOf).collect(Collectors.joining(", "))
+        + (count > first.size() ? ", ..." : "");
+  }
+
+  /** Prints an error of the file system, and returns the exit code. */
+  int fail(Exception error) {
+    return CommandOutput.fail(
+        spec,
+        Failure.of(
+            ExitCode.FAILED,
+            (error instanceof UncheckedIOException
+                    ? "can't read the file or use a temporary one: "
+                    : "can't read ")
+                + error.getMessage()));
+  }
+}

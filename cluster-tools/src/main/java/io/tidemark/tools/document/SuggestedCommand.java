@@ -1,0 +1,78 @@
+package io.tidemark.tools.document;
+
+import io.tidemark.http.api.file.SuggestedOption;
+import io.tidemark.http.file.table.Cells;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Writes the user's command line with further options, quoted for a POSIX shell. */
+final class SuggestedCommand {
+
+  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
+
+  private SuggestedCommand() {}
+
+  /** Returns the command, and then what each added option does. */
+  static List<String> lines(CommandSpec spec, List<SuggestedOption> options) {
+    List<String> words = new ArrayList<>(spec.root().commandLine().getParseResult().originalArgs());
+    List<String> explanations = new ArrayList<>();
+    for (SuggestedOption option : options) {
+      if (option.name().equals("column")) {
+        removeColumn(words, option.value().substring(0, option.value().indexOf('=') + 1));
+      }
+      List<String> added = words(spec, option);
+      words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), added);
+      String alternatives =
+          option.alternatives().stream()
+              .map(SuggestedCommand::quoted)
+              .collect(Collectors.joining(" or "));
+      explanations.add(
+          "  %s %s%s"
+              .formatted(
+                  joined(added),
+                  Cells.oneLine(option.reason()),
+                  alternatives.isEmpty() ? "" : "; otherwise write " + alternatives));
+    }
+    List<String> lines = new ArrayList<>(List.of("check that these options are right:"));
+    lines.addAll(explanations);
+    lines.add("then run:");
+    lines.add("  " + spec.root().name() + " " + joined(words));
+    return lines;
+  }
+
+  static String flag(String name) {
+    return "--" + name.replace('_', '-');
+  }
+
+  private static List<String> words(CommandSpec spec, SuggestedOption option) {
+    String flag = flag(option.name());
+    if (spec.findOption(flag).arity().max() == 0) {
+      return List.of(flag);
+    }
+    // On its own, such a value would be taken for an option or a file of arguments.
+    return option.value().startsWith("-") || option.value().startsWith("@")
+        ? List.of(flag + "=" + option.value())
+        : List.of(flag, option.value());
+  }
+
+  private static void removeColumn(List<String> words, String prefix) {
+    words.removeIf(word -> word.startsWith("--column=" + prefix));
+    for (int i = 1; i < words.size(); i++) {
+      if (words.get(i - 1).equals("--column") && words.get(i).startsWith(prefix)) {
+        words.subList(i - 1, i + 1).clear();
+        return;
+      }
+    }
+  }
+
+  private static String joined(List<String> words) {
+    return words.stream().map(SuggestedCommand::quoted).collect(Collectors.joining(" "));
+  }
+
+  private static String quoted(String word) {
+    return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+  }
+}

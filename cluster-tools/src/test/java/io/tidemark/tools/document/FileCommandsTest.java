@@ -1,0 +1,85 @@
+package io.tidemark.tools.document;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.server.FakeNode;
+import io.tidemark.tools.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that read a file. */
+final class FileCommandsTest {
+
+  private static final String RESULT =
+      """
+      {"imported":1,"documents":[{"id":"7","line":"","value":"7"}],
+      "lines":[{"line":"","step":"1","from":"1","to":"8","next_id":"8"}]}
+      """;
+
+  @AutoClose
+  private final FakeNode node = FakeNode.answering(200, RESULT).first("{\"kind\":\"sequence\"}");
+
+  @TempDir private Path directory;
+
+  private CommandRun run(String command, String text, String... options) throws IOException {
+    Path file = Files.writeString(directory.resolve("Jo's books.csv"), text);
+    return CommandRun.run(
+        Stream.concat(
+                Stream.of(
+                    "documents", command, "sales", file.toString(), "--endpoints", node.url()),
+                Stream.of(options))
+            .toArray(String[]::new));
+  }
+
+  @Test
+  void anImportOutlastsAnOutageAndPrintsTheNextId() throws Exception {
+    node.first(RESULT).first(503, "{}");
+    CommandRun run = run("import", "id,ref\n7,a");
+
+    assertEquals("imported 1, unchanged 0\nthe next ID is 8\n", run.out(), run::toString);
+    assertTrue(run.err().contains("processed 1 of 1 rows"), run::err);
+  }
+
+  @Test
+  void anInterruptedImportSaysHowFarItGot() throws Exception {
+    node.first(RESULT).first(507, "{\"outcome\":\"refused\"}");
+    CommandRun run = run("import", "id,ref\n7,a");
+
+    assertEquals(1, run.exit());
+    assertTrue(run.err().contains("stopped after 0 of 1 rows"), run::err);
+  }
+
+  @Test
+  void aRefusalEndsWithTheCommandThatWorks() throws Exception {
+    CommandRun run = run("import", "No,Status\n7,On $hold", "--dry-run");
+
+    assertEquals(1, run.exit());
+    assertEquals(
+        "  tidemark documents import sales '%s/Jo'\\''s books.csv' --endpoints %s --dry-run --state 'On $hold=issued' --allow-missing-refs"
+            .formatted(directory, node.url()),
+        run.err().lines().toList().getLast());
+  }
+
+  @Test
+  void aReconciliationReadsAllPagesAndFailsIfAnythingDiffers() throws Exception {
+    node.first("{\"documents\":[{\"id\":\"1\",\"state\":\"issued\"}],\"next_page_token\":\"p\"}")
+        .first("{\"documents\":[{\"id\":\"2\",\"state\":\"issued\"}]}");
+    CommandRun run = run("reconcile", "No,Status\n3,paid\n2,void");
+
+    assertEquals(1, run.exit());
+    assertEquals(
+        """
+        only here     1  issued
+        only in file  3  row 2, issued
+        differing     2  row 3, state is 'issued' here and 'cancelled' in the file
+        matching 0, only here 1, only in file 1, differing 1
+        """,
+        run.out());
+  }
+}

@@ -1,0 +1,299 @@
+package io.tidemark.http.file;
+
+import io.tidemark.http.api.file.SuggestedOption;
+import io.tidemark.http.api.namespace.ImportResult;
+import io.tidemark.http.api.namespace.ImportResult.ImportedLine;
+import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.file.document.DocumentFile;
+import io.tidemark.http.file.document.DocumentRow;
+import io.tidemark.http.file.document.FileFindings;
+import io.tidemark.http.file.document.FileOptions;
+import io.tidemark.http.file.document.IdFormat;
+import io.tidemark.http.file.document.SkipReason;
+import io.tidemark.http.file.table.FileContent;
+import io.tidemark.http.file.table.FileLimits;
+import io.tidemark.http.file.table.TableFile;
+import io.tidemark.http.file.table.UnreadableFileException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Checks all rows of a file, among themselves and against the register, and writes nothing. */
+final class ImportPlan {
+
+  /** A row is stray if it skips more numbers than this, and than ten times the file's rows. */
+  private static final int JUMP_MAX = 1_000;
+
+  private static final int JUMP_PER_ROW_MAX = 10;
+
+  /**
+   * The faults of IDs that this sequence never prints. A row with any other, such as an ambiguous
+   * ID, must not be left out: its number would be issued again.
+   */
+  private static final Pattern NOT_OF_THIS_SEQUENCE =
+      Pattern.compile(
+          "does not fit the template|is not a whole number|with a suffix|not among the"
+              + " values|allowed_series");
+
+  private static final String WITH_UPDATE = "import with update";
+
+  /** The cluster imports ascending values without having to split skipped spans. */
+  private static final Comparator<Checked> ASCENDING =
+      Comparator.comparing((Checked checked) -> checked.place().line())
+          .thenComparingLong(checked -> checked.place().value());
+
+  private final RegisterAccess register;
+  private final Namespace namespace;
+  private final FileOptions options;
+  private final FileImport.Listener listener;
+  private final FileFindings findings = new FileFindings();
+  private final ImportTotals totals = new ImportTotals();
+  private final List<Checked> checked = new ArrayList<>();
+
+  /** The rows that may belong to another journal. */
+  private final Set<DocumentRow> foreign = new LinkedHashSet<>();
+
+  private boolean onlyJumps;
+
+  private record Checked(DocumentRow row, ImportResult.ImportedId place) {}
+
+  ImportPlan(
+      RegisterAccess register,
+      Namespace namespace,
+      FileOptions options,
+      FileImport.Listener listener) {
+    this.register = register;
+    this.namespace = namespace;
+    this.options = options;
+    this.listener = listener;
+  }
+
+  /** Call this once, before the other methods. */
+  FileFindings check(FileContent content, FileLimits limits) throws IOException {
+    try (TableFile table = TableFile.open(content, options.encoding(), limits)) {
+      IdFormat ids = IdFormat.of(namespace);
+      DocumentFile file = DocumentFile.of(table, options, ids, limits, findings);
+      List<DocumentRow> rows = ImportedRefs.check(merged(file, ids), file, options, findings);
+      int done = 0;
+      for (ImportBatch batch : ImportBatch.split(rows)) {
+        checkBatch(batch);
+        done += batch.rows().size();
+        listener.checked(done, rows.size());
+      }
+      warnOfRespelledIds();
+      warnOfMixedTypes(file, rows);
+      checked.sort(ASCENDING);
+      findRepeatedNumbers();
+      findJumps(file, rows);
+      if (!foreign.isEmpty()) {
+        new ForeignRows(file, rows, foreign).exclusion().forEach(findings::suggest);
+      }
+    } catch (UnreadableFileException e) {
+      findings.problem(e);
+    }
+    return findings;
+  }
+
+  /** Returns the rows in the order in which to write them. */
+  List<DocumentRow> rows() {
+    return checked.stream().map(Checked::row).toList();
+  }
+
+  /** Frees the memory for another plan. */
+  void discardRows() {
+    checked.clear();
+    foreign.clear();
+  }
+
+  ImportTotals totals() {
+    return totals;
+  }
+
+  /** Returns whether stray rows are the only problems. */
+  boolean onlyJumps() {
+    return onlyJumps;
+  }
+
+  /** Makes one row of the line items of each document. */
+  private Collection<DocumentRow> merged(DocumentFile file, IdFormat ids) throws IOException {
+    Map<String, DocumentRow> byId = new LinkedHashMap<>();
+    Set<DocumentRow> contradicting = new HashSet<>();
+    file.read(
+        row ->
+            byId.merge(
+                ids.key(row.id()),
+                row,
+                (first, later) -> {
+                  Optional<String> column = first.contradiction(later);
+                  if (column.isEmpty()) {
+                    findings.skip(later.row(), SkipReason.LINE_ITEM);
+                    return first.completedBy(later);
+                  }
+                  contradicting.add(later);
+                  findings.problem(
+                      later.row(),
+                      later.id(),
+                      "has the same number as %s in row %d, but another %s; correct or remove one"
+                          .formatted(first.id(), first.row(), column.get()));
+                  return first;
+                }));
+    // A payment often has the number of its invoice.
+    if (!contradicting.isEmpty() && contradicting.stream().noneMatch(DocumentRow::isCancelled)) {
+      new ForeignRows(file, byId.values(), contradicting)
+          .exclusionByType()
+          .forEach(findings::suggest);
+    }
+    return byId.values();
+  }
+
+  /** A refused batch is sent again without its faulty rows, to learn about the others. */
+  private void checkBatch(ImportBatch whole) {
+    for (ImportBatch batch = whole; !batch.rows().isEmpty(); ) {
+      switch (register.importBatch(batch.request(true, options.updates()))) {
+        case RegisterAccess.Accepted(ImportResult result) -> {
+          totals.add(result);
+          result.warnings().forEach(findings::passOn);
+          for (int i = 0; i < batch.rows().size(); i++) {
+            checked.add(new Checked(batch.rows().get(i), result.documents().get(i)));
+          }
+          return;
+        }
+        case RegisterAccess.Refused refusal -> {
+          List<ImportBatch.RowFault> faults = batch.faults(refusal);
+          faults.forEach(this::report);
+          batch = batch.without(faults);
+        }
+      }
+    }
+  }
+
+  private void report(ImportBatch.RowFault fault) {
+    DocumentRow row = fault.row();
+    findings.problem(
+        row.row(), row.id(), fault.detail().replace(WITH_UPDATE, "import with --update"));
+    if (fault.detail().contains(WITH_UPDATE) && !options.updates()) {
+      findings.suggest(
+          SuggestedOption.of(
+              "update", "true", "cancels and completes the recorded documents as the file says"));
+    } else if (fault.field().equals("id") && NOT_OF_THIS_SEQUENCE.matcher(fault.detail()).find()) {
+      foreign.add(row);
+    }
+  }
+
+  private void warnOfRespelledIds() {
+    List<Checked> respelled =
+        checked.stream().filter(each -> !each.row().id().equals(each.place().id())).toList();
+    if (!respelled.isEmpty()) {
+      Checked first = respelled.getFirst();
+      findings.warn(
+          "IDs that the template spells differently: %d, such as %s for '%s' in row %d",
+          respelled.size(), first.place().id(), first.row().id(), first.row().row());
+    }
+  }
+
+  private void warnOfMixedTypes(DocumentFile file, List<DocumentRow> rows) {
+    List<String> types =
+        rows.stream()
+            .map(DocumentRow::type)
+            .filter(type -> !type.isEmpty())
+            .distinct()
+            .limit(5)
+            .toList();
+    if (types.size() > 1) {
+      findings.warn(
+          "the column '%s' has several values (%s); unless all are numbered here, choose with"
+              + " --where",
+          file.typeHeading(), String.join(", ", types));
+    }
+  }
+
+  private void findRepeatedNumbers() {
+    for (int i = 1; i < checked.size(); i++) {
+      if (ASCENDING.compare(checked.get(i - 1), checked.get(i)) == 0) {
+        DocumentRow before = checked.get(i - 1).row();
+        DocumentRow row = checked.get(i).row();
+        findings.problem(
+            row.row(),
+            row.id(),
+            "has the same number as %s in row %d; correct or remove one"
+                .formatted(before.id(), before.row()));
+      }
+    }
+  }
+
+  private void findJumps(DocumentFile file, List<DocumentRow> rows) {
+    boolean wasSound = !findings.hasProblems();
+    long jumpMax = Math.max(JUMP_MAX, (long) JUMP_PER_ROW_MAX * rows.size());
+    Set<DocumentRow> strays = new LinkedHashSet<>();
+    checked.stream()
+        .collect(Collectors.groupingBy(each -> each.place().line()))
+        .forEach(
+            (name, ascending) -> {
+              ImportedLine line = totals.line(name);
+              if (line != null) {
+                strays(line, ascending, jumpMax).forEach(stray -> strays.add(stray.row()));
+              }
+            });
+    if (strays.isEmpty()) {
+      return;
+    }
+    onlyJumps = wasSound;
+    // The numbers of an export were issued, and most rows of a file are no accident.
+    if (file.isExport()
+        || (strays.size() * 2 > rows.size()
+            && new ForeignRows(file, rows, strays).exclusionByType().isEmpty())) {
+      findings.suggest(
+          SuggestedOption.of(
+              "allow_jump", "true", "moves the counter past the skipped numbers for good"));
+    } else {
+      foreign.addAll(strays);
+    }
+  }
+
+  /** Reports the first jump of a line, and returns the rows beyond it. */
+  private List<Checked> strays(ImportedLine line, List<Checked> ascending, long jumpMax) {
+    String next =
+        line.nextId() == null ? "no ID would be left" : "the next ID would be " + line.nextId();
+    long last = line.from() - line.step();
+    for (int i = 0; i < ascending.size() && !options.allowsJump(); i++) {
+      DocumentRow row = ascending.get(i).row();
+      long value = ascending.get(i).place().value();
+      long skipped = (value - line.step() - last) / line.step();
+      if (skipped > jumpMax && i == 0 && ascending.size() > 1 && isUnused(line)) {
+        // The old system's numbers may begin anywhere.
+        findings.warn("the %d numbers before %s are not in the file", skipped, row.id());
+      } else if (skipped > jumpMax) {
+        findings.problem(
+            row.row(),
+            row.id(),
+            "would skip %d numbers for good, and %s; leave it out with --where, or pass --allow-jump if it is right"
+                .formatted(skipped, next));
+        return ascending.subList(i, ascending.size());
+      }
+      last = Math.max(last, value);
+    }
+    if (line.continued() && line.to() > line.from()) {
+      DocumentRow highest = ascending.getLast().row();
+      findings.warn(
+          "%s in row %d is past the last number that 'namespace continue' was given",
+          highest.id(), highest.row());
+    }
+    return List.of();
+  }
+
+  private boolean isUnused(ImportedLine line) {
+    return namespace.sequence() != null
+        && Objects.equals(namespace.sequence().start(), line.from());
+  }
+}

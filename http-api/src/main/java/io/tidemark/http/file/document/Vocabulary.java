@@ -1,0 +1,146 @@
+package io.tidemark.http.file.document;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The words in the cells of accounting exports, in English, German, French, Spanish, Italian,
+ * Dutch, Portuguese, Polish and the Scandinavian languages.
+ *
+ * <p>A status is listed only if it means the same in every system. "Refunded" and "reversed" don't.
+ */
+final class Vocabulary {
+
+  /** Matches within any word that has to do with cancelling. */
+  static final String CANCEL_STEM = "(?:cancel|\\bvoid|storn|ann?ul|makuler)";
+
+  private static final Pattern ACCENT = Pattern.compile("\\p{M}");
+  private static final Pattern WORD_BREAK =
+      Pattern.compile("[^\\p{L}\\p{N}]+|(?<=\\p{Ll})(?=\\p{Lu})");
+
+  private static final Pattern ISSUED =
+      anyOf(
+          """
+          issued, (?:un|not |partially |partly |part |fully |over)?paid(?: in full)?, open, posted,
+          closed, overdue, (?:past |not )?due, completed?, processing, (?:un|not )?sent, viewed,
+          awaiting payment, in payment, partial, authori[sz]ed, approved, final(?:i[sz]ed)?, booked,
+          settled, cleared, deposited, outstanding, uncollect[ia]ble, written off, invoiced, billed,
+          active, valid, fulfilled, shipped, delivered, credit note issued,
+          (?:un|teil|teilweise |nicht )?bezahlt, offen, (?:ge|ver)bucht, (?:uber|ueber)?fae?llig,
+          versendet, gesendet, abgeschlossen, ausgestellt, ausgeglichen, festgeschrieben, gemahnt,
+          (?:im|non |partiellement )?payee?, ouverte?, emise?, envoyee?, comptabilisee?, validee?,
+          en retard, reglee?, echue?, terminee?,
+          (?:im)?pagad[oa], cobrad[oa], abiert[oa], emitid[oa], enviad[oa], vencid[oa], vigente,
+          contabilizad[oa], publicad[oa], completad[oa], pag[oa], (?:em )?abert[oa], autorizad[oa],
+          (?:non )?pagat[oa], da pagare, apert[oa], emess[oa], inviat[oa], scadut[oa], saldat[oa],
+          (?:on)?betaald, openstaand, verzonden, geboekt, te laat, voldaan,
+          (?:nie)?(?:za|o)płacon[aye], wystawion[aye], wysłan[aye], [ou]?betal[dt], bokford, sendt
+          """);
+
+  private static final Pattern CANCELLED =
+      anyOf(
+          """
+          cancell?ed, cancel, void(?:ed)?, annulled, storniert, annulliert, annulee?, anulad[oa],
+          cancelad[oa], annullat[oa], stornat[oa], geannuleerd, anulowan[aye], makuler(?:ad|t),
+          annullere?t
+          """);
+
+  private static final Pattern DRAFT =
+      anyOf(
+          """
+          draft(?: invoice)?, pro ?forma, entwurf, brouillon, borrador, bozza, concept, rascunho, szkic,
+          utkast, kladde
+          """);
+
+  private static final Pattern NO =
+      anyOf(
+          "false, no?, f, [0 ]*, null, none, n a, nein, falsch, non, faux, nee, nao, falso, nie,"
+              + " ne[ij]");
+
+  private static final Pattern TOTAL =
+      anyOf(
+          """
+          (?:grand |sub ?|sous |report )?tota(?:ls?|le|al|ux|lt), sum, count, carried forward,
+          (?:gesamt|zwischen|end)?summen?, (?:ins)?gesamt, (?:gesamt)?ergebnis, ubertrag, anzahl,
+          somme, summ?a, razem
+          """);
+
+  private static final Pattern PAGE = anyOf("page, seite, pagina, strona, sid[ae]");
+
+  private static final Pattern UNDONE =
+      Pattern.compile(
+          CANCEL_STEM + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim");
+
+  /** The status alone, or a memo such as "VOID: duplicate". */
+  private static final Pattern CANCEL_NOTE =
+      Pattern.compile("([acgmsvACGMSV][aeontAEONT]\\p{L}{2,9}+)(?:$|:| - )");
+
+  private Vocabulary() {}
+
+  /** Compiles patterns that are separated by commas. */
+  static Pattern anyOf(String patterns) {
+    return Pattern.compile("(?:" + patterns.strip().replaceAll(",\\s+", "|") + ")\\b");
+  }
+
+  /** Returns the words of a text in lower case, without accents and punctuation. */
+  static String words(String text) {
+    String plain = ACCENT.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
+    return WORD_BREAK.matcher(plain).replaceAll(" ").strip().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the meaning of an unambiguous status, or else null. */
+  static @Nullable RowState stateOf(String status) {
+    String words = words(status);
+    if (ISSUED.matcher(words).matches()) {
+      return RowState.ISSUED;
+    }
+    return CANCELLED.matcher(words).matches() ? RowState.CANCELLED : null;
+  }
+
+  /** Returns the most likely meaning of any other status, for the user to confirm. */
+  static RowState likelyStateOf(String status) {
+    if (isDraft(status)) {
+      return RowState.SKIP;
+    }
+    return UNDONE.matcher(words(status)).find() ? RowState.CANCELLED : RowState.ISSUED;
+  }
+
+  static boolean isStatus(String text) {
+    return stateOf(text) != null || isDraft(text);
+  }
+
+  static boolean isDraft(String text) {
+    return DRAFT.matcher(words(text)).matches();
+  }
+
+  /** Returns the beginning of a cell if it says "cancelled". Fast enough for every cell. */
+  static @Nullable String cancelNote(String cell) {
+    if (cell.isEmpty() || !Character.isLetter(cell.charAt(0))) {
+      return null;
+    }
+    Matcher note = CANCEL_NOTE.matcher(cell);
+    return note.lookingAt() && CANCELLED.matcher(words(note.group(1))).matches()
+        ? note.group()
+        : null;
+  }
+
+  /** Returns whether a cell is neither empty nor a way to say "no", such as a date of zeros. */
+  static boolean isMark(String cell) {
+    if (cell.chars().allMatch(c -> Character.getType(c) == Character.DASH_PUNCTUATION)) {
+      return false;
+    }
+    String words = words(cell);
+    return words.isEmpty() || !NO.matcher(words).matches();
+  }
+
+  static boolean beginsTotal(String text) {
+    return text.chars().allMatch(c -> c == '*') || TOTAL.matcher(words(text)).lookingAt();
+  }
+
+  static boolean beginsPageNumber(String text) {
+    return PAGE.matcher(words(text)).lookingAt();
+  }
+}
