@@ -93,14 +93,6 @@ public final class ImportCheck {
     return new Findings(faults, recorded.size() - updated, updated, updatable);
   }
 
-  /** Checks an import without update. */
-  public static Findings faults(View view, NamespaceRecord namespace, List<ImportRow> rows) {
-    return faults(
-        view,
-        namespace,
-        new RegisterCommand.Import(namespace.name(), namespace.generation(), rows));
-  }
-
   Verdict verdict(ImportRow row) {
     ForeignValue number = row.number();
     String invalid = number.invalidIn(namespace, nowMillis);
