@@ -1,11 +1,15 @@
 package io.tidemark.node.random;
 
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.Numbering;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.ProblemException;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Steps that request IDs, and cancel or erase their documents. */
@@ -44,6 +48,21 @@ final class IssueSteps {
             context -> client.node().documents.cancel(context, key.name(), ref, "a mistake"));
   }
 
+  static Step cancelById(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    int choice = dice.below(1_000);
+    return client -> {
+      List<Ledger.Claim> claims = client.ledger().claims(key, Ledger.Status.ACKNOWLEDGED);
+      if (!claims.isEmpty()) {
+        String id = claims.get(choice % claims.size()).id();
+        client.send(
+            key.tenant(),
+            "cancel %s id=%s".formatted(key.name(), id),
+            context -> client.node().documents.cancelById(context, key.name(), id, ""));
+      }
+    };
+  }
+
   static Step erase(Dice dice) {
     NamespaceKey key = dice.namespace();
     String ref = dice.ref();
@@ -68,6 +87,7 @@ final class IssueSteps {
     return client -> {
       Cluster cluster = client.cluster();
       long beforeMillis = cluster.replicatedMillis();
+      Optional<SequenceRule> ruleBefore = cluster.sequence(key);
       client
           .send(
               key.tenant(),
@@ -80,7 +100,8 @@ final class IssueSteps {
                         count,
                         particulars.dateIn(cluster, key),
                         idempotency,
-                        particulars.seriesIn(cluster, key));
+                        particulars.seriesIn(cluster, key),
+                        particulars.correctsIn(cluster, key));
                 try {
                   return client.node().issue(request).orThrow();
                 } catch (ProblemException e) {
@@ -88,8 +109,24 @@ final class IssueSteps {
                       client.node().namespaces.explained(request, e.problem()));
                 }
               })
-          .ifPresent(issued -> record(cluster, key, issued, owner, beforeMillis));
+          .ifPresent(
+              issued -> {
+                record(cluster, key, issued, owner, beforeMillis);
+                if (!issued.replayed() && ruleBefore.equals(cluster.sequence(key))) {
+                  ruleBefore.ifPresent(
+                      rule -> checkRestrictions(rule.numbering(), issued, particulars.series()));
+                }
+              });
     };
+  }
+
+  private static void checkRestrictions(Numbering rule, IssuedIds issued, String series) {
+    if (!rule.allows(series)
+        || (rule.maxLength() > 0
+            && issued.ids().stream().anyMatch(id -> id.length() > rule.maxLength()))) {
+      throw new Violation(
+          "a new ID has an allowed series and length", issued.ids() + " under " + rule);
+    }
   }
 
   private static void record(

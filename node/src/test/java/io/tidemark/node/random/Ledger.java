@@ -121,6 +121,20 @@ final class Ledger {
     }
   }
 
+  /** Records that an update has accepted a ref for an acknowledged ID. */
+  void named(NamespaceRecord namespace, String id, String ref) {
+    Claim known = acknowledged(namespace.key(), id).orElseThrow();
+    Owner owner = known.owner();
+    if (!owner.ref().isEmpty() && !owner.ref().equals(ref)) {
+      throw new Violation(
+          ONE_OWNER, "%s got the ref %s, but is %s".formatted(id, ref, describe(known)));
+    }
+    Owner named = new Owner(ref, owner.transaction(), owner.request());
+    claims.put(
+        key(namespace, id), new Claim(known.namespace(), known.rule(), id, named, known.status()));
+    bind(new Ref(namespace.key(), ref), id, 0);
+  }
+
   /** Records an ID that the cluster has promised not to issue. */
   void external(NamespaceRecord namespace, String id) {
     Claim known = claims.get(key(namespace, id));
@@ -206,6 +220,8 @@ final class Ledger {
     boolean wasImported = first.request().isEmpty();
     return known.status() != Status.ACKNOWLEDGED
         || first.equals(owner)
+        // An update may have added a ref since.
+        || new Owner("", first.transaction(), first.request()).equals(owner)
         || (!owner.ref().isEmpty() && first.ref().equals(owner.ref()))
         || (wasImported
             && !owner.transaction().isEmpty()

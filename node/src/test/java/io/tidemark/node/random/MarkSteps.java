@@ -3,7 +3,10 @@ package io.tidemark.node.random;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.gap.GapSelection;
+import io.tidemark.node.gap.GapService;
 import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.service.DocumentDate;
@@ -21,7 +24,10 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
 
-/** Steps that tell the cluster of numbers from elsewhere: raise, continue, import and resume. */
+/**
+ * Steps that tell the cluster of numbers from elsewhere: raise, continue, import, explain and
+ * resume.
+ */
 final class MarkSteps {
   private MarkSteps() {}
 
@@ -114,6 +120,75 @@ final class MarkSteps {
             new ImportService.Row(
                 claim.id(), ref, "", ImportRow.State.UNSTATED, claim.owner().transaction());
         send(client, key, List.of(row), false);
+      }
+    };
+  }
+
+  /** Imports an issued ID again with update, and with things that its document may lack. */
+  static Step update(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    int choice = dice.below(1_000);
+    Particulars particulars = Particulars.of(dice);
+    String ref = dice.percent(30) ? dice.ref() : "";
+    String date = dice.pick("", "", "2025-12-31");
+    String reason = dice.pick("", "returned");
+    ImportRow.State state = dice.pick(ImportRow.State.values());
+    return client -> {
+      List<Ledger.Claim> claims = client.ledger().claims(key, Ledger.Status.ACKNOWLEDGED);
+      if (claims.isEmpty()) {
+        return;
+      }
+      Ledger.Claim claim = claims.get(choice % claims.size());
+      DocumentId corrects = particulars.correctsIn(client.cluster(), key);
+      String transaction = claim.owner().transaction();
+      // For the document of a transaction, a ref may be only a note.
+      String given = transaction.isEmpty() ? ref : "";
+      ImportService.Row row =
+          new ImportService.Row(
+              claim.id(),
+              given,
+              date,
+              state,
+              transaction,
+              reason,
+              corrects == null ? "" : corrects.id(),
+              corrects == null ? null : corrects.namespace());
+      client
+          .send(
+              key.tenant(),
+              "update %s %s".formatted(key.name(), row),
+              context ->
+                  client
+                      .node()
+                      .imports
+                      .importDocuments(context, key.name(), List.of(row), false, true))
+          .filter(_ -> !given.isEmpty())
+          .ifPresent(_ -> client.ledger().named(client.cluster().issuing(key), claim.id(), given));
+    };
+  }
+
+  /** Explains a gap of the current period, or its first number. */
+  static Step explain(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    int choice = dice.below(1_000);
+    boolean whole = dice.percent(50);
+    return client -> {
+      GapService service = client.node().gaps;
+      GapSelection all = new GapSelection(null, null, null, null);
+      List<GapService.Gap> gaps =
+          client
+              .send(
+                  key.tenant(),
+                  "gaps " + key.name(),
+                  context -> service.report(context, key.name(), all, 10, Optional.empty()).gaps())
+              .orElse(List.of());
+      if (!gaps.isEmpty()) {
+        GapService.Gap gap = gaps.get(choice % gaps.size());
+        GapService.Span span = new GapService.Span(gap.first(), whole ? gap.last() : gap.first());
+        client.send(
+            key.tenant(),
+            "explain %s %s".formatted(key.name(), span),
+            context -> service.explain(context, key.name(), span, "drafts"));
       }
     };
   }

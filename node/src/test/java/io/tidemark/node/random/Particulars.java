@@ -2,6 +2,7 @@ package io.tidemark.node.random;
 
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.period.Period;
@@ -10,19 +11,36 @@ import io.tidemark.template.Template;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The series and the date of a document. They are left out where the namespace's rule has no use
- * for them, except in a few careless requests.
+ * The series, the date and the link of a document. They are left out where the namespace's rule has
+ * no use for them, except in a few careless requests.
  *
  * @param offset how far the date is from now
+ * @param corrected chooses the ID that the document corrects; negative for none
  */
-record Particulars(String series, Duration offset, boolean dated, boolean careless) {
+record Particulars(String series, Duration offset, boolean dated, boolean careless, int corrected) {
   static Particulars of(Dice dice) {
-    return new Particulars(dice.series(), dice.dateOffset(), dice.percent(35), dice.percent(3));
+    return new Particulars(
+        dice.series(),
+        dice.dateOffset(),
+        dice.percent(35),
+        dice.percent(3),
+        dice.percent(20) ? dice.below(1_000) : -1);
+  }
+
+  /** Returns any ID that the tenant has been given, whether or not it is a document, or null. */
+  @Nullable DocumentId correctsIn(Cluster cluster, NamespaceKey key) {
+    List<DocumentId> ids =
+        cluster.ledger.claims(Ledger.Status.ACKNOWLEDGED).stream()
+            .filter(claim -> claim.namespace().tenant().equals(key.tenant()))
+            .map(claim -> new DocumentId(claim.namespace().name(), claim.id()))
+            .toList();
+    return corrected < 0 || ids.isEmpty() ? null : ids.get(corrected % ids.size());
   }
 
   String seriesIn(Cluster cluster, NamespaceKey key) {
@@ -62,7 +80,10 @@ record Particulars(String series, Duration offset, boolean dated, boolean carele
   String describe(Cluster cluster, NamespaceKey key) {
     String given = seriesIn(cluster, key);
     DocumentDate date = dateIn(cluster, key);
-    return (given.isEmpty() ? "" : " series=" + given) + (date == null ? "" : " date=" + date);
+    DocumentId corrects = correctsIn(cluster, key);
+    return (given.isEmpty() ? "" : " series=" + given)
+        + (date == null ? "" : " date=" + date)
+        + (corrects == null ? "" : " corrects=" + corrects.namespace() + ":" + corrects.id());
   }
 
   private DocumentDate date(Cluster cluster, SequenceRule rule) {

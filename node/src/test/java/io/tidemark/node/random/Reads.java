@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.compensation.CompensationService;
 import io.tidemark.node.decode.Reading;
@@ -20,8 +21,10 @@ import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.node.transaction.TransactionService;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,6 +71,7 @@ record Reads(Client client) {
         "compensations",
         token -> node.compensations.list(context, null, null, false, PAGE, token),
         CompensationService.Page::nextPageToken);
+    Map<DocumentId, DocumentService.Document> documents = new HashMap<>();
     pages(
             "namespaces",
             token ->
@@ -75,10 +79,34 @@ record Reads(Client client) {
             NamespaceService.Page::nextPageToken)
         .stream()
         .flatMap(page -> page.namespaces().stream())
-        .forEach(listed -> checkNamespace(context, listed.namespace()));
+        .forEach(listed -> checkNamespace(context, listed.namespace(), documents));
+    checkLinks(documents);
   }
 
-  private void checkNamespace(RequestContext context, NamespaceRecord namespace) {
+  private static void checkLinks(Map<DocumentId, DocumentService.Document> documents) {
+    Set<List<DocumentId>> forward = new HashSet<>();
+    Set<List<DocumentId>> backward = new HashSet<>();
+    documents.forEach(
+        (id, document) -> {
+          DocumentService.Link target = document.corrects();
+          if (target != null && documents.containsKey(idOf(target))) {
+            forward.add(List.of(id, idOf(target)));
+          }
+          document.correctedBy().forEach(link -> backward.add(List.of(idOf(link), id)));
+        });
+    if (!forward.equals(backward)) {
+      throw new Violation("both documents show a correction", forward + " and " + backward);
+    }
+  }
+
+  private static DocumentId idOf(DocumentService.Link link) {
+    return new DocumentId(link.namespace(), link.id());
+  }
+
+  private void checkNamespace(
+      RequestContext context,
+      NamespaceRecord namespace,
+      Map<DocumentId, DocumentService.Document> found) {
     ServedNode node = client.node();
     NamespaceName name = namespace.name();
     expect(
@@ -88,20 +116,28 @@ record Reads(Client client) {
         "hold",
         token -> node.marks.hold(context, name, PAGE, token),
         MarkService.Hold::nextPageToken);
-    List<DocumentService.Document> documents =
-        pages(
-                "documents",
-                token ->
-                    node.documents.list(context, name, DocumentService.Filter.ALL, PAGE, token),
-                DocumentService.Page::nextPageToken)
-            .stream()
-            .flatMap(page -> page.documents().stream())
-            .toList();
+    List<DocumentService.Document> documents = list(context, name, false);
+    if (!documents.reversed().equals(list(context, name, true))) {
+      throw new Violation("both orders list the same documents", name.value());
+    }
+    documents.forEach(document -> found.put(new DocumentId(name, document.id()), document));
     checkDistinct("a text has one document", documents.stream().map(DocumentService.Document::id));
     SequenceRule rule = namespace.rule().sequence();
     if (rule != null) {
       checkGaps(context, name, rule, documents);
     }
+  }
+
+  private List<DocumentService.Document> list(
+      RequestContext context, NamespaceName name, boolean newestFirst) {
+    var filter = new DocumentService.Filter(null, null, null, null, null, newestFirst);
+    return pages(
+            "documents",
+            token -> client.node().documents.list(context, name, filter, PAGE, token),
+            DocumentService.Page::nextPageToken)
+        .stream()
+        .flatMap(page -> page.documents().stream())
+        .toList();
   }
 
   private void checkGaps(

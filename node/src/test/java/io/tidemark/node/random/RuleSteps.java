@@ -55,6 +55,8 @@ final class RuleSteps {
           Field.of("sequence.numbering.earlyMillis", 0L, 2 * DAY, 40 * DAY),
           Field.of("sequence.numbering.chronological", false, true),
           Field.of("sequence.numbering.sharedCounter", false, true),
+          Field.of("sequence.numbering.allowedSeries", List.of(), List.of("A"), Dice.SERIES),
+          Field.of("sequence.numbering.maxLength", 0, 1, 3, 4, 7, 9, 12),
           Field.of(MODE, SequenceMode.MONOTONIC, SequenceMode.GAPLESS, SequenceMode.RANGE));
 
   private static final List<Field> OF_SEQUENCES =

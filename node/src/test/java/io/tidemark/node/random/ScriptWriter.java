@@ -42,6 +42,7 @@ final class ScriptWriter {
           IssueSteps::byKey,
           IssueSteps::byKey,
           IssueSteps::cancel,
+          IssueSteps::cancelById,
           IssueSteps::erase);
 
   private static final List<Function<Dice, Step>> TRANSACTIONS =
@@ -61,7 +62,9 @@ final class ScriptWriter {
           MarkSteps::continueAfter,
           MarkSteps::importNew,
           MarkSteps::importNew,
-          MarkSteps::importKnown);
+          MarkSteps::importKnown,
+          MarkSteps::update,
+          MarkSteps::explain);
 
   private static final List<Function<Dice, Step>> COMPENSATIONS =
       List.of(
@@ -136,6 +139,7 @@ final class ScriptWriter {
                   this::unused,
                   this::deleted,
                   this::committed,
+                  this::amended,
                   this::busy,
                   this::compensated,
                   this::restored,
@@ -220,6 +224,16 @@ final class ScriptWriter {
     steps.add(TransactionSteps.commit(dice));
     add(dice.pick(SUBJECTS), dice.below(3));
     steps.add(TransactionSteps.cancel(dice));
+  }
+
+  /** Documents of all origins are completed, corrected and cancelled. */
+  private void amended() {
+    add(List.of(MarkSteps::importNew, IssueSteps::byKey, IssueSteps::byRef), 3);
+    steps.add(TransactionSteps.open(dice));
+    steps.add(TransactionSteps.commit(dice));
+    add(
+        List.of(MarkSteps::update, MarkSteps::update, MarkSteps::explain, IssueSteps::cancelById),
+        5);
   }
 
   /** The node stops while it holds values or a worker number. */

@@ -24,6 +24,7 @@ import io.tidemark.node.compensation.DestinationService;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.document.DocumentIssuing;
 import io.tidemark.node.document.DocumentService;
 import io.tidemark.node.event.EventService;
 import io.tidemark.node.feed.StateChange;
@@ -89,6 +90,7 @@ final class ServedNode {
   final Proposer proposer;
   final SequencePrinting printing;
   final IssuingService issuing;
+  private final DocumentIssuing documentIssuing;
   final NamespaceService namespaces;
   final MarkService marks;
   final DecodingService decoding;
@@ -173,6 +175,7 @@ final class ServedNode {
     transactions =
         new TransactionService(
             commands, state, shares, disk, printing, bits, request -> issue(request).orThrow());
+    documentIssuing = new DocumentIssuing(issuing, state, printing);
     gaps = new GapService(commands, state, on.scans(), printing);
     compensations = new CompensationService(commands, state);
     destinations = new DestinationService(commands, state, random);
@@ -225,7 +228,7 @@ final class ServedNode {
             instanceof MonotonicGenerator generator) {
       return IssuedIds.from(generator.issue(request.count(), leader.deadlineNanos()));
     }
-    return issuing
+    return documentIssuing
         .issue(request, IdIssuing.BlockingRunner.CALLING_THREAD)
         .orTimeout(1, TimeUnit.MINUTES)
         .join();

@@ -34,7 +34,8 @@ final class TransactionSteps {
           count,
           early,
           particulars.dateIn(cluster, key),
-          particulars.seriesIn(cluster, key));
+          particulars.seriesIn(cluster, key),
+          particulars.correctsIn(cluster, key));
     }
 
     String describe(Cluster cluster) {
