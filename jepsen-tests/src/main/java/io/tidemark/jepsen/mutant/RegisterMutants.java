@@ -14,7 +14,10 @@ final class RegisterMutants {
     return List.of(
         withoutFault(
             "import-below-the-mark",
-            new Edit(CORE + "line/ForeignValue.java", "skippedSpan(view, key) != null", "true"),
+            new Edit(
+                CORE + "line/ForeignValue.java",
+                "SkippedSpans.containing(view, key, value) != null",
+                "true"),
             // The other edits remove checks that would halt the node.
             new Edit(
                 CORE + "line/ForeignValue.java",
