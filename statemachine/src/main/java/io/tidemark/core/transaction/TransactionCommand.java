@@ -73,12 +73,7 @@ public sealed interface TransactionCommand extends Command {
     public int featureLevel() {
       return Math.max(
           details.featureLevel(),
-          isExtended() ? FeatureLevel.EXTENDED_ITEMS : FeatureLevel.TRANSACTIONS);
-    }
-
-    /** Returns whether it has more than a period, which needs feature level 6. */
-    public boolean isExtended() {
-      return dated || !ids.isEmpty() || !details.equals(DocumentDetails.NONE);
+          dated || !ids.isEmpty() ? FeatureLevel.EXTENDED_ITEMS : FeatureLevel.TRANSACTIONS);
     }
   }
 
