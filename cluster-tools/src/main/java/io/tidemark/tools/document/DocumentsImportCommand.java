@@ -110,7 +110,7 @@ final class DocumentsImportCommand implements Callable<Integer> {
     String counts =
         "%s %d, unchanged %d"
             .formatted(dryRun ? "would import" : "imported", report.imported(), report.unchanged());
-    return update || report.updated() > 0
+    return (update || report.updated() > 0)
         ? "%s, %s %d".formatted(counts, dryRun ? "would update" : "updated", report.updated())
         : counts;
   }

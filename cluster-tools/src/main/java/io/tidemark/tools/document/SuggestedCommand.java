@@ -53,7 +53,7 @@ final class SuggestedCommand {
       return List.of(flag);
     }
     // On its own, such a value would be taken for an option or a file of arguments.
-    return option.value().startsWith("-") || option.value().startsWith("@")
+    return (option.value().startsWith("-") || option.value().startsWith("@"))
         ? List.of(flag + "=" + option.value())
         : List.of(flag, option.value());
   }

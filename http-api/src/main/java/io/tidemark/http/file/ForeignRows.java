@@ -33,7 +33,7 @@ final class ForeignRows {
   /** Returns the options, or none if the rows can't be told from the others. */
   List<SuggestedOption> exclusion() {
     List<SuggestedOption> byType = exclusionByType();
-    return byType.isEmpty() && !own.isEmpty() ? exclusionById() : byType;
+    return (byType.isEmpty() && !own.isEmpty()) ? exclusionById() : byType;
   }
 
   /** A payment whose number happens to be plausible goes with the other payments. */

@@ -87,17 +87,17 @@ final class ColumnChoice {
     boolean isOwnLayout = own >= 0 && header.find("id") >= 0 && header.find("ref") >= 0;
     return switch (column) {
       case ID ->
-          isOwnLayout
+          (isOwnLayout
                   && (count(own, ids::fits) > 0
                       || withHeadings(Headings.DOCUMENT_NUMBER, Headings.NUMBER)
                           .findAny()
-                          .isEmpty())
+                          .isEmpty()))
               ? own
               : id();
       case DATE -> isOwnLayout ? own : date(own);
-      case STATE -> isOwnLayout && count(own, Vocabulary::isStatus) > 0 ? own : state();
+      case STATE -> (isOwnLayout && count(own, Vocabulary::isStatus) > 0) ? own : state();
       case TRANSACTION ->
-          options.heading(Column.REF) != null || header.find("ref") >= 0 || header.find("id") >= 0
+          (options.heading(Column.REF) != null || header.find("ref") >= 0 || header.find("id") >= 0)
               ? own
               : -1;
       case REF, REASON, CORRECTS, CORRECTS_NAMESPACE -> own;

@@ -33,7 +33,7 @@ record Condition(String heading, @Nullable String value, boolean isNegated) {
     }
     String text = Cells.folded(cell);
     boolean matches =
-        value.length() > 1 && value.endsWith("*")
+        (value.length() > 1 && value.endsWith("*"))
             ? text.regionMatches(0, value, 0, value.length() - 1)
             : text.equals(value);
     return matches != isNegated;

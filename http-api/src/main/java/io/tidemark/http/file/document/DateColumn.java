@@ -82,7 +82,7 @@ final class DateColumn {
 
   private String resolve(int row, String id, String text) throws IOException {
     Map<DateOrder, String> meanings =
-        DateText.meanings(isUtc && LOCAL_TIME.matcher(text).matches() ? text + "Z" : text);
+        DateText.meanings((isUtc && LOCAL_TIME.matcher(text).matches()) ? text + "Z" : text);
     narrow(row, text, meanings.keySet());
     List<String> readings = readings(meanings);
     if (readings.size() > 1 && !hasSeenAllRows) {

@@ -137,7 +137,7 @@ final class DateText {
       return parts(SERIAL_EPOCH.plusDays(Integer.parseInt(serial.group(1))).toString());
     } else if (compact.matches()) {
       // In 05012026, the century is where the month would be.
-      return compact.group(2).equals("19") || compact.group(2).equals("20")
+      return (compact.group(2).equals("19") || compact.group(2).equals("20"))
           ? List.of(text.substring(0, 2), text.substring(2, 4), text.substring(4))
           : List.of(compact.group(1), compact.group(2), compact.group(3));
     }

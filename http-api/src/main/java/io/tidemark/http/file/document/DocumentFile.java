@@ -207,14 +207,14 @@ public final class DocumentFile {
 
   private @Nullable SkipReason exclusion(TableRow row, String id) {
     boolean continues = id.equals(previousId);
-    if (continues && filter.isSilentOn(row)
+    if ((continues && filter.isSilentOn(row))
         ? previousExclusion == SkipReason.WHERE
         : !filter.keeps(row)) {
       return SkipReason.WHERE;
     }
-    return continues
+    return (continues
             && previousExclusion == SkipReason.STATE
-            && columns.text(row, Column.STATE).isEmpty()
+            && columns.text(row, Column.STATE).isEmpty())
         ? SkipReason.STATE
         : null;
   }

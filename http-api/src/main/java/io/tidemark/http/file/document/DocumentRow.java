@@ -69,16 +69,9 @@ public record DocumentRow(
 
   /** Returns the name of a column in which another row of this document says something else. */
   public Optional<String> contradiction(DocumentRow other) {
-    List<String> mine = texts();
-    List<String> theirs = other.texts();
-    for (int i = 1; i < Column.values().length; i++) {
-      if (!mine.get(i).isEmpty()
-          && !theirs.get(i).isEmpty()
-          && !mine.get(i).equals(theirs.get(i))) {
-        return Optional.of(Column.values()[i].toString());
-      }
-    }
-    return Optional.empty();
+    Iterator<String> mine = texts().iterator(); Iterator<String> theirs = other.texts().iterator();
+for (Column column : Column.values()) { String a = mine.next(); String b = theirs.next();
+if (column != Column.ID && !a.isEmpty() && !b.isEmpty() && !a.equals(b)) { return Optional.of(column.toString()); } } return Optional.empty();
   }
 
   /** Returns a copy whose empty texts are taken from another row of this document. */

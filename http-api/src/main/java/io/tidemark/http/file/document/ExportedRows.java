@@ -34,9 +34,9 @@ final class ExportedRows {
   /** Returns the reader for a file that has all columns of an export, or else null. */
   static @Nullable ExportedRows of(ChosenColumns columns) {
     List<String> headings = columns.header().headings().stream().map(Cells::folded).toList();
-    return headings.containsAll(COLUMNS)
+    return (headings.containsAll(COLUMNS)
             && columns.positions().keySet().stream()
-                .allMatch(column -> columns.heading(column).equalsIgnoreCase(column.toString()))
+                .allMatch(column -> columns.heading(column).equalsIgnoreCase(column.toString())))
         ? new ExportedRows(headings, columns)
         : null;
   }

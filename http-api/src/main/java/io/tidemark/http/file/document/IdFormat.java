@@ -43,7 +43,7 @@ public final class IdFormat {
     String kind = namespace.kind();
     return new IdFormat(
         kind,
-        kind.equals("sequence") || kind.startsWith("snowflake")
+        (kind.equals("sequence") || kind.startsWith("snowflake"))
             ? new TypedIds(templates(namespace.sequence()), _ -> Optional.empty())
             : null);
   }
@@ -105,7 +105,7 @@ public final class IdFormat {
     try {
       TypedIds.Match match = typed.read(text);
       // Look-alikes would make a number of a word such as "oil".
-      return match.id().equalsIgnoreCase(text) || hasDigit(text)
+      return (match.id().equalsIgnoreCase(text) || hasDigit(text))
           ? Optional.of(match)
           : Optional.empty();
     } catch (UnreadableIdException e) {

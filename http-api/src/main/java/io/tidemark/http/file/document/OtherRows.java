@@ -46,7 +46,7 @@ final class OtherRows {
     }
     String first = row.filled().getFirst();
     if (fits) {
-      return first.equals(id) || first.equals(columns.text(row, Column.REF))
+      return (first.equals(id) || first.equals(columns.text(row, Column.REF)))
           ? null
           : labelledNumber(row, id, first);
     } else if (!isDated && Vocabulary.beginsTotal(first)) {
@@ -96,7 +96,7 @@ final class OtherRows {
           row.number());
       return SkipReason.NO_NUMBER;
     }
-    return isAlone && !row.text(0).isEmpty() ? SkipReason.TEXT : SkipReason.NO_NUMBER;
+    return (isAlone && !row.text(0).isEmpty()) ? SkipReason.TEXT : SkipReason.NO_NUMBER;
   }
 
   private boolean hasFields(TableRow row) {

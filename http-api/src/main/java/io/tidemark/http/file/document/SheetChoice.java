@@ -27,7 +27,7 @@ final class SheetChoice {
       if (header == null) {
         continue;
       }
-      best = best == null || header.score() > best.score() ? header : best;
+      best = (best == null || header.score() > best.score()) ? header : best;
       if (table.sheet() != null && candidates.size() > 1 && hasIds(header, options, ids, limits)) {
         sheetsWithIds.add(table.sheet());
         firstWithIds = firstWithIds == null ? header : firstWithIds;

@@ -17,7 +17,9 @@ final class Vocabulary {
   /** Matches within any word that has to do with cancelling. */
   static final String CANCEL_STEM = "(?:cancel|\\bvoid|storn|ann?ul|makuler)";
 
-  private static final Pattern ACCENT = Pattern.compile("\\p{M}");
+  private static final int WORDS_CHARS_MAX = 200;
+
+private static final Pattern ACCENT = Pattern.compile("\\p{M}");
   private static final Pattern WORD_BREAK =
       Pattern.compile("[^\\p{L}\\p{N}]+|(?<=\\p{Ll})(?=\\p{Lu})");
 
@@ -72,7 +74,7 @@ final class Vocabulary {
 
   private static final Pattern UNDONE =
       Pattern.compile(
-          CANCEL_STEM + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim");
+          CANCEL_STEM + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim" + "|ruckg|verworf|elimin|nulli|rescind|scrap|iptal|zrus|mitat|отмен|аннул|ακυρ|取消|作废|無効");
 
   /** The status alone, or a memo such as "VOID: duplicate". */
   private static final Pattern CANCEL_NOTE =
@@ -85,9 +87,9 @@ final class Vocabulary {
     return Pattern.compile("(?:" + patterns.strip().replaceAll(",\\s+", "|") + ")\\b");
   }
 
-  /** Returns the words of a text in lower case, without accents and punctuation. */
+  /** Returns the first words of a text in lower case, without accents and punctuation. */
   static String words(String text) {
-    String plain = ACCENT.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
+    String start = text.substring(0, Math.min(text.length(), WORDS_CHARS_MAX)); String plain = ACCENT.matcher(Normalizer.normalize(start, Normalizer.Form.NFKD)).replaceAll("");
     return WORD_BREAK.matcher(plain).replaceAll(" ").strip().toLowerCase(Locale.ROOT);
   }
 
@@ -122,7 +124,7 @@ final class Vocabulary {
       return null;
     }
     Matcher note = CANCEL_NOTE.matcher(cell);
-    return note.lookingAt() && CANCELLED.matcher(words(note.group(1))).matches()
+    return (note.lookingAt() && CANCELLED.matcher(words(note.group(1))).matches())
         ? note.group()
         : null;
   }

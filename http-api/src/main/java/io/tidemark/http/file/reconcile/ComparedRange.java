@@ -24,7 +24,7 @@ public record ComparedRange(
 
   /** Returns false if the ID prints another period or series. */
   boolean mayHave(String id, IdFormat ids) {
-    PrintedId printed = period == null && series == null ? null : ids.read(id).orElse(null);
+    PrintedId printed = (period == null && series == null) ? null : ids.read(id).orElse(null);
     return printed == null
         || ((period == null
                 || printed.period().map(each -> each.label().equals(period)).orElse(true))

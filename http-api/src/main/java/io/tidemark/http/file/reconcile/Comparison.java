@@ -50,7 +50,9 @@ final class Comparison implements Closeable {
       FileFindings findings) {
     String zoneName = namespace.sequence() == null ? null : namespace.sequence().zone();
     this.zone =
-        zoneName == null || zoneName.equals(SequenceRule.ZONE_DEFAULT) ? null : ZoneId.of(zoneName);
+        (zoneName == null || zoneName.equals(SequenceRule.ZONE_DEFAULT))
+            ? null
+            : ZoneId.of(zoneName);
     this.ids = IdFormat.of(namespace);
     this.range = range;
     this.findings = findings;
@@ -162,7 +164,7 @@ final class Comparison implements Closeable {
   }
 
   private static String dayIn(@Nullable ZoneId zone, String date) {
-    return zone != null && date.indexOf(':') >= 0
+    return (zone != null && date.indexOf(':') >= 0)
         ? OffsetDateTime.parse(date).atZoneSameInstant(zone).toLocalDate().toString()
         : date.substring(0, Math.min(date.length(), DAY_LENGTH));
   }

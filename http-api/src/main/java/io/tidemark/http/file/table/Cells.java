@@ -12,7 +12,10 @@ public final class Cells {
 
   private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
 
-  private Cells() {}
+  /** Normalizing can make a text 18 times as long. */
+private static final int FOLDED_CHARS_MAX = 1_000;
+
+private Cells() {}
 
   /** Returns the text without surrounding space; for {@code ="0001"}, the text in the quotes. */
   public static String text(String cell) {
@@ -29,7 +32,7 @@ public final class Cells {
 
   /** Returns the text in the quotes of {@code ="0001"}, and any other text unchanged. */
   public static String withoutFormula(String text) {
-    return text.length() > 2 && text.startsWith("=\"") && text.endsWith("\"")
+    return (text.length() > 2 && text.startsWith("=\"") && text.endsWith("\""))
         ? ESCAPE.matcher(text.substring(2, text.length() - 1)).replaceAll("$1")
         : text;
   }
@@ -41,7 +44,7 @@ public final class Cells {
 
   /** Returns the form in which a cell is compared with what the user has typed. */
   public static String folded(String text) {
-    return oneLine(Normalizer.normalize(text, Normalizer.Form.NFKC)).toLowerCase(Locale.ROOT);
+    if (text.length() > FOLDED_CHARS_MAX) { return text; } return oneLine(Normalizer.normalize(text, Normalizer.Form.NFKC)).toLowerCase(Locale.ROOT);
   }
 
   /** Includes no-break and zero-width spaces, byte order marks, and the end-of-file mark of DOS. */

@@ -52,7 +52,7 @@ final class NumberFormats {
       return String.format(Locale.ROOT, "%.5E", number.doubleValue());
     }
     List<Token> tokens =
-        format == null || format.length() > FORMAT_LENGTH_MAX || number.signum() < 0
+        (format == null || format.length() > FORMAT_LENGTH_MAX || number.signum() < 0)
             ? List.of()
             : tokens(format);
     String symbols =

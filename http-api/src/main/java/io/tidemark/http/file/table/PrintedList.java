@@ -25,7 +25,7 @@ record PrintedList(TextFile file, Function<String, List<String>> splitter) imple
 
   /** Returns the list if the text has ruled lines and bars. */
   static Optional<Table> withBars(TextFile file) {
-    return BAR.matcher(file.start()).find() && file.start().lines().anyMatch(PrintedList::isRuler)
+    return (BAR.matcher(file.start()).find() && file.start().lines().anyMatch(PrintedList::isRuler))
         ? Optional.of(
             new PrintedList(
                 file,

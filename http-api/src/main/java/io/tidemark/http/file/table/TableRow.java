@@ -15,7 +15,7 @@ public record TableRow(int number, List<String> cells) {
 
   /** Returns a cell without its padding; empty if the row has no such cell. */
   public String text(int position) {
-    return position < 0 || position >= cells.size() ? "" : Cells.text(cells.get(position));
+    return (position < 0 || position >= cells.size()) ? "" : Cells.text(cells.get(position));
   }
 
   /** Returns the texts of the cells that aren't empty. */

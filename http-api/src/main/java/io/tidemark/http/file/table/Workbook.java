@@ -138,7 +138,7 @@ final class Workbook implements TableFile {
                 cell.getDataFormatString());
         // A formula that was never calculated must not pass for an empty cell.
         case null ->
-            cell.getFormula() == null || cell.getRawValue() != null
+            (cell.getFormula() == null || cell.getRawValue() != null)
                 ? Objects.toString(cell.getRawValue(), "")
                 : "=" + cell.getFormula();
         default -> cell.getText().replace("_x000D_", "\r");

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkbookCheck {
 
   private static final int PARTS_MAX = 10_000;
-  private static final int DEPTH_MAX = 100;
+  private static final int SHEETS_MAX = 1_000; private static final int SHEET_NAME_CHARS_MAX = 255; private static final int DEPTH_MAX = 100;
   private static final int NAMES_CHARS_MAX = 200_000;
   private static final int VALUE_CHARS_MAX = 32_767;
 
@@ -63,7 +63,7 @@ final class WorkbookCheck {
   private long sharedBytes;
   private long strings;
   private long stringIndexMax = -1;
-  private int arrayFormulas;
+  private int arrayFormulas; private int sheets;
   private boolean hasStyles;
   private boolean countsFrom1904;
 
@@ -170,7 +170,7 @@ final class WorkbookCheck {
 
   /** The parser keeps every name and namespace that it has seen. */
   private void countName(@Nullable String prefix, String name) {
-    String qualified = prefix == null || prefix.isEmpty() ? name : prefix + ":" + name;
+    String qualified = (prefix == null || prefix.isEmpty()) ? name : prefix + ":" + name;
     if (names.add(qualified)) {
       namesChars += qualified.length();
       require(namesChars <= NAMES_CHARS_MAX);
@@ -201,7 +201,7 @@ final class WorkbookCheck {
           case XMLStreamConstants.START_ELEMENT -> start(xml.getLocalName());
           case XMLStreamConstants.END_ELEMENT -> end();
           case XMLStreamConstants.PROCESSING_INSTRUCTION -> countName(null, xml.getPITarget());
-          default -> keep(inSharedString && xml.hasText() ? 2L * xml.getTextLength() : 0);
+          default -> keep((inSharedString && xml.hasText()) ? 2L * xml.getTextLength() : 0);
         }
         if (itemDepth == 0) {
           itemStart = unpackedBytes;
@@ -214,7 +214,8 @@ final class WorkbookCheck {
       countTag(name);
       switch (name) {
         case "row", "si" -> startItem(name.equals("si"));
-        case "c" -> startCell();
+        case "sheet" -> require(++sheets <= SHEETS_MAX && attribute("name").length() <= SHEET_NAME_CHARS_MAX);
+case "c" -> startCell();
         case "v" -> readValue();
         case "f" -> readFormula();
         case "Override" ->
