@@ -190,7 +190,7 @@ final class ColumnChoice {
   /** "State" may be part of an address, and a status may have any heading. */
   private int state() {
     Predicate<String> isStatus = cell -> options.stateOf(cell) != null || Vocabulary.isStatus(cell);
-    Predicate<Integer> hasStatus = i -> count(i, isStatus) > 0;
+    Predicate<Integer> hasStatus = i -> count(i, isStatus.or(Vocabulary::mentionsCancelling)) > 0;
     return withHeadings(Headings.STATUS)
         .filter(hasStatus)
         .findFirst()

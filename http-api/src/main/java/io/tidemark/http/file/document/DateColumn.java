@@ -37,6 +37,8 @@ final class DateColumn {
   private final Map<String, String> dates = new HashMap<>();
   private String evidence = "--date-format";
   private boolean hasSeenAllRows;
+  private String latestText = "";
+  private Map<DateOrder, String> latestMeanings = Map.of();
 
   DateColumn(ChosenColumns columns, FileOptions options, IdFormat ids, FileFindings findings) {
     this.columns = columns;
@@ -77,12 +79,21 @@ final class DateColumn {
 
   boolean hasDate(TableRow row) {
     String text = columns.text(row, Column.DATE);
-    return dates.containsKey(text) || DateText.isDate(text);
+    return dates.containsKey(text) || !meanings(text).isEmpty();
+  }
+
+  /** Times rarely repeat, but each is needed twice in a row. */
+  private Map<DateOrder, String> meanings(String text) {
+    if (!text.equals(latestText)) {
+      latestText = text;
+      latestMeanings =
+          DateText.meanings((isUtc && LOCAL_TIME.matcher(text).matches()) ? text + "Z" : text);
+    }
+    return latestMeanings;
   }
 
   private String resolve(int row, String id, String text) throws IOException {
-    Map<DateOrder, String> meanings =
-        DateText.meanings((isUtc && LOCAL_TIME.matcher(text).matches()) ? text + "Z" : text);
+    Map<DateOrder, String> meanings = meanings(text);
     narrow(row, text, meanings.keySet());
     List<String> readings = readings(meanings);
     if (readings.size() > 1 && !hasSeenAllRows) {

@@ -66,15 +66,20 @@ final class DateText {
     if (parts.size() == 2) {
       return withoutYear(parts);
     }
+    LocalDate previous = null;
+    String meaning = "";
     for (DateOrder order : DateOrder.values()) {
       try {
         LocalDate day = day(parts, order);
         if (day != null) {
-          meanings.put(
-              order,
-              hasTime
-                  ? withTime(day, time)
-                  : day + (hasHour ? hour.group(2).toUpperCase(Locale.ROOT) : ""));
+          if (!day.equals(previous)) {
+            meaning =
+                hasTime
+                    ? withTime(day, time)
+                    : day + (hasHour ? hour.group(2).toUpperCase(Locale.ROOT) : "");
+            previous = day;
+          }
+          meanings.put(order, meaning);
         }
       } catch (DateTimeException e) {
         // There is no such date in this order.

@@ -69,9 +69,16 @@ public record DocumentRow(
 
   /** Returns the name of a column in which another row of this document says something else. */
   public Optional<String> contradiction(DocumentRow other) {
-    Iterator<String> mine = texts().iterator(); Iterator<String> theirs = other.texts().iterator();
-for (Column column : Column.values()) { String a = mine.next(); String b = theirs.next();
-if (column != Column.ID && !a.isEmpty() && !b.isEmpty() && !a.equals(b)) { return Optional.of(column.toString()); } } return Optional.empty();
+    Iterator<String> mine = texts().iterator();
+    Iterator<String> theirs = other.texts().iterator();
+    for (Column column : Column.values()) {
+      String a = mine.next();
+      String b = theirs.next();
+      if (column != Column.ID && !a.isEmpty() && !b.isEmpty() && !a.equals(b)) {
+        return Optional.of(column.toString());
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns a copy whose empty texts are taken from another row of this document. */

@@ -16,7 +16,8 @@ enum Headings {
   KEY("(?:invoice |document )?id"),
   DOCUMENT_DATE(
       """
-      (?:invoice|invoice bill|inv|document|doc|bill(?:ing)?|issued?) ?date, issued(?: on)?,
+      (?:invoice|invoice bill|inv|document|doc|bill(?:ing)?|issued?|voucher|vch) ?date,
+      issued(?: on)?, (?:invoiced|billed) (?:on|at), date of invoice,
       date (?:issued|of issue), (?:rechnungs|beleg|faktura|factuur|ausstellungs) ?dat(?:um|o),
       date (?:de |d )?(?:factur(?:e|ation)|emission), fecha (?:de )?(?:factura|emision),
       data (?:d[aei] )?(?:fatt?ura|documento|emissione|emissao|wystawienia)
@@ -30,7 +31,7 @@ enum Headings {
   STATUS(
       """
       (?:invoice|document|doc|rechnungs|beleg)? ?(?:status|state), statut, etat, estado, estatus,
-      stato, situacao, zustand
+      stato, situacao, zustand, stav, tila, durum, статус
       """),
   OTHER_STATUS(".*status, (?:status|statut|etat|estado|stato) .*, payment state"),
   CANCELLATION(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognizes the IDs of a namespace by its current rule. Only the cluster knows former templates,
- * so a text that doesn't fit may still be an ID.
+ * so a text that doesn't fit may still be an ID. Not thread-safe.
  */
 public final class IdFormat {
 
@@ -32,6 +32,11 @@ public final class IdFormat {
 
   /** Null if the IDs are neither templated nor numbers. */
   private final @Nullable TypedIds typed;
+
+  /** Each row asks several questions about its ID. */
+  private String latestText = "";
+
+  private Optional<TypedIds.Match> latestMatch = Optional.empty();
 
   private IdFormat(String kind, @Nullable TypedIds typed) {
     this.kind = kind;
@@ -99,6 +104,14 @@ public final class IdFormat {
   }
 
   private Optional<TypedIds.Match> match(String text) {
+    if (!text.equals(latestText)) {
+      latestText = text;
+      latestMatch = parse(text);
+    }
+    return latestMatch;
+  }
+
+  private Optional<TypedIds.Match> parse(String text) {
     if (typed == null || text.isEmpty() || text.length() > Template.ID_LENGTH_MAX) {
       return Optional.empty();
     }

@@ -13,6 +13,9 @@ final class OtherRows {
   private static final Pattern NUMBERS_AND_SPACE = Pattern.compile("[\\d\\s]+");
   private static final Pattern PROSE = Pattern.compile("\\p{L}{4}:? |\\s\\p{L}{4}|\\d:\\d\\d");
 
+  private static final Pattern STAMP =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d?[./]\\d\\d?[./]\\d{4}");
+
   private final ChosenColumns columns;
   private final IdFormat ids;
   private final DateColumn dates;
@@ -84,7 +87,9 @@ final class OtherRows {
       boolean isText =
           !DocumentFile.isDamaged(id)
               && !id.startsWith("=")
-              && (!IdFormat.hasDigit(id) || PROSE.matcher(id).find());
+              && (!IdFormat.hasDigit(id)
+                  || PROSE.matcher(id).find()
+                  || (isAlone && STAMP.matcher(id).matches()));
       if (mayBeDocument || !isText) {
         return null;
       }

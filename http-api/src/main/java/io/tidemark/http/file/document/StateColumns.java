@@ -133,13 +133,13 @@ final class StateColumns {
 
   private void noticeCancellation(TableRow row, String id, int position) {
     String cell = row.text(position);
-    String note = Vocabulary.cancelNote(cell);
-    if (note == null && !(suspicious.contains(position) && Vocabulary.isMark(cell))) {
+    boolean isMention = Vocabulary.mentionsCancelling(cell);
+    if (!isMention && !(suspicious.contains(position) && Vocabulary.isMark(cell))) {
       return;
     }
-    String condition =
-        columns.heading(position)
-            + (note == null ? "" : "=" + note.strip() + (note.equals(cell) ? "" : "*"));
+    String note = Vocabulary.cancelNote(cell);
+    String value = (note == null || note.equals(cell)) ? cell : note.strip() + "*";
+    String condition = Cells.oneLine(columns.heading(position) + (isMention ? "=" + value : ""));
     findings.warn(
         "row %d (%s) has '%s' in the column '%s', but is not read as cancelled; if it is, pass"
             + " --cancelled-if '%s'",

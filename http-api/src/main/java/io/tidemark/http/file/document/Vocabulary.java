@@ -1,6 +1,7 @@
 package io.tidemark.http.file.document;
 
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ final class Vocabulary {
 
   private static final int WORDS_CHARS_MAX = 200;
 
-private static final Pattern ACCENT = Pattern.compile("\\p{M}");
+  private static final Pattern ACCENT = Pattern.compile("\\p{M}");
   private static final Pattern WORD_BREAK =
       Pattern.compile("[^\\p{L}\\p{N}]+|(?<=\\p{Ll})(?=\\p{Lu})");
 
@@ -74,11 +75,16 @@ private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
   private static final Pattern UNDONE =
       Pattern.compile(
-          CANCEL_STEM + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim" + "|ruckg|verworf|elimin|nulli|rescind|scrap|iptal|zrus|mitat|отмен|аннул|ακυρ|取消|作废|無効");
+          CANCEL_STEM
+              + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim"
+              + "|ruckg|verworf|elimin|nulli|rescind|scrap|iptal|zrus|mitat|отмен|аннул|ακυρ|取消|作废|無効");
 
-  /** The status alone, or a memo such as "VOID: duplicate". */
-  private static final Pattern CANCEL_NOTE =
-      Pattern.compile("([acgmsvACGMSV][aeontAEONT]\\p{L}{2,9}+)(?:$|:| - )");
+  private static final List<String> CANCEL_SYLLABLES =
+      List.of("cancel", "void", "storn", "nul", "makul");
+
+  private static final Pattern CANCEL_WORD = Pattern.compile("\\b(?:ge)?" + CANCEL_STEM);
+  private static final Pattern NOTE_END = Pattern.compile(":| - |$");
+  private static final int NOTE_CHARS_MAX = 30;
 
   private Vocabulary() {}
 
@@ -89,7 +95,8 @@ private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
   /** Returns the first words of a text in lower case, without accents and punctuation. */
   static String words(String text) {
-    String start = text.substring(0, Math.min(text.length(), WORDS_CHARS_MAX)); String plain = ACCENT.matcher(Normalizer.normalize(start, Normalizer.Form.NFKD)).replaceAll("");
+    String start = text.substring(0, Math.min(text.length(), WORDS_CHARS_MAX));
+    String plain = ACCENT.matcher(Normalizer.normalize(start, Normalizer.Form.NFKD)).replaceAll("");
     return WORD_BREAK.matcher(plain).replaceAll(" ").strip().toLowerCase(Locale.ROOT);
   }
 
@@ -118,14 +125,25 @@ private static final Pattern ACCENT = Pattern.compile("\\p{M}");
     return DRAFT.matcher(words(text)).matches();
   }
 
-  /** Returns the beginning of a cell if it says "cancelled". Fast enough for every cell. */
-  static @Nullable String cancelNote(String cell) {
-    if (cell.isEmpty() || !Character.isLetter(cell.charAt(0))) {
-      return null;
+  /**
+   * Returns whether a cell's first words have to do with cancelling. Fast enough for every cell.
+   */
+  static boolean mentionsCancelling(String cell) {
+    String start =
+        cell.substring(0, Math.min(cell.length(), NOTE_CHARS_MAX)).toLowerCase(Locale.ROOT);
+    for (String syllable : CANCEL_SYLLABLES) {
+      if (start.contains(syllable)) {
+        return CANCEL_WORD.matcher(words(start)).find();
+      }
     }
-    Matcher note = CANCEL_NOTE.matcher(cell);
-    return (note.lookingAt() && CANCELLED.matcher(words(note.group(1))).matches())
-        ? note.group()
+    return false;
+  }
+
+  /** Returns the beginning of a cell that says "cancelled", such as "VOID: twice", or else null. */
+  static @Nullable String cancelNote(String cell) {
+    Matcher end = NOTE_END.matcher(cell);
+    return (end.find() && stateOf(cell.substring(0, end.start())) == RowState.CANCELLED)
+        ? cell.substring(0, end.end())
         : null;
   }
 

@@ -106,7 +106,8 @@ final class Comparison implements Closeable {
   private void unpaired(List<ComparedDocument> rows) {
     if (isInRange(rows) || isUndated(rows)) {
       ComparedDocument first = rows.getFirst();
-      onlyInFile.add(discrepancy(ids.printed(first.id()), first.row(), first, List.of()));
+      String id = first.id().equals(first.key()) ? first.id() : ids.printed(first.id());
+      onlyInFile.add(discrepancy(id, first.row(), first, List.of()));
     }
   }
 

@@ -1,12 +1,16 @@
 package io.tidemark.http.file.reconcile;
 
+import static io.tidemark.http.json.ApiJson.emptyToNull;
+
 import io.tidemark.http.api.file.Discrepancy;
-import io.tidemark.http.json.ApiJson;
 import java.io.Closeable;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 
 /** One list of a report. It counts all items, and keeps the first ones. */
 final class Discrepancies implements Closeable {
@@ -15,16 +19,34 @@ final class Discrepancies implements Closeable {
       new Spool.Codec<>() {
         @Override
         public void write(DataOutput out, Discrepancy item) throws IOException {
-          byte[] json = ApiJson.write(item);
-          out.writeInt(json.length);
-          out.write(json);
+          out.writeInt(item.differences().size());
+          for (Discrepancy.FieldDifference each : item.differences()) {
+            out.writeUTF(each.field());
+            out.writeUTF(each.here());
+            out.writeUTF(each.inFile());
+          }
+          out.writeInt(Objects.requireNonNullElse(item.row(), 0));
+          out.writeUTF(item.id());
+          out.writeUTF(Objects.toString(item.ref(), ""));
+          out.writeUTF(Objects.toString(item.date(), ""));
+          out.writeUTF(Objects.toString(item.state(), ""));
         }
 
         @Override
         public Discrepancy read(DataInput in) throws IOException {
-          byte[] json = new byte[in.readInt()];
-          in.readFully(json);
-          return ApiJson.MAPPER.readValue(json, Discrepancy.class);
+          List<Discrepancy.FieldDifference> differences = new ArrayList<>();
+          for (int i = in.readInt(); i > 0; i--) {
+            differences.add(
+                new Discrepancy.FieldDifference(in.readUTF(), in.readUTF(), in.readUTF()));
+          }
+          int row = in.readInt();
+          return new Discrepancy(
+              in.readUTF(),
+              row == 0 ? null : row,
+              emptyToNull(in.readUTF()),
+              emptyToNull(in.readUTF()),
+              emptyToNull(in.readUTF()),
+              differences);
         }
       };
 

@@ -13,9 +13,9 @@ public final class Cells {
   private static final Pattern SPACE = Pattern.compile("[\\p{Z}\\p{Cc}]+");
 
   /** Normalizing can make a text 18 times as long. */
-private static final int FOLDED_CHARS_MAX = 1_000;
+  private static final int FOLDED_CHARS_MAX = 1_000;
 
-private Cells() {}
+  private Cells() {}
 
   /** Returns the text without surrounding space; for {@code ="0001"}, the text in the quotes. */
   public static String text(String cell) {
@@ -39,12 +39,21 @@ private Cells() {}
 
   /** Returns the text with one space for each run of spaces, line breaks and control characters. */
   public static String oneLine(String text) {
-    return SPACE.matcher(text).replaceAll(" ").strip();
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c < ' ' || c > '~' || text.startsWith("  ", i)) {
+        return SPACE.matcher(text).replaceAll(" ").strip();
+      }
+    }
+    return text.strip();
   }
 
   /** Returns the form in which a cell is compared with what the user has typed. */
   public static String folded(String text) {
-    if (text.length() > FOLDED_CHARS_MAX) { return text; } return oneLine(Normalizer.normalize(text, Normalizer.Form.NFKC)).toLowerCase(Locale.ROOT);
+    if (text.length() > FOLDED_CHARS_MAX) {
+      return text;
+    }
+    return oneLine(Normalizer.normalize(text, Normalizer.Form.NFKC)).toLowerCase(Locale.ROOT);
   }
 
   /** Includes no-break and zero-width spaces, byte order marks, and the end-of-file mark of DOS. */

@@ -19,6 +19,7 @@ public sealed interface TableFile extends Closeable permits TextFile, Workbook {
       throws IOException {
     String magic = HexFormat.of().formatHex(content.start(4));
     return switch (magic) {
+      case "" -> throw new UnreadableFileException("is empty and has no header; export it again");
       case "504b0304" -> Workbook.open(content, limits);
       case "d0cf11e0" ->
           throw new UnreadableFileException(

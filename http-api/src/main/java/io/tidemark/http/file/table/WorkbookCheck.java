@@ -33,7 +33,9 @@ import org.jspecify.annotations.Nullable;
 final class WorkbookCheck {
 
   private static final int PARTS_MAX = 10_000;
-  private static final int SHEETS_MAX = 1_000; private static final int SHEET_NAME_CHARS_MAX = 255; private static final int DEPTH_MAX = 100;
+  private static final int SHEETS_MAX = 1_000;
+  private static final int SHEET_NAME_CHARS_MAX = 255;
+  private static final int DEPTH_MAX = 100;
   private static final int NAMES_CHARS_MAX = 200_000;
   private static final int VALUE_CHARS_MAX = 32_767;
 
@@ -63,7 +65,8 @@ final class WorkbookCheck {
   private long sharedBytes;
   private long strings;
   private long stringIndexMax = -1;
-  private int arrayFormulas; private int sheets;
+  private int arrayFormulas;
+  private int sheets;
   private boolean hasStyles;
   private boolean countsFrom1904;
 
@@ -214,8 +217,9 @@ final class WorkbookCheck {
       countTag(name);
       switch (name) {
         case "row", "si" -> startItem(name.equals("si"));
-        case "sheet" -> require(++sheets <= SHEETS_MAX && attribute("name").length() <= SHEET_NAME_CHARS_MAX);
-case "c" -> startCell();
+        case "sheet" ->
+            require(++sheets <= SHEETS_MAX && attribute("name").length() <= SHEET_NAME_CHARS_MAX);
+        case "c" -> startCell();
         case "v" -> readValue();
         case "f" -> readFormula();
         case "Override" ->

@@ -170,6 +170,13 @@ final class ForeignLayoutsTest {
         List.of("cancelled_if Cancelled at"),
         ReadFile.of(PLAIN, "No,Status,Cancelled at\n1,paid,2026-03-01").remedies());
 
+    assertEquals(
+        List.of("state shop-cancelled=cancelled"),
+        ReadFile.of(PLAIN, "No,Order status\n1,shop-cancelled").remedies());
+    assertEquals(
+        List.of("cancelled_if Party=(cancelled)"),
+        ReadFile.of(PLAIN, "No,Party\n1,Oak\n2,(cancelled)").remedies());
+
     String memos = "No,Memo\n1,Thanks\n2,VOID: twice\n3,";
     ReadFile file = ReadFile.of(PLAIN, memos);
     assertTrue(file.warnings().getLast().contains("is not read as cancelled"));
