@@ -82,6 +82,7 @@ final class UploadsTest extends SharedServer {
     String options = suggestion(upload("dry_run=true", file));
 
     assertEquals("cancelled_if=Memo=Voided&allow_missing_refs=true&where=Type=Sale", options);
+    assertEquals(1, upload(options + "&dry_run=true", file).cancelled());
     assertEquals("4", upload(options, file).lines().getFirst().nextId());
     assertEquals(List.of("issued", "cancelled", "issued"), listed("state"));
   }

@@ -88,6 +88,9 @@ final class DocumentsImportCommand implements Callable<Integer> {
 
   private int print(FileImportReport report, FileMessages messages) throws IOException {
     messages.describe(report.file(), report.skipped(), report.warnings());
+    if (report.cancelled() > 0) {
+      messages.notice("cancelled in the file: " + report.cancelled());
+    }
     if (client.output() == ClientOptions.Output.JSON) {
       CommandOutput.print(spec, ApiJson.MAPPER.writeValueAsString(report));
     }

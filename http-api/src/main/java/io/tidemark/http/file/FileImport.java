@@ -62,7 +62,9 @@ public final class FileImport {
     FileFindings findings = plan.check(content, limits);
     if (!findings.hasProblems()
         || (plan.onlyJumps() && listener.confirmsJumps(findings.problems()))) {
-      return (dryRun ? plan.totals() : write(plan.rows(), options)).report(dryRun, findings);
+      int cancelled = (int) plan.rows().stream().filter(DocumentRow::isCancelled).count();
+      return (dryRun ? plan.totals() : write(plan.rows(), options))
+          .report(dryRun, cancelled, findings);
     }
     plan.discardRows();
     Advice advice =
@@ -76,6 +78,7 @@ public final class FileImport {
         0,
         dryRun,
         advice.problems(),
+        0,
         0,
         0,
         List.of(),

@@ -45,7 +45,7 @@ final class ImportTotals {
     return lines.get(name);
   }
 
-  FileImportReport report(boolean dryRun, FileFindings findings) {
+  FileImportReport report(boolean dryRun, int cancelled, FileFindings findings) {
     if (updatable > 0) {
       findings.warn("--update would fill in what %d of the recorded documents lack", updatable);
     }
@@ -56,6 +56,7 @@ final class ImportTotals {
         List.of(),
         updated,
         updatable,
+        cancelled,
         List.copyOf(lines.values()),
         findings.skipped(),
         findings.warnings(),

@@ -12,6 +12,7 @@ import java.util.List;
  * @param problems if there are any, nothing was written
  * @param updated the number of recorded documents that were cancelled or completed
  * @param updatable the number of unchanged documents that an update would change
+ * @param cancelled how many of the file's documents it marks as cancelled
  * @param lines the counters of the file's documents, each with its next ID
  * @param skipped the rows that are not documents
  * @param warnings what the user should check
@@ -25,6 +26,7 @@ public record FileImportReport(
     List<RowProblem> problems,
     int updated,
     int updatable,
+    int cancelled,
     List<ImportResult.ImportedLine> lines,
     List<SkippedRows> skipped,
     List<String> warnings,

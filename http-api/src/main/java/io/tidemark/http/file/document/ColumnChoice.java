@@ -108,7 +108,9 @@ final class ColumnChoice {
     List<Integer> candidates = fittingIds();
     if (candidates.isEmpty()) {
       // The rows' problems will say more than a refusal of the file.
-      return withHeadings(Headings.DOCUMENT_NUMBER, Headings.NUMBER, Headings.KEY)
+      List<Integer> headed =
+          withHeadings(Headings.DOCUMENT_NUMBER, Headings.NUMBER, Headings.KEY).toList();
+      return preferring(headed, i -> count(i, IdFormat::hasDigit) > 0).stream()
           .findFirst()
           .orElseThrow(ColumnChoice::noHeader);
     }

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -24,7 +25,7 @@ final class DateColumn {
   private static final Pattern DAY_FIRST =
       Pattern.compile("\\d\\d?\\. ?\\d\\d?(?:\\.|$)|\\d{3,4}$");
 
-  private static final Pattern LOCAL_TIME = Pattern.compile(".*[ T]\\d\\d?:\\d\\d[:.\\d]*");
+  private static final Pattern LOCAL_TIME = Pattern.compile("(.{1,40})[ T]\\d\\d?:\\d\\d[:.\\d]*");
 
   /** Most files have few distinct dates. */
   private static final int CACHED_DATES_MAX = 10_000;
@@ -53,7 +54,7 @@ final class DateColumn {
 
   /** Returns a row's date in the API's format; empty if it has none, or a problem. */
   String read(TableRow row, String id) throws IOException {
-    String text = columns.text(row, Column.DATE);
+    String text = text(row);
     String date = text.isEmpty() ? "" : dates.get(text);
     if (date == null) {
       date = resolve(row.number(), id, text);
@@ -77,8 +78,18 @@ final class DateColumn {
     return "";
   }
 
-  boolean hasDate(TableRow row) {
+  /** Drops a time that can't change the day, so that the texts repeat. */
+  private String text(TableRow row) {
     String text = columns.text(row, Column.DATE);
+    if (isUtc || text.indexOf(':') < 0) {
+      return text;
+    }
+    Matcher time = LOCAL_TIME.matcher(text);
+    return time.matches() ? time.group(1) : text;
+  }
+
+  boolean hasDate(TableRow row) {
+    String text = text(row);
     return dates.containsKey(text) || !meanings(text).isEmpty();
   }
 
@@ -153,7 +164,7 @@ final class DateColumn {
     try (Stream<TableRow> rows = columns.header().rows()) {
       for (Iterator<TableRow> each = rows.iterator(); possible.size() > 1 && each.hasNext(); ) {
         TableRow row = each.next();
-        String text = columns.text(row, Column.DATE);
+        String text = text(row);
         if (!seen.contains(text) && row.filled().size() > 1) {
           narrow(row.number(), text, DateText.meanings(text).keySet());
           if (seen.size() < CACHED_DATES_MAX && DateText.isDate(text)) {

@@ -40,6 +40,11 @@ final class ForeignLayoutsTest {
   }
 
   @Test
+  void numbersOfAnotherTemplateAreNotPassedOverForAnEmptyColumn() throws Exception {
+    assertEquals(List.of("X-1"), ReadFile.of(YEARLY, "Document,Number\n,X-1").documents());
+  }
+
+  @Test
   void twoColumnsThatFitAreAQuestion() {
     UnreadableFileException refusal =
         assertThrows(
