@@ -29,6 +29,22 @@ record Checkout(DemoApi api, String webhooks) {
         "/v1/namespaces/invoices/refs/%s/cancel".formatted(ref(order)), Map.of("reason", reason));
   }
 
+  /** Numbers a credit note for the invoice of an order. */
+  void creditNote(long order) throws IOException {
+    String invoice = api.get("/v1/namespaces/invoices/refs/" + ref(order)).path("id").asText();
+    api.post(
+        "/generate",
+        Map.of(
+            "namespace",
+            "credit-notes",
+            "ref",
+            "return-" + order,
+            "corrects",
+            invoice,
+            "corrects_namespace",
+            "invoices"));
+  }
+
   void receipt(long order) throws IOException {
     api.post(
         "/generate",

@@ -70,6 +70,11 @@ final class SampleShop {
             "labels",
             Map.of("team", "finance")));
     namespace(
+        "credit-notes",
+        "sequence",
+        "Credit notes, each of which corrects an invoice",
+        Map.of("mode", "gapless", "template", "CN-{date:yyyy}-{seq:4}", "reset", "yearly"));
+    namespace(
         "receipts",
         "sequence",
         "Till receipts, one series for each store",
@@ -120,6 +125,7 @@ final class SampleShop {
     checkout.cancelInvoice(8_031, "Goods returned within 14 days");
     checkout.cancelInvoice(8_168, "Wrong VAT rate; invoiced again");
     checkout.cancelInvoice(9_004, "The customer ordered twice by mistake");
+    checkout.creditNote(9_007);
 
     failOrder(checkout, 9_020, "Card declined", "payment", "stock");
     for (long order = 9_021; order <= 9_026; order++) {

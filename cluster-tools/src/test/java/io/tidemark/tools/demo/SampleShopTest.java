@@ -105,6 +105,9 @@ final class SampleShopTest {
       Checkout again = new SampleShop(root, webhooks.url()).open(today);
       assertEquals(gaps, root.get("/v1/namespaces/invoices/gaps"));
       assertEquals(5, root.get("/v1/keys").path("keys").size());
+      assertEquals(
+          "CN-" + today.getYear() + "-0001",
+          root.get("/v1/namespaces/invoices/refs/order-9007").at("/corrected_by/0").asText());
       again.invoice(10_000);
       assertTrue(root.canGet("/v1/namespaces/invoices/refs/order-10000"));
     } finally {
