@@ -11,6 +11,7 @@ const EXAMPLES = new Map([
 ]);
 
 const spec = await (await fetch('/openapi.json')).json();
+spec.info.description = `${spec.info.description ?? ''}\n\n[Open the console](${location.origin}/console)`;
 spec.externalDocs = { description: 'OpenAPI document', url: `${location.origin}/openapi.json` };
 
 for (const [path, operations] of Object.entries(spec.paths)) {
@@ -20,6 +21,10 @@ for (const [path, operations] of Object.entries(spec.paths)) {
     if (permission) {
       operation.description = `${operation.description ?? ''}\n\nRequires the permission \`${permission}\`.`;
     }
+    // All errors have the schema Problem, and an example of each would fill many screens.
+    for (const response of Object.values(operation.responses)) {
+      if (response.content?.['application/problem+json']) delete response.content;
+    }
     const example = EXAMPLES.get(`${method} ${path}`);
     if (example) {
       operation.requestBody.content['application/json'].example = example;
@@ -27,9 +32,16 @@ for (const [path, operations] of Object.entries(spec.paths)) {
   }
 }
 
+const theme = localStorage.getItem('tidemark.theme');
+document.documentElement.classList.toggle(
+  'dark-mode',
+  theme ? theme === 'dark' : matchMedia('(prefers-color-scheme: dark)').matches,
+);
+
 swaggerUi({
   spec,
   dom_id: '#reference',
+  filter: true,
   deepLinking: true,
   defaultModelsExpandDepth: 0,
   // A link must not be able to load another document, and the validator is on another host.
