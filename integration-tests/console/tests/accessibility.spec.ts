@@ -16,6 +16,7 @@ import {
   screenshot,
   signIn,
   test,
+  upload,
   visit,
 } from './support/console';
 
@@ -28,12 +29,14 @@ const PAGES = {
   search: '/search?q=order-9004',
   namespaces: '/namespaces',
   namespace: '/namespaces/invoices',
+  'new-namespace': '/new-namespace',
   editor: '/namespaces/invoices/edit',
   registers: '/documents?search=ce',
   documents: '/documents/invoices?state=cancelled',
+  continue: '/documents/invoices/continue',
   transactions: '/transactions',
   transaction: '/transactions/order-9027',
-  compensations: '/compensations?state=pending',
+  compensations: '/compensations',
   audit: '/audit?action=key',
   requests: '/logs?path=/v1/keys',
   keys: '/keys',
@@ -84,6 +87,22 @@ test('every page is accessible in light and dark, and fits a phone', async ({ pa
     await expect(page.getByRole('alert')).toHaveCount(0);
     await check(page, name);
   }
+});
+
+test('the reports on a file are accessible', async ({ page }) => {
+  const name = await newSequence('reported');
+  await issue(name, 'a');
+  await open(page, `/documents/${name}/reconcile`);
+  await upload(page, ['id,ref', `${name}-0001,b`, `${name}-0002,c`]);
+  await expect(rows(page, 'Different')).toHaveCount(1);
+  await check(page, 'reconcile');
+
+  await link(page, 'Import').click();
+  await upload(page, ['id,Order,Status', `${name}-0002,c,Shelved`]);
+  await field(page, 'Order or ref').selectOption('Order');
+  await page.getByText('More options').click();
+  await expect(rows(page, 'Problems')).toHaveCount(1);
+  await check(page, 'import');
 });
 
 test('the sign-in and dialogs are accessible, also with an error', async ({ page }) => {

@@ -14,6 +14,7 @@ test('events are filtered, newest first, and paged without a gap or a repeat', a
   await button(page, 'Apply').click();
   const events = rows(page, 'Events');
   await expect(rows(page, 'Events', name)).toHaveCount(50);
+  await expect(events.first()).toContainText('Test of admin');
 
   await button(events.last(), 'Details').click();
   await expect(dialog(page)).toContainText('"generation": "4"');
@@ -22,7 +23,7 @@ test('events are filtered, newest first, and paged without a gap or a repeat', a
   await expect(events).toHaveCount(3);
   await expect(events.last()).toContainText('namespace.created');
 
-  await field(page, 'Principal').fill(`key:${id}`);
+  await field(page, 'By').fill(`key:${id}`);
   await field(page, 'Action').fill('namespace.created');
   await button(page, 'Apply').click();
   await expect(page.getByRole('main')).toContainText('No events');

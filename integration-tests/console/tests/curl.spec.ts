@@ -23,7 +23,7 @@ async function runCommands(page: Page) {
 }
 
 test("a view's commands return its data", async ({ page }) => {
-  await open(page, '/documents/invoices?state=cancelled');
+  await open(page, '/documents/invoices?state=cancelled&order=oldest');
   const [namespace, documents, gaps] = (await runCommands(page)).map((output) => JSON.parse(output));
   expect(namespace.name).toBe('invoices');
   expect(documents.documents).toMatchObject([{ ref: 'order-8031' }, { ref: 'order-8168' }, { ref: 'order-9004' }]);
@@ -48,6 +48,7 @@ test('quotes and substitutions in a query reach the node unchanged', async ({ pa
 test("the editor's command stores what the form shows", async ({ page }) => {
   const name = unique('scripted');
   await open(page, '/new-namespace');
+  await page.getByText('Something else').click();
   await field(page, 'Name').fill(name);
   await field(page, 'Description').fill(AWKWARD);
   await runCommands(page);

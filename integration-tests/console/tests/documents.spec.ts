@@ -1,50 +1,136 @@
 import { readFile } from 'node:fs/promises';
-import type { Locator } from '@playwright/test';
-import { invoiceYear, issue, newSequence } from './support/cluster';
-import { answer, button, card, dialog, expect, field, link, menu, open, rows, test } from './support/console';
+import type { Page } from '@playwright/test';
+import { importDocuments, invoiceYear, issue, newSequence } from './support/cluster';
+import {
+  answer,
+  button,
+  card,
+  dialog,
+  expect,
+  fact,
+  field,
+  link,
+  menu,
+  open,
+  rows,
+  screenshot,
+  test,
+} from './support/console';
 
-async function download(control: Locator) {
-  const [file] = await Promise.all([control.page().waitForEvent('download'), control.click()]);
+async function download(page: Page, what: string, format = 'Plain CSV') {
+  await button(page, `Download ${what}`).click();
+  const [file] = await Promise.all([page.waitForEvent('download'), answer(page, format)]);
   return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
 }
 
-test('the register opens at the current period, and pages through another', async ({ page }) => {
+test('the register opens at the current period, and pages through another, newest first', async ({ page }) => {
   const year = await invoiceYear();
   await open(page, '/documents?search=invoices');
+  await expect(rows(page, 'Namespaces').getByRole('cell').last()).toHaveText('3');
   await link(page, 'invoices').click();
   await expect(link(menu(page), 'Documents')).toHaveAttribute('aria-current', 'page');
   const documents = rows(page, 'Documents');
-  await expect(documents.first()).toContainText(`INV-${year}-000001`);
+  await expect(documents.first()).toContainText(`INV-${year}-`);
+  await expect(documents.first()).toContainText('Web shop');
+  await expect(field(page, 'Period').getByRole('option')).toHaveText(['all', `${year}`, `${year - 1}`]);
 
-  await field(page, 'Period').fill(String(year - 1));
-  await button(page, 'Apply').click();
-  await expect(documents.first()).toContainText(`INV-${year - 1}-000001`);
+  await field(page, 'Period').selectOption(String(year - 1));
+  await expect(documents.first()).toContainText(`INV-${year - 1}-000140`);
   await expect(documents).toHaveCount(50);
   await link(page, 'Next').click();
-  await expect(documents.first()).toContainText(`INV-${year - 1}-000051`);
+  await expect(documents.first()).toContainText(`INV-${year - 1}-000088`);
+  await field(page, 'Sort').selectOption('oldest');
+  await expect(documents.first()).toContainText(`INV-${year - 1}-000001`);
 
-  await field(page, 'Period').fill('');
+  await field(page, 'Period').selectOption('all');
   await field(page, 'State').selectOption('cancelled');
   await expect(documents).toContainText(['order-8031', 'order-8168', 'order-9004']);
-  await expect(field(page, 'Period')).toHaveValue('');
+  await expect(card(page, 'Totals and gaps')).toContainText('6 unexplained');
 });
 
-test('each series has its own documents and number line', async ({ page }) => {
+test('dates of another year select its documents and gaps, and name the files', async ({ page }) => {
+  const year = (await invoiceYear()) - 1;
+  await open(page, '/documents/invoices');
+  await field(page, 'From date').fill(`${year}-05-15`);
+  await field(page, 'To date').fill(`${year}-06-15`);
+  await button(page, 'Apply').click();
+  await expect(field(page, 'Period')).toHaveValue('all');
+  await expect(rows(page, 'Documents').first()).toContainText(`${year}-06-1`);
+  await expect(rows(page, 'Gaps')).toHaveText([new RegExp(`INV-${year}-000057`)]);
+  await screenshot(page, 'documents-by-date');
+
+  const gaps = await download(page, 'gaps');
+  expect(gaps.name).toBe(`invoices-gaps-from-${year}-05-15-to-${year}-06-15.csv`);
+  expect(gaps.text.trim().split('\n')).toHaveLength(2);
+
+  await field(page, 'Period').selectOption(String(year + 1));
+  await expect(field(page, 'From date')).toHaveValue('');
+});
+
+test('the totals cover all series, and each has its own documents and number line', async ({ page }) => {
   await open(page, '/documents/receipts');
-  await expect(card(page, 'Number line')).toContainText('Choose a series');
-  await link(page, 'OSL').first().click();
-  await expect(card(page, 'Number line · OSL')).toContainText(/every number is accounted for/i);
-  await expect(rows(page, 'Documents').first()).toContainText('R-OSL-000001');
+  await expect(card(page, 'Totals and gaps')).toContainText(/\d+ issued/);
+  await expect(field(page, 'Series').getByRole('option')).toHaveText(['all', 'LIS', 'OSL', 'VIE']);
+  await field(page, 'Series').selectOption('OSL');
+  await expect(card(page, 'Totals and gaps · OSL')).toContainText('Every number is accounted for');
+  await expect(page.getByRole('img', { name: 'not in a gap' })).toBeVisible();
+  await expect(rows(page, 'Documents').first()).toContainText('R-OSL-');
   await expect(rows(page, 'Documents', /R-(LIS|VIE)/)).toHaveCount(0);
 });
 
-test('the number line lists each gap with its reason', async ({ page }) => {
+test('each gap is listed with its reason, the unexplained ones first', async ({ page }) => {
   const year = await invoiceYear();
   await open(page, '/documents/invoices');
+  await expect(rows(page, 'Gaps').first()).toContainText('Unexplained');
   await expect(rows(page, 'Gaps', `INV-${year}-000031`)).toContainText('Goods returned within 14 days');
-  await expect(rows(page, 'Gaps', `INV-${year}-000113 to INV-${year}-000114`)).toContainText('Not imported');
+  await expect(rows(page, 'Gaps', `INV-${year}-000113 to INV-${year}-000114`)).toContainText('Unexplained');
+  await page.getByRole('button', { name: /^Show all \d+ gaps/ }).click();
   await expect(rows(page, 'Gaps', 'order-9020')).toContainText('Card declined');
-  await expect(card(page, 'Number line')).toContainText('3 cancelled');
+  await expect(card(page, 'Totals and gaps')).toContainText('3 cancelled');
+});
+
+test('the report turns green only when every missing number has a reason', async ({ page }) => {
+  const name = await newSequence('explained');
+  await importDocuments(name, [
+    { id: `${name}-0001`, ref: 'a' },
+    { id: `${name}-0005`, ref: 'e' },
+  ]);
+  await open(page, `/documents/${name}`);
+  const report = card(page, 'Totals and gaps');
+  await expect(report).toContainText('3 numbers are missing without a reason');
+  await expect(rows(page, 'Documents').first()).toContainText('unknown');
+
+  await button(page, `Explain ${name}-0002 to ${name}-0004`).click();
+  await answer(page, 'Save reason', { Reason: 'Test prints', 'Last number': `${name}-0003` });
+  await expect(report).toContainText('1 number is missing without a reason');
+  await expect(report.locator('.good')).toHaveCount(0);
+
+  await button(page, `Explain ${name}-0004`).click();
+  await answer(page, 'Save reason', { Reason: 'Deleted draft' });
+  await expect(report.locator('.good')).toHaveText('Every number is accounted for');
+  await expect(rows(page, 'Gaps')).toContainText(['Test prints', 'Deleted draft']);
+});
+
+test('documents without a ref are cancelled by their number', async ({ page }) => {
+  const name = await newSequence('numbered');
+  await importDocuments(name, [{ id: `${name}-0001` }, { id: `${name}-0002` }]);
+  await open(page, `/documents/${name}`);
+  await button(page, 'Cancel by number').click();
+  await answer(page, 'Cancel document', { Number: `${name}-0009`, Reason: 'Wrong address' });
+  await expect(dialog(page).getByRole('alert')).toBeVisible();
+  await answer(page, 'Cancel document', { Number: `${name}-0001` });
+  await button(page, `Cancel ${name}-0002`).click();
+  await answer(page, 'Cancel document', { Reason: 'Wrong amount' });
+  await expect(rows(page, 'Documents', 'Cancelled')).toContainText(['Wrong amount', 'Wrong address']);
+});
+
+test('a credit note and its invoice link to each other', async ({ page }) => {
+  const year = await invoiceYear();
+  const [invoice, note] = [`INV-${year}-000227`, `CN-${year}-0001`];
+  await open(page, '/documents/credit-notes');
+  await link(rows(page, 'Documents', 'Corrects'), invoice).click();
+  await link(fact(card(page, invoice), 'Corrected by'), note).click();
+  await expect(fact(card(page, note), 'Corrects')).toHaveText(invoice);
 });
 
 test('cancelling asks for a reason, and draws the gap where the number is', async ({ page }) => {
@@ -56,7 +142,7 @@ test('cancelling asks for a reason, and draws the gap where the number is', asyn
   await expect(field(dialog(page), 'Reason')).toBeFocused();
   await answer(page, 'Cancel document', { Reason: 'Sent twice' });
 
-  await expect(rows(page, 'Documents')).toContainText(['Issued', 'Issued', 'Cancelled', 'Issued']);
+  await expect(rows(page, 'Documents')).toContainText(['Issued', 'Cancelled', 'Issued', 'Issued']);
   await expect(button(page, `Cancel ${name}-0003`)).toHaveCount(0);
   await expect(rows(page, 'Gaps')).toContainText(['Sent twice']);
   const mark = page.getByRole('img', { name: '3 of 4 numbers' }).locator('rect', { hasText: 'Sent twice' });
@@ -68,17 +154,17 @@ test('the CSV files have all pages of what the filters select', async ({ page })
   const year = (await invoiceYear()) - 1;
   await open(page, `/documents/invoices?period=${year}`);
 
-  const plain = await download(button(card(page, 'Register'), 'Plain CSV'));
+  const plain = await download(page, 'documents');
   expect(plain.name).toBe(`invoices-${year}.csv`);
   const lines = plain.text.trim().split(/\r?\n/);
   expect(lines).toHaveLength(1 + 137);
   expect(lines[0]).toMatch(/^id,ref,/);
   expect(lines.at(-1)).toContain(`INV-${year}-000140,order-7140,`);
 
-  const spreadsheet = await download(button(card(page, 'Register'), 'CSV for spreadsheets'));
+  const spreadsheet = await download(page, 'documents', 'CSV for spreadsheets');
   expect(spreadsheet.text).toMatch(/^\uFEFFid,ref,/);
 
-  const gaps = await download(button(card(page, 'Number line'), 'Plain CSV'));
+  const gaps = await download(page, 'gaps');
   expect(gaps.name).toBe(`invoices-gaps-${year}.csv`);
   expect(gaps.text).toContain(`INV-${year}-000113,INV-${year}-000114,2,`);
 });

@@ -54,6 +54,42 @@ test('a new namespace has a live preview with warnings and field errors', async 
   expect(await issue(name, 'first')).toBe(promised);
 });
 
+test('presets fill in the rule and say what becomes permanent, and an ID can be tried', async ({ page }) => {
+  const name = unique('preset');
+  await open(page, '/new-namespace');
+  await field(page, 'Name').fill(name);
+  const permanent = card(page, 'What becomes permanent');
+  const example = card(page, 'Preview').getByRole('listitem').first();
+  await expect(fact(permanent, 'Mode')).toContainText('Gapless');
+  await expect(fact(permanent, 'Restart counting')).toHaveText('yearly');
+  await expect(example).toHaveText(/^INV-\d{4}-000001$/);
+
+  await page.getByRole('radio', { name: 'Order number' }).check();
+  await expect(field(page, 'Restart counting')).toHaveValue('none');
+  await expect(example).toHaveText('ORD-000001');
+
+  await page.getByRole('radio', { name: 'Database key' }).check();
+  await expect(permanent).toContainText('Once the namespace is created');
+  await button(page, 'Create namespace').click();
+  await button(page, 'Try it').click();
+  await answer(page, 'Get an ID');
+  await expect(dialog(page)).toContainText(/[0-9a-f]{8}-[0-9a-f]{4}-7/);
+});
+
+test('a sequence in use can get a time zone, a list of series and a length limit', async ({ page }) => {
+  const name = await newSequence('limited', { template: `${unique('L')}/{series}/{seq:3+}` });
+  await api('POST /generate', { namespace: name, ref: 'freezes', series: 'MH' });
+  await open(page, `/namespaces/${name}/edit`);
+  await field(page, 'Time zone').fill('Asia/Kolkata');
+  await field(page, 'Allowed series').fill('KA, MH');
+  await page.getByText('More settings').click();
+  await field(page, 'Longest ID').fill('20');
+  await button(page, 'Save changes').click();
+  await expect(fact(page, 'Allowed series')).toHaveText('KA, MH');
+  await expect(fact(page, 'Longest ID')).toHaveText('20 characters');
+  await expect(fact(page, 'Time zone')).toHaveText('Asia/Kolkata');
+});
+
 test('every kind that the form offers can be previewed and created', async ({ page }) => {
   await open(page, '/namespaces');
   await link(page, 'New namespace').click();
@@ -62,6 +98,7 @@ test('every kind that the form offers can be previewed and created', async ({ pa
   for (const kind of await options.allInnerTexts()) {
     const name = unique(kind);
     await field(page, 'Name').fill(name);
+    await page.getByText('Something else').click();
     await field(page, 'Kind').selectOption(kind);
     await button(page, 'Create namespace').click();
     await expect(heading(page)).toHaveText(name);
@@ -80,13 +117,14 @@ test('a new namespace never replaces an existing one', async ({ page }) => {
   expect(await api(`GET /v1/namespaces/${name}`)).toMatchObject({ generation: 1, mode: 'gapless' });
 });
 
-test('an edit sends only what was changed, and frozen fields are locked', async ({ page }) => {
+test('an edit sends only what was changed, and frozen fields are not offered', async ({ page }) => {
   const rule = { description: ' Kept as it is ', range_size_min: '7', labels: { team: 'a', old: 'b' } };
   const name = await newSequence('edited', rule);
   await issue(name, 'freezes');
   await open(page, `/namespaces/${name}`);
   await link(page, 'Edit').click();
-  await expect(field(page, 'Restart counting')).toBeDisabled();
+  await expect(fact(card(page, 'What is permanent'), 'Mode')).toContainText('Gapless');
+  for (const label of ['Kind', 'Mode', 'Restart counting']) await expect(field(page, label)).toHaveCount(0);
 
   await page.getByText('More settings').click();
   await field(page, 'Last value').fill('5000');
@@ -127,12 +165,15 @@ test('deleting asks first', async ({ page }) => {
   const name = await newSequence('deleted');
   await open(page, `/namespaces/${name}`);
   await button(page, 'Delete').click();
+  await expect(dialog(page)).toContainText('disappear from the register and from the search');
+  await answer(page, 'Delete namespace', { 'Type its name to confirm': 'another' });
+  await expect(dialog(page).getByRole('alert')).toContainText(name);
   await answer(page, 'Back');
   await expect(dialog(page)).toHaveCount(0);
   expect((await send(`GET /v1/namespaces/${name}`)).status).toBe(200);
 
   await button(page, 'Delete').click();
-  await answer(page, 'Delete namespace');
+  await answer(page, 'Delete namespace', { 'Type its name to confirm': name });
   await expect(heading(page)).toHaveText('Namespaces');
   expect((await send(`GET /v1/namespaces/${name}`)).status).toBe(404);
 

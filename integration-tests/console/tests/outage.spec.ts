@@ -32,8 +32,10 @@ test('an open console reports the loss of the leader, of the quorum and of its o
   await test.step('a second node dies, and with it the quorum', async () => {
     process.kill(follower.pid, 'SIGKILL');
     await expect(health).toContainText('There is no quorum');
-    await expect(health).toContainText('Start the missing voters');
+    await expect(health).toContainText(`Start ${leader.name} and ${follower.name}`);
     await expect(card(page, 'Members')).toContainText('1 of 3 up');
+    await expect(health).not.toContainText('member replace');
+    await expect(card(page, 'Error rate').locator('.figure.bad')).toHaveText(/[1-9].*%/);
     await screenshot(page, 'outage-quorum');
 
     await link(menu(page), 'Transactions').click();
@@ -42,6 +44,7 @@ test('an open console reports the loss of the leader, of the quorum and of its o
 
     await page.goto('/console/overview');
     await expect(health).toContainText('There is no quorum');
+    await expect(rows(page, 'Members')).toHaveCount(3);
   });
 
   await test.step('the node that serves the console dies', async () => {
@@ -49,6 +52,8 @@ test('an open console reports the loss of the leader, of the quorum and of its o
     await expect(health.getByRole('alert')).toContainText('open the console on another node');
     await expect(health.getByRole('alert')).toContainText('may be out of date');
     await expect(card(page, 'IDs per second')).toContainText('Unavailable');
+    await expect(rows(page, 'Members', 'Unknown')).toHaveCount(3);
+    await expect(page.locator('main .good')).toHaveCount(0);
     await screenshot(page, 'outage-node');
 
     await link(menu(page), 'Namespaces').click();

@@ -1,27 +1,55 @@
-import { card, expect, open, rows, screenshot, test } from './support/console';
+import { nodes } from './support/cluster';
+import { card, expect, link, menu, open, rows, screenshot, test } from './support/console';
 
 test('the overview shows findings with advice, the members, and charts of the live traffic', async ({ page }) => {
   await open(page, '/overview');
   const health = page.getByRole('region', { name: 'Health' });
   await expect(health).toContainText('Namespace gift-cards is running out of values');
-  await expect(health).toContainText('Raise max or widen the template');
+  await expect(health).toContainText('tidemark namespace set gift-cards max=');
+  await expect(link(health, 'Open gift-cards')).toBeVisible();
 
   await expect(rows(page, 'Members')).toContainText(['n1', 'n2', 'n3']);
   await expect(rows(page, 'Members', /Ready/)).toHaveCount(3);
   await expect(rows(page, 'Members', /Leader/)).toHaveCount(1);
 
   await expect(card(page, 'IDs per second').locator('.figure')).toHaveText(/^[1-9]/);
+  await expect(card(page, 'Error rate').locator('.figure')).toHaveText('0%');
   // Only a chart's lines have a colour; its axes and grid are grey.
   const hasLine = (canvas: HTMLCanvasElement) => {
     const pixels = canvas.getContext('2d')?.getImageData(0, 0, canvas.width, canvas.height).data ?? [];
     return pixels.some((red, at) => at % 4 === 0 && pixels[at + 3] > 200 && Math.abs(red - pixels[at + 2]) > 100);
   };
-  await expect(page.locator('canvas')).toHaveCount(2);
+  await expect(page.locator('canvas')).toHaveCount(3);
   for (const chart of await page.locator('canvas').all()) await expect.poll(() => chart.evaluate(hasLine)).toBe(true);
 
   // The README's picture needs a minute of history.
   if (process.env.CONSOLE_SCREENSHOTS) {
     for (let readings = 0; readings < 30; readings++) await page.waitForResponse('/v1/cluster/traffic');
-    await screenshot(page, 'console');
+    await page.mouse.move(0, 0);
+    await screenshot(page, 'console', { fullPage: false });
   }
+});
+
+test('refunds that keep failing show on the overview and above the transactions', async ({ page }) => {
+  await open(page, '/overview');
+  await link(page.getByRole('region', { name: 'Health' }), 'Open order-9027').click();
+  await expect(card(page, 'Timeline')).toContainText('status 503');
+
+  await link(menu(page), 'Transactions').click();
+  await link(page, 'Show them').click();
+  await expect(rows(page, 'Pending compensations', /order-9027.*Failing/s)).toContainText('status 503');
+});
+
+test('when its node stops responding, the overview shows nothing green and links to the other nodes', async ({
+  page,
+}) => {
+  await open(page, '/overview');
+  await expect(card(page, 'Members')).toContainText('3 of 3 up');
+  await page.route('/v1/**', (route) => route.abort());
+  for (const { name, url } of nodes.slice(1)) {
+    await expect(link(page, `Open the console on ${name}`)).toHaveAttribute('href', `${url}/console`);
+  }
+  await expect(card(page, 'Members')).toContainText('Out of date');
+  await expect(page.locator('main .good')).toHaveCount(0);
+  await screenshot(page, 'overview-stale');
 });

@@ -1,8 +1,22 @@
 // The fixture fails a test on any 403, so these also show that nothing on offer is refused.
 
 import type { Page } from '@playwright/test';
-import { api, issue, newKey, newSequence, openTransaction, send, unique } from './support/cluster';
-import { button, card, expect, field, heading, link, menu, open, rows, search, settled, test } from './support/console';
+import { api, importDocuments, issue, newKey, newSequence, openTransaction, send, unique } from './support/cluster';
+import {
+  button,
+  card,
+  expect,
+  field,
+  heading,
+  link,
+  menu,
+  open,
+  rows,
+  search,
+  settled,
+  test,
+  upload,
+} from './support/console';
 
 /** The request without which a section has nothing to show. */
 const SECTIONS = {
@@ -18,14 +32,27 @@ const SECTIONS = {
 const READING = ['Namespaces', 'Documents', 'Transactions'];
 const AUDITING = [...READING, 'Audit log', 'Access'];
 const ISSUING = ['Cancel', 'Void transaction'];
-const MANAGING = [...ISSUING, 'New namespace', 'Edit', 'Delete', 'Retry', 'Dismiss', 'New key', 'Rotate', 'Revoke'];
+const COMPARING = ['Compare with your books'];
+const BOOKKEEPING = [...COMPARING, 'Cancel by number', 'Explain', 'Import', 'Continue numbering'];
+const MANAGING = [
+  ...ISSUING,
+  ...BOOKKEEPING,
+  'New namespace',
+  'Edit',
+  'Delete',
+  'Retry',
+  'Dismiss',
+  'New key',
+  'Rotate',
+  'Revoke',
+];
 const ACTIONS = [...MANAGING, 'Tenants'];
 
-const ROLES: Record<string, { sections: string[]; actions: string[] }> = {
+const ROLES: Record<string, { sections: string[]; actions: string[]; home?: string }> = {
   issuer: { sections: [], actions: ISSUING },
-  reader: { sections: READING, actions: [] },
-  auditor: { sections: AUDITING, actions: [] },
-  'cluster-auditor': { sections: AUDITING, actions: [] },
+  reader: { sections: READING, actions: COMPARING, home: 'Documents' },
+  auditor: { sections: AUDITING, actions: COMPARING, home: 'Documents' },
+  'cluster-auditor': { sections: AUDITING, actions: COMPARING, home: 'Documents' },
   admin: { sections: AUDITING, actions: MANAGING },
   monitor: { sections: ['Overview'], actions: [] },
   operator: { sections: ['Overview', 'Requests'], actions: [] },
@@ -72,6 +99,11 @@ async function tour(page: Page, sections: string[], namespace: string, ref: stri
     await look();
     await link(page.getByRole('main'), 'Documents').click();
     await look();
+    for (const tab of ['Compare with your books', 'Import'].filter((each) => offered.has(each))) {
+      await link(page, tab).click();
+      await upload(page, ['id,ref', `${namespace}-0001,${ref}`]);
+      await look();
+    }
     await link(menu(page), 'Transactions').click();
     await link(page, 'Compensations').click();
     await field(page, 'State').selectOption('pending');
@@ -87,6 +119,7 @@ const ref = unique('ref');
 test.beforeAll(async () => {
   namespace = await newSequence('shop.sales');
   await issue(namespace, ref);
+  await importDocuments(namespace, [{ id: `${namespace}-0003`, ref: 'after a gap' }]);
   transaction = await openTransaction(namespace, ['payment']);
 });
 
@@ -96,7 +129,7 @@ for (const [role, expected] of Object.entries(ROLES)) {
     await open(page, '', secret);
     const sections = await checkedSections(page, secret);
     expect(sections).toEqual(expected.sections);
-    await expect(heading(page)).toHaveText(sections[0] ?? 'Search');
+    await expect(heading(page)).toHaveText(expected.home ?? sections[0] ?? 'Search');
     expect(await tour(page, sections, namespace, ref, transaction)).toEqual(expected.actions);
   });
 }
@@ -119,6 +152,7 @@ test('a key for some namespaces sees and changes only those', async ({ page }) =
 
   await link(menu(page), 'Namespaces').click();
   await link(page, 'New namespace').click();
+  await page.getByText('Something else').click();
   await field(page, 'Name').fill('elsewhere');
   await expect(card(page, 'Preview')).toContainText('shop.*');
   await expect(button(page, 'Create namespace')).toBeDisabled();

@@ -1,5 +1,18 @@
-import { api, invoiceYear, rootKey, send, unique } from './support/cluster';
-import { card, expect, fact, heading, link, open, rows, search, test } from './support/console';
+import { api, invoiceYear, newKey, rootKey, send, unique } from './support/cluster';
+import {
+  button,
+  card,
+  expect,
+  fact,
+  heading,
+  link,
+  open,
+  rows,
+  screenshot,
+  search,
+  signIn,
+  test,
+} from './support/console';
 
 test.beforeEach(({ page }) => open(page, '/search'));
 
@@ -14,16 +27,51 @@ test('an ID shows its kind and its time', async ({ page }) => {
 
 test('an invoice is found by its number and by its ref, with its state, issuer and events', async ({ page }) => {
   const invoice = `INV-${await invoiceYear()}-000224`;
-  for (const text of [invoice, '224', 'order-9004']) {
+  for (const text of [invoice, '224', 'invoice 224', 'order-9004', 'ORDER-9004']) {
     await search(page, text);
     const found = card(page, invoice);
     await expect(found).toContainText('Cancelled');
     await expect(fact(found, 'Ref')).toHaveText('order-9004');
-    await expect(fact(found, 'Issued by')).toContainText('key:');
+    await expect(fact(found, 'Issued by')).toHaveText('Web shop');
+    await expect(fact(found, 'Cancelled by')).toHaveText('Web shop');
+    await expect(fact(found, 'Reason')).toHaveText('The customer ordered twice by mistake');
     await expect(rows(page, 'Events', 'document.cancelled')).toHaveCount(1);
   }
   await link(card(page, invoice), 'invoices').click();
   await expect(heading(page)).toHaveText('invoices');
+});
+
+test('support learns from one card why a number is cancelled, missing or unknown', async ({ page }) => {
+  const year = await invoiceYear();
+  await button(page, 'Sign out').click();
+  // The key hides the namespaces of other tests.
+  await signIn(
+    page,
+    (
+      await newKey('reader', {
+        namespaces: ['invoices', 'credit-notes', 'receipts', 'gift-cards', 'orders', 'page-views', 'payments'],
+      })
+    ).secret,
+  );
+  const found = page.locator('main section:visible');
+
+  await search(page, '4711');
+  await expect(found).toContainText(`INV-${year}-004711 was never issued`);
+  await expect(fact(found, 'Latest')).toContainText(`INV-${year}-`);
+  await screenshot(page, 'search-never-issued');
+
+  await search(page, `INV-${year}-000057`);
+  await expect(found).toContainText('Unexplained');
+  await screenshot(page, 'search-missing');
+
+  await search(page, 'order-9022');
+  await expect(found).toContainText(`INV-${year}-000235`);
+
+  await search(page, 'invoice 31');
+  await expect(fact(found, 'Reason')).toHaveText('Goods returned within 14 days');
+  await screenshot(page, 'search-cancelled');
+  await page.getByText('other match').click();
+  await expect(card(page, `INV-${year - 1}-000031`)).toBeVisible();
 });
 
 test('a transaction is found by its id, and links to its page', async ({ page }) => {

@@ -15,11 +15,11 @@ test('a wrong key is refused with a reason, and the right one then works', async
 });
 
 test('a key may be pasted with spaces, quotes or its header, and signing out forgets it', async ({ page }) => {
-  const { id, secret } = await newKey('reader');
+  const { secret } = await newKey('reader');
   await page.goto('/console');
   for (const pasted of [`  ${secret} `, `"${secret}"`, `Bearer ${secret}`, `'Authorization: Bearer ${secret}'`]) {
     await signIn(page, pasted);
-    await expect(page.getByRole('banner')).toContainText(`key:${id}`);
+    await expect(page.getByRole('banner')).toContainText('Test of reader');
     expect(await page.evaluate(() => JSON.stringify([localStorage, document.cookie, location]))).not.toContain(secret);
 
     await button(page, 'Sign out').click();
@@ -44,6 +44,16 @@ test('a shared URL survives signing in and reloading', async ({ page }) => {
   await page.reload();
   await expect(rows(page, 'Documents', 'order-9004')).toContainText('Cancelled');
   await expect(rows(page, 'Documents', 'Issued')).toHaveCount(0);
+});
+
+test('a link that is opened in a new tab needs no second sign-in', async ({ page }) => {
+  await open(page, '/search');
+  const [tab] = await Promise.all([
+    page.context().waitForEvent('page'),
+    link(menu(page), 'Transactions').click({ modifiers: ['ControlOrMeta'] }),
+  ]);
+  await expect(heading(tab)).toHaveText('Transactions');
+  await tab.close();
 });
 
 test('revoking the key of an open console hides its data and asks for another key', async ({ page }) => {

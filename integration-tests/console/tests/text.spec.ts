@@ -2,7 +2,22 @@
 
 import type { Page } from '@playwright/test';
 import { api, issue, newSequence, openTransaction, unique } from './support/cluster';
-import { answer, button, card, dialog, expect, fact, link, open, rows, search, test, visit } from './support/console';
+import {
+  answer,
+  button,
+  card,
+  dialog,
+  expect,
+  fact,
+  field,
+  link,
+  open,
+  rows,
+  search,
+  test,
+  upload,
+  visit,
+} from './support/console';
 
 const MARKUP = `<img src=x onerror="alert(1)"><b id="injected">'&amp;`;
 
@@ -27,7 +42,7 @@ for (const [kind, text] of Object.entries(REFS)) {
 
     await button(page, `Cancel ${id}`).click();
     await answer(page, 'Cancel document', { Reason: text });
-    await expect(rows(page, 'Gaps').locator('bdi').last()).toHaveText(text);
+    await expect(rows(page, 'Gaps').locator('bdi').nth(1)).toHaveText(text);
     await expectNoMarkup(page);
 
     await search(page, ref);
@@ -38,13 +53,13 @@ for (const [kind, text] of Object.entries(REFS)) {
   });
 }
 
-test('a ref that browsers remove from a path is not sent as another request', async ({ page }) => {
+test('a ref that browsers remove from a path can be cancelled too', async ({ page }) => {
   const name = await newSequence('dots');
   const id = await issue(name, '..');
   await open(page, `/documents/${name}`);
   await button(page, `Cancel ${id}`).click();
   await answer(page, 'Cancel document', { Reason: 'Dots' });
-  await expect(dialog(page).getByRole('alert')).toContainText('tidemark documents cancel');
+  await expect(rows(page, 'Documents')).toContainText(['Cancelled']);
 });
 
 test('an ID with URL syntax links to its document', async ({ page }) => {
@@ -78,5 +93,21 @@ test('markup in descriptions, labels, transactions and events stays text', async
   }
   await button(rows(page, 'Events', 'transaction.voided'), 'Details').click();
   await expect(dialog(page)).toContainText(transaction);
+  await expectNoMarkup(page);
+});
+
+test("markup in a file and in a key's name stays text", async ({ page }) => {
+  const name = await newSequence('uploaded');
+  const { key } = await api<{ key: string }>('POST /v1/keys', { description: MARKUP, grants: [{ role: 'issuer' }] });
+  await api('POST /generate', { namespace: name, ref: 'plain' }, key);
+  await open(page, `/documents/${name}`);
+  await expect(rows(page, 'Documents')).toContainText([MARKUP]);
+  await expectNoMarkup(page);
+
+  await link(page, 'Compare with your books').click();
+  const cell = `"${MARKUP.replaceAll('"', '""')}"`;
+  await upload(page, [`id,${cell}`, `${name}-0001,${cell}`], `${MARKUP}.csv`);
+  await field(page, 'Order or ref').selectOption(MARKUP);
+  await expect(rows(page, 'Different')).toContainText([MARKUP]);
   await expectNoMarkup(page);
 });

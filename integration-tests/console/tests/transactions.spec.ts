@@ -4,7 +4,7 @@ import { answer, button, card, dialog, expect, fact, field, link, open, rows, te
 
 test('the list shows open transactions, and others by state', async ({ page }) => {
   await open(page, '/transactions');
-  await expect(rows(page, 'Transactions', 'order-9030')).toContainText('1 of invoices');
+  await expect(rows(page, 'Transactions', 'order-9030')).toContainText('1 ID from invoices');
   await expect(link(page, 'order-9020')).toHaveCount(0);
 
   await field(page, 'State').selectOption('voided');
@@ -59,6 +59,7 @@ test('a dead letter can be retried and dismissed', async ({ page }) => {
   await open(page, '/transactions');
   await link(page, 'Compensations').click();
   await expect(page.getByRole('main')).toContainText('No dead letters');
+  await expect(rows(page, 'Pending compensations', id)).toContainText(['Failing']);
 
   // A compensation dies only after a day of failures, so the list presents this failing one as dead.
   const letter = { ...(await steps())[1], state: 'dead', next_attempt_at: null };
@@ -66,7 +67,7 @@ test('a dead letter can be retried and dismissed', async ({ page }) => {
     route.fulfill({ json: { compensations: [letter], next_page_token: null } }),
   );
   await page.reload();
-  const row = rows(page, 'Compensations', id);
+  const row = rows(page, 'Dead letters', id);
   await expect(row).toContainText('status 503');
 
   await button(row, 'Retry').click();

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import type { Namespace, Traffic } from '#api';
 import type * as Rates from '../../../http-api/src/main/resources/console/core/rates.js';
+import type * as FileWords from '../../../http-api/src/main/resources/console/pages/register/file-words.js';
 import type * as RuleFields from '../../../http-api/src/main/resources/console/pages/rule-fields.js';
 
 /** By its path, a file without a package.json above it would be loaded as CommonJS. */
@@ -13,12 +14,13 @@ function load(module: string) {
 }
 
 const { sampleBetween }: typeof Rates = await load('core/rates.js');
+const { withoutFlags }: typeof FileWords = await load('pages/register/file-words.js');
 const { patchOf, valuesOfRule }: typeof RuleFields = await load('pages/rule-fields.js');
 
 /** A node's IDs, and its requests that took up to 1 ms, up to 10 ms, and any time. */
 type Counters = [ids: number, fast: number, slow: number, all: number];
 
-function reading(seconds: number, nodes: Record<string, Counters>): Traffic {
+function reading(seconds: number, nodes: Record<string, Counters>, errors: number | null = 0): Traffic {
   const time = new Date(seconds * 1000).toISOString();
   return {
     time,
@@ -28,6 +30,7 @@ function reading(seconds: number, nodes: Record<string, Counters>): Traffic {
       incarnation: null,
       time,
       ids,
+      errors,
       requests: counts[2],
       latency_buckets: [1000, 10_000, null].map((bound, index) => ({ le_micros: bound, count: counts[index] })),
     })),
@@ -37,7 +40,13 @@ function reading(seconds: number, nodes: Record<string, Counters>): Traffic {
 test('rates add up the nodes, and percentiles are interpolated within a bucket', () => {
   const before = reading(10, { n1: [100, 5, 5, 5], n2: [0, 0, 0, 0] });
   const after = reading(12, { n1: [300, 55, 55, 55], n2: [100, 0, 50, 50] });
-  expect(sampleBetween(before, after)).toEqual({ seconds: 12, idsPerSecond: 150, medianMillis: 1, p99Millis: 9.82 });
+  expect(sampleBetween(before, after)).toEqual({
+    seconds: 12,
+    idsPerSecond: 150,
+    medianMillis: 1,
+    p99Millis: 9.82,
+    errorPercent: 0,
+  });
 });
 
 test('a node that is new or was restarted is left out', () => {
@@ -55,6 +64,13 @@ test('without requests the rate is 0, and there is no latency', () => {
 test('requests in the overflow bucket count as the highest bound', () => {
   const stalled = sampleBetween(reading(10, { n1: [0, 0, 0, 0] }), reading(12, { n1: [8, 0, 0, 8] }));
   expect(stalled).toMatchObject({ medianMillis: 10, p99Millis: 10 });
+});
+
+test('the error rate is the share of requests that failed, if the nodes count them', () => {
+  const rate = (before: number | null, after: number | null) =>
+    sampleBetween(reading(10, { n1: [0, 0, 0, 0] }, before), reading(12, { n1: [3, 3, 3, 3] }, after)).errorPercent;
+  expect(rate(5, 6)).toBe(25);
+  expect(rate(null, null)).toBeNull();
 });
 
 const STORED = {
@@ -87,4 +103,13 @@ test('labels are added and removed one by one', () => {
     labels: { team: null, query: 'a=b', owner: 'ana' },
   });
   expect(patchAfter({ labels: '' })).toEqual({ labels: { team: null, query: null } });
+});
+
+test("the file reader's advice names controls, and leaves quoted cells alone", () => {
+  expect(withoutFlags('has no ref; name the column, such as --column ref=Order')).toBe(
+    'It has no ref; name the column under “Order or ref”',
+  );
+  expect(withoutFlags("date '--year' is unclear; pass --date-format dmy, mdy or ymd")).toBe(
+    "Date '--year' is unclear; use “Date format”",
+  );
 });

@@ -23,6 +23,7 @@ test('without access control every page opens without a key, until keys are requ
   const name = unique('open');
   await link(menu(page), 'Namespaces').click();
   await link(page, 'New namespace').click();
+  await page.getByText('Something else').click();
   await field(page, 'Name').fill(name);
   await button(page, 'Create namespace').click();
   await expect(heading(page)).toHaveText(name);

@@ -65,6 +65,10 @@ export async function issue(namespace: string, ref?: string) {
   return (await api<{ id: string }>('POST /generate', { namespace, ref })).id;
 }
 
+export async function importDocuments(namespace: string, documents: object[]) {
+  await api(`POST /v1/namespaces/${namespace}/documents/import`, { documents });
+}
+
 /** Opens a transaction that holds a number, with a compensation for each of the shop's services. */
 export async function openTransaction(namespace: string, services: string[] = [], ref?: string) {
   const id = unique('tx');

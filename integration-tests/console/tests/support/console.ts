@@ -105,8 +105,18 @@ export async function answer(page: Page, action: string, values: Record<string, 
   await button(dialog(page), action).click();
 }
 
-/** Saves a picture of the window, if CONSOLE_SCREENSHOTS names a directory. */
-export async function screenshot(page: Page, name: string) {
+/** Chooses a file with these lines, and waits for the report on it. */
+export async function upload(page: Page, lines: string[], name = 'books.csv') {
+  await field(page, 'Choose a file').setInputFiles({
+    name,
+    mimeType: 'text/csv',
+    buffer: Buffer.from(lines.join('\r\n')),
+  });
+  await settled(page);
+}
+
+/** Saves a picture of the page, if CONSOLE_SCREENSHOTS names a directory. */
+export async function screenshot(page: Page, name: string, { fullPage = true } = {}) {
   const directory = process.env.CONSOLE_SCREENSHOTS;
-  if (directory) await page.screenshot({ path: join(directory, `${name}.png`) });
+  if (directory) await page.screenshot({ path: join(directory, `${name}.png`), fullPage });
 }

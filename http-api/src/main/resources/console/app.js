@@ -86,6 +86,7 @@ function signOut() {
 applyTheme();
 onNavigation(showPage);
 addEventListener('keydown', focusSearchOnSlash);
+addEventListener('named', () => view?.redraw());
 addEventListener('unauthenticated', (event) => {
   // The key was revoked or has expired, or access control was turned on.
   if (session.caller) showSignIn(/** @type {CustomEvent<ApiError>} */ (event).detail);

@@ -6,12 +6,16 @@
 import { can } from './core/session.js';
 import { auditPage } from './pages/audit.js';
 import { compensationsPage } from './pages/compensations.js';
-import { documentsPage } from './pages/documents.js';
 import { keysPage } from './pages/keys.js';
 import { namespacePage } from './pages/namespace.js';
 import { editNamespacePage, newNamespacePage } from './pages/namespace-editor.js';
-import { namespacesPage, registersPage } from './pages/namespaces.js';
+import { namespacesPage } from './pages/namespaces.js';
 import { overviewPage } from './pages/overview.js';
+import { continuePage } from './pages/register/continue.js';
+import { documentsPage } from './pages/register/documents.js';
+import { importPage } from './pages/register/import.js';
+import { reconcilePage } from './pages/register/reconcile.js';
+import { registersPage } from './pages/register/registers.js';
 import { requestsPage } from './pages/requests.js';
 import { searchPage } from './pages/search.js';
 import { tenantsPage } from './pages/tenants.js';
@@ -48,6 +52,9 @@ const ROUTES = [
   { path: '/namespaces/*/edit', section: 'namespaces', needs: 'manage', open: editNamespacePage },
   { path: '/documents', section: 'documents', needs: 'read', open: registersPage },
   { path: '/documents/*', section: 'documents', needs: 'read', open: documentsPage },
+  { path: '/documents/*/reconcile', section: 'documents', needs: 'read', open: reconcilePage },
+  { path: '/documents/*/import', section: 'documents', needs: 'manage', open: importPage },
+  { path: '/documents/*/continue', section: 'documents', needs: 'manage', open: continuePage },
   { path: '/transactions', section: 'transactions', needs: 'read', open: transactionsPage },
   { path: '/transactions/*', section: 'transactions', open: transactionPage },
   { path: '/compensations', section: 'transactions', needs: 'read', open: compensationsPage },
@@ -62,6 +69,8 @@ export function allowedSections() {
 }
 
 export function homePage() {
+  // Those who only read are support staff, accountants and auditors.
+  if (can('read') && !can('manage') && !can('monitor')) return '/documents';
   return allowedSections()[0]?.page ?? '/search';
 }
 

@@ -10,6 +10,7 @@ import { currentTenant, session } from './core/session.js';
 import { allowedSections } from './routes.js';
 import { inform, toast } from './ui/dialog.js';
 import { onSubmit } from './ui/form.js';
+import { prose } from './ui/format.js';
 import { icon } from './ui/icons.js';
 import { copyable } from './ui/parts.js';
 
@@ -62,7 +63,7 @@ function searchBox(view) {
     <form role="search" @submit=${onSubmit(search)}>
       ${icon('search')}
       <input id="search" name="q" type="search" .value=${view.query.q ?? ''} autocomplete="off" spellcheck="false"
-        aria-label="Search" aria-keyshortcuts="/" placeholder="Paste an ID, ref, transaction or request id">
+        aria-label="Search" aria-keyshortcuts="/" placeholder="Invoice number, order or any ID">
       <kbd aria-hidden="true">/</kbd>
     </form>`;
 }
@@ -76,12 +77,12 @@ function search({ q = '' }) {
 
 /** @param {{ signIn: () => void, signOut: () => void }} account */
 function caller({ signIn, signOut }) {
-  const [who, action, listener] = credential.get()
-    ? [session.caller?.principal, 'Sign out', signOut]
+  const [name, action, listener] = credential.get()
+    ? [prose(session.caller?.name || session.caller?.principal), 'Sign out', signOut]
     : ['No key needed', 'Sign in', signIn];
   return html`
     <div class="account">
-      <div><strong>${who}</strong><small>Tenant <bdi>${currentTenant()}</bdi></small></div>
+      <div><strong>${name}</strong><small>Tenant <bdi>${currentTenant()}</bdi></small></div>
       ${selectedTenant() ? html`<a class="button" href=${href('', { tenant: null })}>Leave tenant</a>` : nothing}
       <button type="button" @click=${listener}>${action}</button>
     </div>`;

@@ -3,17 +3,20 @@
 /** @import { FieldError, Problem } from '#api' */
 
 /**
- * @typedef {Record<string, string | number | null | undefined>} Query Empty values are left out.
+ * @typedef {Record<string, string | string[] | number | null | undefined>} Query
+ *   Empty values are left out, and a list repeats its parameter.
  * @typedef {object} ApiRequest
  * @property {string} path
  * @property {string} [method] GET by default
  * @property {Query} [query]
  * @property {Record<string, string>} [headers]
- * @property {unknown} [body]
+ * @property {unknown} [body] sent as JSON
+ * @property {File} [file] sent as it is, in place of a body
  */
 
 const CREDENTIAL = 'tidemark.credential';
 const TIMEOUT_MILLIS = 15_000;
+const UPLOAD_TIMEOUT_MILLIS = 600_000;
 const CLUSTER_WIDE = /^\/(logs|v1\/(caller|cluster|tenants))/;
 
 /** A failed request. The status is 0 if there was no response. */
@@ -66,8 +69,9 @@ export function path(parts, ...values) {
  */
 export function withQuery(base, query) {
   const pairs = Object.entries(query)
-    .filter(([, value]) => (value ?? '') !== '')
-    .map(([name, value]) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
+    .flatMap(([name, values]) => [values].flat().map((value) => ({ name, value })))
+    .filter(({ value }) => (value ?? '') !== '')
+    .map(({ name, value }) => `${encodeURIComponent(name)}=${encodeURIComponent(String(value))}`);
   return pairs.length === 0 ? base : `${base}?${pairs.join('&')}`;
 }
 
@@ -93,13 +97,14 @@ export async function send(request, signal) {
   const secret = credential.get();
   if (secret) headers.set('Authorization', `Bearer ${secret}`);
   if (request.body !== undefined) headers.set('Content-Type', 'application/json');
+  if (request.file) headers.set('Content-Type', 'application/octet-stream');
 
   const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), TIMEOUT_MILLIS);
+  const timer = setTimeout(() => timeout.abort(), request.file ? UPLOAD_TIMEOUT_MILLIS : TIMEOUT_MILLIS);
   const response = await fetch(urlOf(request), {
     method: request.method,
     headers,
-    body: JSON.stringify(request.body),
+    body: request.file ?? JSON.stringify(request.body),
     signal: AbortSignal.any(signal ? [signal, timeout.signal] : [timeout.signal]),
   })
     .catch(() => Promise.reject(noResponse(request)))
@@ -165,5 +170,6 @@ export function curl(request) {
     ...(credential.get() ? ['-H "Authorization: Bearer $TIDEMARK_API_KEY"'] : []),
     ...Object.entries(request.headers ?? {}).map((header) => `-H ${quote(header.join(': '))}`),
     ...(request.body === undefined ? [] : [`-d ${quote(JSON.stringify(request.body))}`]),
+    ...(request.file ? [`--data-binary ${quote(`@${request.file.name}`)}`] : []),
   ].join(' \\\n  ');
 }

@@ -8,6 +8,7 @@
  * @property {number | null} idsPerSecond null if no node has both readings
  * @property {number | null} medianMillis null if there were no requests
  * @property {number | null} p99Millis
+ * @property {number | null} errorPercent of the requests for IDs; null if there were none
  */
 
 /**
@@ -19,6 +20,8 @@
 export function sampleBetween(before, after) {
   /** @type {number | null} */
   let idsPerSecond = null;
+  let succeeded = 0;
+  let failed = 0;
   /** @type {Map<number, number>} */
   const requestsUpTo = new Map();
   for (const node of after.nodes) {
@@ -27,6 +30,11 @@ export function sampleBetween(before, after) {
     const elapsedSeconds = (Date.parse(node.time) - Date.parse(earlier.time)) / 1000;
     if (elapsedSeconds <= 0) continue;
     idsPerSecond = (idsPerSecond ?? 0) + (node.ids - earlier.ids) / elapsedSeconds;
+    // A node of an older release doesn't count errors.
+    if (node.errors != null && earlier.errors != null) {
+      succeeded += node.requests - earlier.requests;
+      failed += Math.max(0, node.errors - earlier.errors);
+    }
     node.latency_buckets.forEach((bucket, index) => {
       const bound = bucket.le_micros ?? Infinity;
       const added = bucket.count - (earlier.latency_buckets[index]?.count ?? 0);
@@ -39,6 +47,7 @@ export function sampleBetween(before, after) {
     idsPerSecond,
     medianMillis: quantileMillis(buckets, 0.5),
     p99Millis: quantileMillis(buckets, 0.99),
+    errorPercent: succeeded + failed === 0 ? null : (100 * failed) / (succeeded + failed),
   };
 }
 

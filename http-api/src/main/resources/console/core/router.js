@@ -47,10 +47,10 @@ export function onNavigation(listener) {
   addEventListener('popstate', listener);
   addEventListener('click', (event) => {
     const url = event.target instanceof Element ? event.target.closest('a')?.getAttribute('href') : null;
-    const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey;
-    if (url?.startsWith(BASE) && !opensElsewhere) {
-      event.preventDefault();
-      navigate(url);
-    }
+    if (!url?.startsWith(BASE) || event.altKey) return;
+    event.preventDefault();
+    // A tab inherits the credential only if a script opens it.
+    if (event.ctrlKey || event.metaKey || event.shiftKey) window.open(url);
+    else navigate(url);
   });
 }

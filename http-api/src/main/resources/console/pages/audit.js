@@ -1,6 +1,6 @@
 // The audit log, newest first, with filters and a live tail.
 
-/** @import { Event as AuditEvent } from '#api' */
+/** @import { Event as AuditEvent, KeyPage } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 /** @import { Column } from '../ui/table.js' */
 import { html, nothing } from 'lit-html';
@@ -9,7 +9,7 @@ import { here, navigate } from '../core/router.js';
 import { currentTenant } from '../core/session.js';
 import { inform } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
-import { code, time } from '../ui/format.js';
+import { code, time, who } from '../ui/format.js';
 import { namespaceLink, searchLink, transactionLink } from '../ui/links.js';
 import { badge, copyable, empty, failure, loaded } from '../ui/parts.js';
 import { pagedTable, table } from '../ui/table.js';
@@ -53,6 +53,8 @@ export function auditPage(view) {
       },
     },
   );
+  /** @type {Resource<KeyPage>} */
+  const keys = view.load({ path: '/v1/keys', query: { limit: 1000 } });
   const toggle = () => navigate(here({ live: live ? null : 'true', page: null }));
   return {
     title: 'Audit log',
@@ -63,7 +65,12 @@ export function auditPage(view) {
         ${filters(view, [
           { name: 'action', label: 'Action', placeholder: 'such as key.revoked', suggestions: ACTION_GROUPS },
           { name: 'object', label: 'Object' },
-          { name: 'principal', label: 'Principal', placeholder: 'key:…' },
+          {
+            name: 'principal',
+            label: 'By',
+            placeholder: 'anyone',
+            suggestions: keys.value?.keys.map((key) => [`key:${key.id}`, key.description]),
+          },
           { name: 'from', label: 'From (UTC)', type: 'date' },
           { name: 'to', label: 'To (UTC)', type: 'date' },
         ])}
@@ -117,10 +124,14 @@ function follow(view, filter, shown) {
 
 /** @type {Column<AuditEvent>[]} */
 const COLUMNS = [
-  ['Time', (event) => time(event.time)],
+  [
+    'Time',
+    (event) =>
+      html`${time(event.time)}${event.action === 'ids.issued' ? html`<small>Sums up the minute before</small>` : nothing}`,
+  ],
   ['Action', (event) => html`${event.action} ${event.outcome === 'refused' ? badge('refused') : nothing}`],
   ['Object', objectOf, 'text'],
-  ['Principal', (event) => code(event.principal)],
+  ['By', (event) => who(event.principal)],
   ['Request', (event) => searchLink(event.request_id)],
   ['Details', (event) => html`<button type="button" @click=${() => showEvent(event)}>Details</button>`, 'buttons'],
 ];
@@ -137,6 +148,7 @@ export function eventsTable(events) {
 function objectOf({ action, object, tenant }) {
   if (tenant !== currentTenant()) return html`${code(object)}<small>Tenant ${tenant}</small>`;
   if (action?.startsWith('transaction.')) return transactionLink(object);
+  if (action?.startsWith('key.') && object) return who(`key:${object}`);
   return ABOUT_A_NAMESPACE.test(action ?? '') ? namespaceLink(object) : code(object);
 }
 

@@ -1,15 +1,16 @@
-// Compensations, by default the dead letters, which wait for a person.
+// Compensations, by default those that are due and haven't succeeded.
 
 /** @import { Compensation, CompensationPage } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
+import { here } from '../core/router.js';
 import { can } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
 import { filters } from '../ui/form.js';
-import { code, relativeTime, time } from '../ui/format.js';
+import { code, counted, label, relativeTime, time } from '../ui/format.js';
 import { transactionLink } from '../ui/links.js';
-import { badge, empty, loaded } from '../ui/parts.js';
+import { badge, card, loaded } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
 import { transactionTabs } from './transactions.js';
 
@@ -23,59 +24,69 @@ export const CANCEL_UNDOES_NOTHING = 'No compensation is called: refund any paym
  * @returns {Page}
  */
 export function compensationsPage(view) {
-  const { state = 'dead', page } = view.query;
-  /** @type {Resource<CompensationPage>} */
-  const list = view.load(
-    { path: '/v1/compensations', query: { state, page_token: page, limit: 50 } },
-    { every: state === 'pending' ? REFRESH_MILLIS : undefined },
-  );
-  const whenEmpty =
-    state === 'dead'
-      ? empty(
-          'No dead letters',
-          'A compensation appears here when its destination has refused it, or its retries have run out.',
-        )
-      : empty(`No ${state} compensations`, 'Choose another state.');
+  const { state } = view.query;
+  const lists = (state ? [state] : ['dead', 'pending']).map((each) => listOf(view, each));
   return {
     title: 'Compensations',
     content: () => html`
       ${transactionTabs('/compensations')}
-      <section class="card">
-        ${filters(view, [
-          {
-            name: 'state',
-            label: 'State',
-            value: state,
-            options: [['dead', 'dead letters'], 'pending', 'registered', 'done', 'dismissed'],
-          },
-        ])}
-        ${loaded(list, (value) =>
-          pagedTable({
-            name: 'Compensations',
-            rows: value.compensations,
-            next: value.next_page_token,
-            whenEmpty,
-            columns: [
-              ['Transaction', (row) => transactionLink(row.transaction)],
-              ['Step', (row) => row.step, 'number'],
-              ['State', (row) => badge(row.state)],
-              ['Destination', (row) => html`${code(row.url)}<small>${lastAttempt(row)}</small>`, 'text'],
-              ['Changed', (row) => time(row.changed_at)],
-              ['Actions', (row) => compensationButtons(row, list.reload), 'buttons'],
-            ],
-          }),
-        )}
-      </section>`,
+      <p class="muted">A compensation undoes one step of a transaction that failed. A refund is an example.</p>
+      ${filters(view, [
+        {
+          name: 'state',
+          label: 'State',
+          options: [['', 'unfinished'], ['dead', 'dead letters'], 'pending', 'registered', 'done', 'dismissed'],
+        },
+      ])}
+      ${lists.map((draw) => draw())}`,
   };
+}
+
+/**
+ * @param {View} view
+ * @param {string} state
+ */
+function listOf(view, state) {
+  const alone = view.query.state === state;
+  /** @type {Resource<CompensationPage>} */
+  const list = view.load(
+    { path: '/v1/compensations', query: { state, page_token: view.query.page, limit: 50 } },
+    { every: state === 'pending' ? REFRESH_MILLIS : undefined },
+  );
+  const name = state === 'dead' ? 'Dead letters' : `${label(state)} compensations`;
+  const hint = state === 'dead' ? 'A compensation becomes one when it is refused, or its retries have run out.' : '';
+  return () =>
+    card(
+      name,
+      loaded(list, (value) =>
+        pagedTable({
+          name,
+          rows: value.compensations,
+          next: alone ? value.next_page_token : null,
+          whenEmpty: html`<p class="muted">No ${name.toLowerCase()}. ${hint}</p>`,
+          columns: [
+            ['Transaction', (row) => transactionLink(row.transaction)],
+            ['Step', (row) => row.step, 'number'],
+            [
+              'State',
+              (row) =>
+                row.state === 'pending' && (row.last_status || row.reason)
+                  ? badge('failing', 'warning')
+                  : badge(row.state),
+            ],
+            ['Destination', (row) => html`${code(row.url)}<small>${lastAttempt(row)}</small>`, 'text'],
+            ['Changed', (row) => time(row.changed_at)],
+            ['Actions', (row) => compensationButtons(row, list.reload), 'buttons'],
+          ],
+        }),
+      ),
+      !alone && list.value?.next_page_token ? html`<a class="button" href=${here({ state })}>Show all</a>` : nothing,
+    );
 }
 
 /** @param {Compensation} compensation */
 export function lastAttempt({ attempts, last_status: status, reason, next_attempt_at: next }) {
-  const summary = [
-    attempts > 0 && `${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}`,
-    status && `status ${status}`,
-    reason,
-  ];
+  const summary = [attempts > 0 && counted(attempts, 'attempt'), status && `status ${status}`, reason];
   return html`<bdi>${summary.filter(Boolean).join(' · ')}</bdi> ${next ? html`<div>Next attempt ${relativeTime(next)}</div>` : nothing}`;
 }
 

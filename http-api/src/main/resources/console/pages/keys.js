@@ -90,10 +90,15 @@ function isOwn(key) {
 }
 
 /** @param {Key} key */
+function titleOf({ id, description }) {
+  return description ? `${id} (${description})` : id;
+}
+
+/** @param {Key} key */
 function nameCell(key) {
   return html`
-    ${code(key.id)} ${isOwn(key) ? badge('you', 'info') : nothing}
-    <small><bdi>${key.description}</bdi></small>
+    <strong><bdi>${key.description}</bdi></strong> ${isOwn(key) ? badge('you', 'info') : nothing}
+    <small>${code(key.id)}</small>
     ${key.warnings?.map((warning) => html`<small class="warning">${warning}</small>`)}`;
 }
 
@@ -110,7 +115,12 @@ async function create() {
   const key = await ask({
     title: 'New API key',
     fields: [
-      { name: 'description', label: 'Description', required: true, hint: 'Who or what will use it.' },
+      {
+        name: 'description',
+        label: 'Description',
+        required: true,
+        hint: 'Who or what will use it. Documents and events show this name.',
+      },
       { name: 'role', label: 'Role', options: can('root') ? [...TENANT_ROLES, ...CLUSTER_ROLES] : TENANT_ROLES },
       { name: 'namespaces', label: 'Namespaces', placeholder: 'all', hint: 'Such as: invoices, shop.*' },
       { name: 'expires_in', label: 'Expires in', placeholder: 'never, or such as 90d' },
@@ -133,7 +143,7 @@ async function create() {
 async function rotate(key) {
   /** @type {Key | undefined} */
   const rotated = await ask({
-    title: `Rotate key ${key.id}?`,
+    title: `Rotate key ${titleOf(key)}?`,
     text: 'The key gets a new secret. Applications must switch to it before the old one expires.',
     fields: [
       {
@@ -155,7 +165,7 @@ async function rotate(key) {
 async function revoke(key) {
   /** @type {RevokedKey | undefined} */
   const revoked = await ask({
-    title: `Revoke key ${key.id}?`,
+    title: `Revoke key ${titleOf(key)}?`,
     text: `${isOwn(key) ? 'You are signed in with this key. ' : ''}Everything that uses it stops working. You can't undo this.`,
     confirm: 'Revoke key',
     destructive: true,

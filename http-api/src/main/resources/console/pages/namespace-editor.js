@@ -11,9 +11,10 @@ import { href, navigate } from '../core/router.js';
 import { can, grantedPatterns } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
 import { field, onSubmit } from '../ui/form.js';
-import { card, empty, failure, loaded } from '../ui/parts.js';
+import { code } from '../ui/format.js';
+import { card, empty, facts, failure, loaded } from '../ui/parts.js';
 import { previewedIds } from './namespace.js';
-import { applicableFields, NEW_VALUES, patchOf, ruleOf, valuesOfRule } from './rule-fields.js';
+import { applicableFields, isFixed, PRESETS, patchOf, ruleOf, shownValue, valuesOfRule } from './rule-fields.js';
 
 const TYPING_PAUSE_MILLIS = 250;
 
@@ -47,6 +48,7 @@ class Editor {
   #previewError;
   /** @type {ApiError | undefined} */
   #saveError;
+  #preset = PRESETS[0];
   #saving = false;
   #previewing = new AbortController();
 
@@ -57,22 +59,24 @@ class Editor {
   constructor(view, stored) {
     this.view = view;
     this.stored = stored;
-    this.values = stored ? valuesOfRule(stored) : NEW_VALUES;
+    this.values = stored ? valuesOfRule(stored) : this.#preset.values;
     /** What the inputs show. Unlike `values` it isn't trimmed, and so never disturbs the typing. */
     this.shown = this.values;
     this.#changed();
   }
 
   draw() {
-    const fields = applicableFields(this.values);
+    const { stored } = this;
+    const fields = applicableFields(this.values).filter((each) => !stored || !isFixed(each, stored));
     const name = this.#field({
       name: 'name',
       label: 'Name',
       required: true,
-      placeholder: 'invoices',
+      placeholder: `such as ${this.#preset.example}`,
       hint: 'Lower-case letters, digits, dots, dashes and underscores.',
     });
     return html`
+      ${stored ? nothing : this.#presets()}
       <div class="columns wide-first">
         <form class="card" aria-label="Rule" @input=${this.#onInput} @submit=${onSubmit(this.#save)}>
           ${this.stored ? nothing : name}
@@ -84,8 +88,52 @@ class Editor {
             <a class="button" href=${href(this.stored ? path`/namespaces/${this.stored.name}` : '/namespaces')}>Back</a>
           </div>
         </form>
-        ${card('Preview', html`<div aria-live="polite" class="stack">${this.#previewed()}</div>`)}
+        <div class="stack">
+          ${this.#permanent()}
+          ${card('Preview', html`<div aria-live="polite" class="stack">${this.#previewed()}</div>`)}
+        </div>
       </div>`;
+  }
+
+  #presets() {
+    return html`
+      <fieldset class="presets">
+        <legend>What is it for?</legend>
+        ${PRESETS.map(
+          (preset) => html`
+            <label>
+              <input type="radio" name="purpose" .checked=${preset === this.#preset} @change=${() => this.#startFrom(preset)}>
+              <span><strong>${preset.name}</strong><small>${preset.summary}</small></span>
+            </label>`,
+        )}
+      </fieldset>`;
+  }
+
+  /** @param {(typeof PRESETS)[number]} preset */
+  #startFrom(preset) {
+    const { name, description, labels } = this.values;
+    this.#preset = preset;
+    this.values = { ...preset.values, name, description, labels };
+    this.shown = this.values;
+    this.#saveError = undefined;
+    this.#changed();
+    this.view.redraw();
+  }
+
+  #permanent() {
+    const { stored, values } = this;
+    const sequence = values.kind === 'sequence';
+    const fields = applicableFields(values).filter((each) => (stored?.frozen ? isFixed(each, stored) : each.frozen));
+    const when = sequence ? 'Once the first number is issued or imported' : 'Once the namespace is created';
+    return card(
+      stored?.frozen ? 'What is permanent' : 'What becomes permanent',
+      html`
+        <p class="muted">
+          ${stored?.frozen ? 'These' : `${when}, these`} settings can't change, because an ID could then repeat.
+          ${sequence ? html`The template can change only in safe ways, such as from ${code('{seq:4}')} to ${code('{seq:4+}')}.` : nothing}
+        </p>
+        ${facts(Object.fromEntries(fields.map((each) => [each.label, shownValue(each, values)])))}`,
+    );
   }
 
   /** @param {RuleField[]} fields */
@@ -99,12 +147,9 @@ class Editor {
 
   /** @param {RuleField} spec */
   #field(spec) {
-    const disabled = this.stored && spec.frozen && (this.stored.frozen || spec.name === 'kind');
     return field({
       ...spec,
       value: this.shown[spec.name],
-      disabled,
-      hint: disabled ? 'Fixed, because a change could repeat an ID.' : spec.hint,
       error: (this.#saveError ?? this.#previewError)?.fields.find((each) => each.field === spec.name)?.detail,
     });
   }
@@ -136,7 +181,7 @@ class Editor {
     /** @type {ApiRequest} */
     const request = {
       method: 'POST',
-      path: path`/v1/namespaces/${this.values.name || 'example'}/preview`,
+      path: path`/v1/namespaces/${this.values.name || 'new-namespace'}/preview`,
       body: ruleOf(this.values, this.stored),
     };
     this.view.requests = [request, this.#saveRequest()];
@@ -214,6 +259,12 @@ class Editor {
 
   /** @param {ApiError} error */
   #explained(error) {
+    if (error.code === 'rule_frozen') {
+      return new ApiError(error.status, {
+        title: 'This change could repeat an ID',
+        detail: `IDs may already have been issued under this name, so nothing was saved. For another format, create a namespace with another name and prefix. Details: ${error.message}`,
+      });
+    }
     if (error.status !== 412) return error;
     return new ApiError(
       error.status,

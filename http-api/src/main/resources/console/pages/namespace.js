@@ -1,15 +1,15 @@
 // One namespace: its use, its rule and its next IDs.
 
-/** @import { Namespace, Preview } from '#api' */
+/** @import { Generated, Namespace, Preview } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
-import { path } from '../core/api.js';
+import { ApiError, curl, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { can } from '../core/session.js';
-import { ask, toast } from '../ui/dialog.js';
-import { code, compact, count, time } from '../ui/format.js';
-import { card, facts, loaded, notice } from '../ui/parts.js';
-import { exhaustion, kindOf } from './namespaces.js';
+import { ask, inform, toast } from '../ui/dialog.js';
+import { code, count, counted, time } from '../ui/format.js';
+import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
+import { exhaustion, kindOf, rateOf } from './namespaces.js';
 
 const REFRESH_MILLIS = 5000;
 
@@ -31,9 +31,9 @@ export function namespacePage(view, name) {
         namespace,
         (value) => html`
           ${value.description ? html`<p class="muted">${value.description}</p>` : nothing}
-          ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you run ${code('tidemark namespace resume')}.`) : nothing}
+          ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you run ${code(`tidemark namespace resume ${name}`)}.`) : nothing}
           <div class="columns wide-first">
-            <div class="stack">${usage(value)}${card('Rule', rule(value))}</div>
+            <div class="stack">${usage(value)}${card('Rule', rule(value))}${howToUse(value, preview.reload)}</div>
             ${card('Preview', loaded(preview, previewedIds))}
           </div>`,
       ),
@@ -55,14 +55,15 @@ function actions(namespace) {
 async function remove({ name, generation }) {
   const deleted = await ask({
     title: `Delete namespace ${name}?`,
-    text: 'Applications can no longer get IDs from it. The name can be used again only with the same format.',
+    text: `Applications can no longer get IDs from it. Its documents and gaps disappear from the register and from the search, so
+      download them first. They are not erased: they return if you create ${name} again, which is possible only with the same permanent settings.`,
+    fields: [{ name: 'typed', label: 'Type its name to confirm', required: true }],
     confirm: 'Delete namespace',
     destructive: true,
-    request: () => ({
-      method: 'DELETE',
-      path: path`/v1/namespaces/${name}`,
-      headers: { 'If-Match': `"${generation}"` },
-    }),
+    request: ({ typed }) => {
+      if (typed !== name) throw new ApiError(422, { title: 'That is another name', detail: `Type ${name}.` });
+      return { method: 'DELETE', path: path`/v1/namespaces/${name}`, headers: { 'If-Match': `"${generation}"` } };
+    },
   });
   if (!deleted) return;
   navigate(href('/namespaces'));
@@ -73,9 +74,9 @@ async function remove({ name, generation }) {
 function usage(namespace) {
   const values = {
     'Current period': namespace.period,
-    'High-water mark': count(namespace.high_water_mark),
-    'Values left': count(namespace.values_left),
-    'IDs per second': compact(namespace.per_second),
+    'First unreserved number': count(namespace.high_water_mark),
+    'Numbers left': count(namespace.values_left),
+    'IDs per second': rateOf(namespace),
     'Runs out': exhaustion(namespace),
     'Rule changed': time(namespace.changed_at),
   };
@@ -102,6 +103,8 @@ function rule(namespace) {
     'Periods stay open for': namespace.late,
     Dates: namespace.chronological ? 'must be in order' : null,
     'Series counter': namespace.series_counter,
+    'Allowed series': namespace.allowed_series?.join(', '),
+    'Longest ID': namespace.max_length && counted(namespace.max_length, 'character'),
     Layout:
       layout && `${layout.time_bits} time, ${layout.worker_bits} worker and ${layout.sequence_bits} sequence bits`,
     Epoch: time(layout?.epoch),
@@ -109,6 +112,40 @@ function rule(namespace) {
     'Documents kept': namespace.retention ?? 'for ever',
     Labels: labels.length === 0 ? null : labels,
   });
+}
+
+/**
+ * @param {Namespace} namespace
+ * @param {() => void} reload
+ */
+function howToUse({ name, mode, frozen, series_counter: hasSeries, allowed_series: allowed }, reload) {
+  const gapless = mode === 'gapless';
+  const body = {
+    namespace: name,
+    ref: gapless ? 'YOUR_ORDER' : undefined,
+    series: hasSeries ? (allowed?.[0] ?? 'SERIES') : undefined,
+  };
+  const request = { method: 'POST', path: '/generate', body };
+
+  async function tryIt() {
+    /** @type {Generated | undefined} */
+    const generated = await ask({
+      title: `Get an ID from ${name}?`,
+      text: `It is a real ID, and is never issued again.${frozen ? '' : ' The first ID makes the format permanent.'}`,
+      confirm: 'Get an ID',
+      request: () => request,
+    });
+    reload();
+    if (generated?.id) await inform('Your ID', copyable(generated.id));
+  }
+
+  // A trial would leave a document in the books, or open a series.
+  const mayTry = can('issue', name) && !gapless && !hasSeries;
+  return card(
+    'Request an ID',
+    copyable(curl(request)),
+    mayTry ? html`<button type="button" @click=${tryIt}>Try it</button>` : nothing,
+  );
 }
 
 /** @param {Preview} preview */

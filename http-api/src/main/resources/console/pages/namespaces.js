@@ -29,36 +29,18 @@ export function namespacesPage(view) {
       ['Name', (namespace) => nameCell(namespace, path`/namespaces/${namespace.name}`), 'text'],
       ['Kind', kindOf],
       ['Template', (namespace) => code(namespace.template)],
-      ['IDs per second', (namespace) => compact(namespace.per_second), 'number'],
+      ['IDs per second', rateOf, 'number'],
       ['Runs out', exhaustion],
     ]),
   };
 }
 
 /**
- * The first step to documents: choosing whose register to open.
- * @param {View} view
- * @returns {Page}
- */
-export function registersPage(view) {
-  const list = namespaceList(view, [
-    ['Register', (namespace) => nameCell(namespace, path`/documents/${namespace.name}`), 'text'],
-    ['Kind', kindOf],
-    ['Template', (namespace) => code(namespace.template)],
-    ['Kept', (namespace) => namespace.retention ?? 'for ever'],
-  ]);
-  return {
-    title: 'Documents',
-    content: () =>
-      html`<p class="muted">Each namespace has a register of the IDs that were issued for a ref or in a transaction.</p>${list()}`,
-  };
-}
-
-/**
  * @param {View} view
  * @param {Column<Namespace>[]} columns
+ * @param {(a: Namespace, b: Namespace) => number} [order] within a page
  */
-function namespaceList(view, columns) {
+export function namespaceList(view, columns, order = () => 0) {
   const { search, page } = view.query;
   /** @type {Resource<NamespacePage>} */
   const list = view.load(
@@ -71,7 +53,7 @@ function namespaceList(view, columns) {
   return () => html`
     <section class="card">
       ${filters(view, [{ name: 'search', label: 'Name contains', type: 'search' }])}
-      ${loaded(list, (value) => pagedTable({ name: 'Namespaces', rows: value.namespaces, next: value.next_page_token, columns, whenEmpty }))}
+      ${loaded(list, (value) => pagedTable({ name: 'Namespaces', rows: value.namespaces.toSorted(order), next: value.next_page_token, columns, whenEmpty }))}
     </section>`;
 }
 
@@ -79,13 +61,18 @@ function namespaceList(view, columns) {
  * @param {Namespace} namespace
  * @param {string} page
  */
-function nameCell({ name, description, held }, page) {
+export function nameCell({ name, description, held }, page) {
   return html`<a href=${href(page)}><strong>${name}</strong></a> ${held ? badge('on hold', 'bad') : nothing}<small>${description}</small>`;
 }
 
 /** @param {Namespace} namespace */
 export function kindOf({ kind, mode, reset }) {
   return [kind, mode, reset === 'none' ? null : reset].filter(Boolean).join(' · ');
+}
+
+/** @param {Namespace} namespace */
+export function rateOf({ kind, per_second: rate }) {
+  return kind === 'sequence' ? compact(rate) : html`<span class="muted">not measured</span>`;
 }
 
 /** @param {Namespace} namespace */

@@ -5,7 +5,7 @@
 import { html } from 'lit-html';
 import { jsonLines } from '../core/api.js';
 import { filters } from '../ui/form.js';
-import { code, millis, time } from '../ui/format.js';
+import { code, millis, time, who } from '../ui/format.js';
 import { searchLink } from '../ui/links.js';
 import { badge, empty, loaded } from '../ui/parts.js';
 import { table } from '../ui/table.js';
@@ -54,7 +54,7 @@ function requestsTable(requests) {
     ['Status', (row) => badge(String(row.status), row.status >= 500 ? 'bad' : row.status >= 400 ? 'warning' : 'good')],
     ['Request', (row) => code(`${row.method} ${row.path}`), 'text'],
     ['Duration', (row) => millis(row.micros && row.micros / 1000), 'number'],
-    ['Principal', (row) => code(row.principal)],
+    ['By', (row) => who(row.principal)],
     ['Request id', (row) => searchLink(row.request_id)],
   ]);
 }

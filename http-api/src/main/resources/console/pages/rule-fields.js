@@ -25,6 +25,8 @@ const KINDS = [
 const sequence = (values) => values.kind === 'sequence';
 /** @param {FormValues} values */
 const resets = (values) => sequence(values) && values.reset !== 'none';
+/** @param {FormValues} values */
+const hasSeries = (values) => sequence(values) && values.template?.includes('{series}');
 
 /** @type {RuleField[]} */
 const FIELDS = [
@@ -38,11 +40,11 @@ const FIELDS = [
       ['gapless', 'Gapless: every gap has a reason'],
     ],
     applies: sequence,
+    frozen: true,
   },
   {
     name: 'template',
     label: 'Template',
-    placeholder: 'INV-{date:yyyy}-{seq:6}',
     hint: 'Text with {seq:6}, {date:yyyy}, {series} or {check:luhn}. Leave it empty for plain numbers.',
     applies: sequence,
   },
@@ -58,15 +60,23 @@ const FIELDS = [
     label: 'Time zone',
     placeholder: 'UTC',
     suggestions: Intl.supportedValuesOf('timeZone'),
-    applies: (values) => resets(values) || (sequence(values) && (values.zone || values.template?.includes('{date'))),
+    hint: 'Decides on which day a document is dated. Permanent once it is in use.',
+    applies: sequence,
     frozen: true,
   },
   {
     name: 'series_counter',
     label: 'Counter of each series',
     options: ['separate', 'shared'],
-    applies: (values) => sequence(values) && values.template?.includes('{series}'),
+    applies: hasSeries,
     frozen: true,
+  },
+  {
+    name: 'allowed_series',
+    label: 'Allowed series',
+    placeholder: 'any',
+    hint: 'Such as: LIS, OSL. Without a list, a mistyped series is accepted as a new one.',
+    applies: hasSeries,
   },
   {
     name: 'rendering',
@@ -75,7 +85,13 @@ const FIELDS = [
     applies: (values) => values.kind?.startsWith('uuid'),
     frozen: true,
   },
-  { name: 'prefix', label: 'Prefix', placeholder: 'user', applies: (values) => values.kind === 'typeid', frozen: true },
+  {
+    name: 'prefix',
+    label: 'Prefix',
+    placeholder: 'such as user',
+    applies: (values) => values.kind === 'typeid',
+    frozen: true,
+  },
   {
     name: 'preset',
     label: 'Layout',
@@ -87,6 +103,14 @@ const FIELDS = [
   { name: 'start', label: 'First value', placeholder: '1', applies: sequence, frozen: true, advanced: true },
   { name: 'step', label: 'Step', placeholder: '1', applies: sequence, frozen: true, advanced: true },
   { name: 'max', label: 'Last value', placeholder: 'no limit', applies: sequence, advanced: true },
+  {
+    name: 'max_length',
+    label: 'Longest ID',
+    placeholder: 'no limit',
+    hint: 'In characters. A longer ID is refused.',
+    applies: sequence,
+    advanced: true,
+  },
   { name: 'year_starts', label: 'Year starts on', placeholder: '01-01', applies: resets, frozen: true, advanced: true },
   { name: 'late', label: 'Keep periods open for', placeholder: 'such as 5d', applies: resets, advanced: true },
   {
@@ -110,8 +134,62 @@ const OTHER_SETTINGS = /** @type {const} */ ([
   'workers',
 ]);
 
-/** @type {FormValues} */
-export const NEW_VALUES = { kind: 'sequence', mode: 'range', reset: 'none' };
+/** @type {{ name: string, summary: string, example: string, values: FormValues }[]} */
+export const PRESETS = [
+  {
+    name: 'Invoice',
+    summary: 'No number is lost. Starts at 1 each year.',
+    example: 'invoices',
+    values: {
+      kind: 'sequence',
+      mode: 'gapless',
+      template: 'INV-{date:yyyy}-{seq:6}',
+      reset: 'yearly',
+      zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+    },
+  },
+  {
+    name: 'Order number',
+    summary: 'Short and always rising. May skip numbers.',
+    example: 'orders',
+    values: { kind: 'sequence', mode: 'monotonic', template: 'ORD-{seq:6+}', reset: 'none' },
+  },
+  {
+    name: 'Database key',
+    summary: 'A UUID that sorts by time. The fastest.',
+    example: 'customers',
+    values: { kind: 'uuid7', mode: 'range', reset: 'none' },
+  },
+  {
+    name: 'Something else',
+    summary: 'Start from a plain counter.',
+    example: 'tickets',
+    values: { kind: 'sequence', mode: 'range', reset: 'none' },
+  },
+];
+
+/**
+ * Returns whether a field of a stored rule can no longer change.
+ * @param {RuleField} field
+ * @param {Namespace} stored
+ */
+export function isFixed({ name, frozen }, stored) {
+  if (name === 'kind') return true;
+  // A time zone can be added later if no ID depends on it.
+  if (name === 'zone' && !stored.zone && stored.reset === 'none' && !stored.template?.includes('{date')) return false;
+  return Boolean(frozen && stored.frozen);
+}
+
+/**
+ * Returns a field's value as the form shows it, or else its default.
+ * @param {RuleField} field
+ * @param {FormValues} values
+ */
+export function shownValue({ name, options, placeholder }, values) {
+  const option = options?.find((each) => [each].flat()[0] === values[name]) ?? options?.[0];
+  if (option) return [option].flat().at(-1);
+  return values[name] || (placeholder?.startsWith('such as') ? undefined : placeholder);
+}
 
 /** @param {FormValues} values */
 export function applicableFields(values) {
@@ -125,7 +203,13 @@ export function applicableFields(values) {
 export function valuesOfRule(namespace) {
   const texts = Object.entries(namespace).filter(([, value]) => typeof value === 'string');
   const labels = Object.entries(namespace.labels).map((label) => label.join('='));
-  return { ...Object.fromEntries(texts), preset: namespace.layout?.preset ?? '', labels: labels.join('\n') };
+  return {
+    ...Object.fromEntries(texts),
+    allowed_series: namespace.allowed_series?.join(', '),
+    max_length: namespace.max_length?.toString(),
+    preset: namespace.layout?.preset ?? '',
+    labels: labels.join('\n'),
+  };
 }
 
 /**
@@ -140,6 +224,9 @@ export function ruleOf(values, stored) {
   return {
     ...others,
     ...rule,
+    allowed_series: rule.allowed_series?.split(/[\s,;]+/).filter(Boolean),
+    // Other text is sent as it is, for the node to refuse.
+    max_length: /^\d+$/.test(rule.max_length) ? Number(rule.max_length) : rule.max_length,
     prefix: values.kind === 'typeid' ? (rule.prefix ?? '') : null,
     layout: stored?.layout ?? (preset ? { preset } : null),
     labels: parseLabels(labels ?? ''),

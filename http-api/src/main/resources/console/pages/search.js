@@ -6,14 +6,13 @@ import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
 import { href } from '../core/router.js';
 import { can } from '../core/session.js';
-import { code, count, millis, time } from '../ui/format.js';
-import { namespaceLink, transactionLink } from '../ui/links.js';
+import { code, count, counted, millis, prose, time, who } from '../ui/format.js';
+import { namespaceLink, searchLink, transactionLink } from '../ui/links.js';
 import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
 import { eventsTable } from './audit.js';
-import { cancelButton } from './documents.js';
-import { transactionFacts } from './transaction.js';
-
-const UNPROVEN = 'Only IDs with a ref or a transaction are recorded, so this does not prove that it was issued.';
+import { cancelButton } from './register/cancel.js';
+import { causeBadge, explainButton } from './register/gaps.js';
+import { numbersTable, transactionFacts } from './transaction.js';
 
 /**
  * @param {View} view
@@ -22,7 +21,8 @@ const UNPROVEN = 'Only IDs with a ref or a transaction are recorded, so this doe
 export function searchPage(view) {
   const { q, namespace } = view.query;
   if (!q) {
-    const hint = 'Paste an ID, a document number, a ref, a transaction id or a request id into the box above.';
+    const hint =
+      'Type what the customer gave you into the box above, such as 4711, invoice 31 or ORDER-9004. Any ID works too.';
     return { title: 'Search', content: () => empty('What are you looking for?', hint) };
   }
   /** @type {Resource<SearchResult>} */
@@ -37,12 +37,31 @@ export function searchPage(view) {
 function results({ query, matches, events, complete }, reload) {
   const nothingFound = empty(
     'No match',
-    html`Nothing that you may see is named ${code(query)}. Check the spelling; the search needs the whole text.`,
+    html`Nothing that you may see is named ${code(query)}. Check the spelling, or try only the number.`,
   );
+  const [best, ...others] = matches;
   return html`
-    ${matches.length + events.length === 0 ? nothingFound : matches.map((each) => match(each, reload))}
+    ${best?.approximate ? html`<p class="muted">The closest match for ${code(query)}:</p>` : nothing}
+    ${best ? match(best, reload) : events.length === 0 ? nothingFound : nothing}
+    ${others.length === 0 ? nothing : otherMatches(others, reload)}
     ${events.length === 0 ? nothing : card('Events', eventsTable(events))}
     ${complete ? nothing : notice('info', 'There may be more', 'The search stopped at its limit. The audit log and the register can list everything.')}`;
+}
+
+/**
+ * Names the other documents, because a number such as 31 exists in every year.
+ * @param {SearchMatch[]} others
+ * @param {() => void} reload
+ */
+function otherMatches(others, reload) {
+  const named = others
+    .flatMap((each) => each.document?.id ?? each.transaction?.id ?? each.number?.id ?? [])
+    .slice(0, 3);
+  return html`
+    <details>
+      <summary>${counted(others.length, 'other match', 'other matches')}${named.map((id) => html` · ${code(id)}`)}</summary>
+      <div class="stack">${others.map((each) => match(each, reload))}</div>
+    </details>`;
 }
 
 /**
@@ -50,45 +69,96 @@ function results({ query, matches, events, complete }, reload) {
  * @param {() => void} reload
  */
 function match(found, reload) {
-  const { reading, document, transaction, request } = found;
-  if (found.type === 'request') return request ? requestCard(request) : nothing; // Otherwise only its events are known.
-  if (found.type === 'transaction' && transaction) {
+  const { type, namespace, reading, document, number, transaction, request, key } = found;
+  if (type === 'request') return request ? requestCard(request) : nothing; // Otherwise only its events are known.
+  if (type === 'namespace')
+    return card(html`Namespace ${namespaceLink(namespace)}`, answer(found), registerButton(namespace, {}));
+  if (key) return card(html`Key ${prose(key.name ?? key.principal)}`, answer(found));
+  if (type === 'transaction' && transaction) {
     return card(
       html`Transaction ${transactionLink(transaction.id)}`,
-      transactionFacts(transaction),
+      html`${answer(found)}${transactionFacts(transaction)}${transaction.reserved.length === 0 ? nothing : numbersTable(transaction)}`,
       badge(transaction.state),
     );
   }
-  const namespace = found.namespace ?? reading?.namespace;
-  const state = document?.state ?? reading?.state;
-  const unproven = !state && !reading?.range;
-  const cancel =
-    namespace && document
-      ? cancelButton(namespace, { ...document, transaction: reading?.transaction?.id }, reload)
-      : nothing;
+  if (namespace && document) return documentCard(found, namespace, document, reload);
+  if (namespace && number) return numberCard(found, namespace, number, reload);
   return card(
-    document ? html`Document ${code(document.id)}` : `ID of kind ${reading?.kind}`,
-    html`${unproven ? notice('info', 'This text has the form of an ID', UNPROVEN) : nothing}${facts({
+    reading?.kind === 'sequence' ? 'Number' : `ID in the format ${reading?.kind}`,
+    html`${answer(found)}${facts({ Namespace: namespaceLink(namespace ?? reading?.namespace), ...readingFacts(reading ?? {}) })}`,
+    reading?.state ? badge(reading.state) : nothing,
+  );
+}
+
+/** @param {SearchMatch} found */
+function answer({ summary }) {
+  return summary ? html`<p class="answer">${prose(summary)}</p>` : nothing;
+}
+
+/**
+ * @param {SearchMatch} found
+ * @param {string} namespace
+ * @param {IssuedDocument} document
+ * @param {() => void} reload
+ */
+function documentCard(found, namespace, document, reload) {
+  const transaction = found.reading?.transaction?.id;
+  const corrections = document.corrections?.map(
+    (each) => html`<div>${searchLink(each.id, each.namespace ?? namespace)}</div>`,
+  );
+  return card(
+    html`Document ${code(document.id)}`,
+    html`${answer(found)}${facts({
       Namespace: namespaceLink(namespace),
-      Ref: code(document?.ref || reading?.ref),
-      'Document date': document?.date ?? reading?.date,
-      Issued: time(document?.bound_at ?? reading?.issued_at),
-      'Issued by': code(found.by ?? reading?.by),
-      Period: document?.period ?? reading?.period,
-      Series: document?.series ?? reading?.series,
-      ...readingFacts(reading ?? {}),
+      Ref: code(document.ref || found.reading?.ref),
+      Transaction: transactionLink(transaction),
+      Series: document.series,
+      'Document date': document.date ?? 'unknown',
+      Recorded: time(document.bound_at),
+      'Issued by': who(found.by ?? found.reading?.by),
+      Cancelled: time(document.cancelled_at),
+      'Cancelled by': who(document.cancelled_by),
+      Reason: prose(document.reason),
+      Corrects: searchLink(document.corrects, document.corrects_namespace ?? namespace),
+      'Corrected by': corrections?.length ? corrections : null,
     })}`,
-    html`${state ? badge(state) : nothing}${namespace && document ? registerButton(namespace, document) : nothing}${cancel}`,
+    html`${badge(document.state)}${registerButton(namespace, document)}${cancelButton(namespace, { ...document, transaction }, reload)}`,
   );
 }
 
 /**
- * Leads to the document's period and series, where the gap report has the reason for a cancellation.
+ * Shows a number of a sequence that no document has.
+ * @param {SearchMatch} found
  * @param {string} namespace
- * @param {IssuedDocument} document
+ * @param {NonNullable<SearchMatch['number']>} number
+ * @param {() => void} reload
+ */
+function numberCard(found, namespace, number, reload) {
+  const { id, status, latest, gap } = number;
+  const state = gap ? causeBadge(gap) : status === 'not_issued' ? badge('never issued', 'warning') : badge('no record');
+  return card(
+    html`Number ${code(id)}`,
+    html`${answer(found)}${facts({
+      Namespace: namespaceLink(namespace),
+      Latest: searchLink(latest, namespace),
+      ...(status === 'unrecorded' && readingFacts(found.reading ?? {})),
+      ...(gap && {
+        Reason: prose(gap.reason),
+        Transaction: transactionLink(gap.transaction),
+        Recorded: time(gap.time),
+        By: who(gap.by),
+      }),
+    })}`,
+    html`${state}${registerButton(namespace, number)}${gap ? explainButton(namespace, { ...gap, first: id, last: id }, reload) : nothing}`,
+  );
+}
+
+/**
+ * @param {string | null | undefined} namespace
+ * @param {Partial<Pick<IssuedDocument, 'period' | 'series' | 'date'>>} place
  */
 function registerButton(namespace, { period, series, date }) {
-  if (!can('read', namespace)) return nothing;
+  if (!namespace || !can('read', namespace)) return nothing;
   const url = href(path`/documents/${namespace}`, { period, series, from: date, to: date });
   return html`<a class="button" href=${url}>Show in register</a>`;
 }
@@ -97,6 +167,9 @@ function registerButton(namespace, { period, series, date }) {
 function readingFacts(reading) {
   return {
     Transaction: transactionLink(reading.transaction?.id),
+    By: who(reading.by),
+    Period: reading.period,
+    Series: reading.series,
     'Read as': code(reading.read_as),
     'Time in the ID': time(reading.time),
     Prefix: reading.prefix,
@@ -118,7 +191,7 @@ function requestCard(request) {
       Request: code(`${request.method} ${request.path}`),
       Status: request.status,
       Time: time(request.time),
-      Principal: code(request.principal),
+      By: who(request.principal),
       Duration: millis(request.micros && request.micros / 1000),
     }),
   );

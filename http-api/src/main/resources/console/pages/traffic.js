@@ -6,11 +6,12 @@
 import { html } from 'lit-html';
 import { sampleBetween } from '../core/rates.js';
 import { timeChart } from '../ui/chart.js';
-import { compact, millis } from '../ui/format.js';
+import { compact, millis, percent } from '../ui/format.js';
 import { card } from '../ui/parts.js';
 
 const POLL_MILLIS = 2000;
 const WINDOW_SECONDS = 300;
+const ERRORS_SECONDS = 15;
 
 /** Outlives the page, so that the charts continue after a visit to another. @type {Sample[]} */
 let samples = [];
@@ -30,10 +31,18 @@ export function trafficCharts(view) {
     format: millis,
     signal,
   });
+  const errors = timeChart({
+    name: 'Chart of the error rate',
+    series: ['Failed requests for IDs'],
+    format: percent,
+    alarming: true,
+    signal,
+  });
 
   function plot() {
     const times = samples.map((each) => each.seconds);
     rate.show([times, samples.map((each) => each.idsPerSecond)]);
+    errors.show([times, samples.map((each) => each.errorPercent)]);
     latency.show([times, samples.map((each) => each.medianMillis), samples.map((each) => each.p99Millis)]);
   }
 
@@ -47,15 +56,28 @@ export function trafficCharts(view) {
   const traffic = view.load({ path: '/v1/cluster/traffic' }, { every: POLL_MILLIS, read });
   return () => {
     const now = traffic.error ? undefined : samples.at(-1);
+    const failing = now && recentErrorPercent(now.seconds);
     /** @param {string} value */
-    const figure = (value) => html`<span class="figure">${traffic.error ? 'Unavailable' : value}</span>`;
-    const p99 = figure(`p99 ${millis(now?.p99Millis)}`);
+    const figure = (value, tone = '') =>
+      traffic.error ? html`<span class="muted">Unavailable</span>` : html`<span class="figure ${tone}">${value}</span>`;
     return html`
-      <div class="columns">
+      <div class="columns three">
         ${card('IDs per second', rate.element, figure(compact(now?.idsPerSecond)))}
-        ${card(html`Latency <span class="muted">· waiting for the cluster</span>`, latency.element, p99)}
+        ${card('Error rate', errors.element, figure(percent(failing), failing ? 'bad' : ''))}
+        ${card(html`Latency <span class="muted">· 99% within</span>`, latency.element, figure(millis(now?.p99Millis)))}
       </div>`;
   };
+}
+
+/**
+ * Averages several samples. A request takes seconds to time out, so even in an outage some samples have no error.
+ * @param {number} nowSeconds
+ */
+function recentErrorPercent(nowSeconds) {
+  const recent = samples
+    .filter((each) => each.seconds > nowSeconds - ERRORS_SECONDS)
+    .flatMap((each) => each.errorPercent ?? []);
+  return recent.length === 0 ? null : recent.reduce((sum, each) => sum + each) / recent.length;
 }
 
 /** @param {Traffic} reading */

@@ -7,7 +7,7 @@ import { path } from '../core/api.js';
 import { href } from '../core/router.js';
 import { can } from '../core/session.js';
 import { ask, toast } from '../ui/dialog.js';
-import { code, count, NONE, relativeTime, time } from '../ui/format.js';
+import { code, count, NONE, prose, relativeTime, time, who } from '../ui/format.js';
 import { namespaceLink, searchLink } from '../ui/links.js';
 import { badge, card, facts, failure, loaded } from '../ui/parts.js';
 import { table } from '../ui/table.js';
@@ -58,30 +58,31 @@ export function transactionFacts(transaction) {
     Opened: time(transaction.opened_at),
     Expires: relativeTime(transaction.expires_at),
     Ended: time(transaction.ended_at),
-    By: code(transaction.by),
-    Reason: transaction.reason && html`<bdi>${transaction.reason}</bdi>`,
+    By: who(transaction.by),
+    Reason: prose(transaction.reason),
   });
 }
 
 /** @param {Transaction} transaction */
-function numbers({ reserved, state }) {
-  if (reserved.length === 0) return nothing;
+function numbers(transaction) {
+  return transaction.reserved.length === 0 ? nothing : card('Numbers', numbersTable(transaction));
+}
+
+/** @param {Transaction} transaction */
+export function numbersTable({ reserved, state }) {
   const unassigned = state === 'open' ? 'assigned at commit' : NONE;
-  return card(
-    'Numbers',
-    table('Numbers', reserved, [
-      ['Namespace', (row) => namespaceLink(row.namespace)],
-      ['Count', (row) => count(row.count), 'number'],
-      [
-        'IDs',
-        ({ ids, namespace }) =>
-          ids?.length
-            ? html`${ids.slice(0, IDS_SHOWN_MAX).map((id) => html`${searchLink(id, namespace)} `)}${ids.length > IDS_SHOWN_MAX ? '…' : ''}`
-            : unassigned,
-        'text',
-      ],
-    ]),
-  );
+  return table('Numbers', reserved, [
+    ['Namespace', (row) => namespaceLink(row.namespace)],
+    ['Count', (row) => count(row.count), 'number'],
+    [
+      'IDs',
+      ({ ids, namespace }) =>
+        ids?.length
+          ? html`${ids.slice(0, IDS_SHOWN_MAX).map((id) => html`${searchLink(id, namespace)} `)}${ids.length > IDS_SHOWN_MAX ? '…' : ''}`
+          : unassigned,
+      'text',
+    ],
+  ]);
 }
 
 /**

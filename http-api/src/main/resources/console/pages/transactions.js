@@ -1,12 +1,13 @@
 // The list of transactions.
 
-/** @import { Transaction, TransactionPage } from '#api' */
+/** @import { CompensationPage, Transaction, TransactionPage } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
-import { html } from 'lit-html';
+import { html, nothing } from 'lit-html';
+import { href } from '../core/router.js';
 import { filters } from '../ui/form.js';
-import { code, NONE, relativeTime, time } from '../ui/format.js';
+import { code, counted, NONE, relativeTime, time } from '../ui/format.js';
 import { transactionLink } from '../ui/links.js';
-import { badge, empty, loaded, tabs } from '../ui/parts.js';
+import { badge, empty, loaded, notice, tabs } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
 
 const STATES = ['open', 'committed', 'voided', 'expired', 'cancelled', 'unknown', 'any'];
@@ -35,10 +36,14 @@ export function transactionsPage(view) {
     },
     { every: state === 'open' ? REFRESH_MILLIS : undefined },
   );
+  /** @type {Resource<CompensationPage>} */
+  const failing = view.load({ path: '/v1/compensations', query: { failing: 'true', limit: 1 } });
+  const showThem = html`<a href=${href('/compensations')}>Show them</a>`;
   return {
     title: 'Transactions',
     content: () => html`
       ${transactionTabs('/transactions')}
+      ${failing.value?.compensations.length ? notice('warning', 'Some refunds or other compensations keep failing', showThem) : nothing}
       <section class="card">
         ${filters(view, [
           { name: 'state', label: 'State', options: STATES, value: state },
@@ -71,5 +76,5 @@ export function transactionsPage(view) {
 
 /** @param {Transaction} transaction */
 function reservations({ reserved }) {
-  return reserved.map(({ count, namespace }) => `${count} of ${namespace}`).join(', ') || NONE;
+  return reserved.map(({ count, namespace }) => `${counted(count, 'ID')} from ${namespace}`).join(', ') || NONE;
 }

@@ -4,6 +4,7 @@ import uPlot from 'uplot';
 const HEIGHT = 180;
 const TICK_SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300];
 const COLOURS = ['#0d9488', '#d97706'];
+const ALARM_COLOURS = ['#e5484d'];
 const GRID = { stroke: 'rgb(128 140 155 / 18%)', width: 1 };
 const CLOCK = new Intl.DateTimeFormat('sv', { timeStyle: 'medium' });
 
@@ -13,9 +14,11 @@ const CLOCK = new Intl.DateTimeFormat('sv', { timeStyle: 'medium' });
  * @param {string} options.name for screen readers
  * @param {string[]} options.series
  * @param {(value: number | null) => string} options.format
+ * @param {boolean} [options.alarming] draws in red
  * @param {AbortSignal} options.signal destroys the chart
  */
-export function timeChart({ name, series, format, signal }) {
+export function timeChart({ name, series, format, alarming, signal }) {
+  const colours = alarming ? ALARM_COLOURS : COLOURS;
   const element = Object.assign(document.createElement('div'), { className: 'chart', role: 'img', ariaLabel: name });
   /** @type {Axis} */
   const axis = {
@@ -46,8 +49,8 @@ export function timeChart({ name, series, format, signal }) {
         { label: 'Time', value: (_, seconds) => clock(seconds) },
         ...series.map((label, index) => ({
           label,
-          stroke: COLOURS[index],
-          fill: index === 0 ? `${COLOURS[0]}22` : undefined,
+          stroke: colours[index],
+          fill: index === 0 ? `${colours[0]}22` : undefined,
           width: 2,
           points: { show: false },
           value: (/** @type {uPlot} */ _, /** @type {number} */ value) => format(value),

@@ -11,13 +11,11 @@ import { here, navigate } from '../core/router.js';
  * @property {string | null} [value]
  * @property {'text' | 'search' | 'date' | 'password' | 'lines'} [type]
  * @property {(string | [value: string, text: string])[]} [options] makes it a choice
- * @property {string[]} [suggestions]
- * @property {string} [cleared] what an emptied filter stands for, if not its default
+ * @property {(string | [value: string, text: string])[]} [suggestions]
  * @property {string} [placeholder]
  * @property {string} [hint]
  * @property {string} [error] shown in place of the hint
  * @property {boolean} [required]
- * @property {boolean} [disabled]
  */
 
 const TYPING_PAUSE_MILLIS = 250;
@@ -45,9 +43,9 @@ export function field(spec, scope = 'field') {
 function control(spec, id, noteId) {
   const value = spec.value ?? '';
   if (spec.options) {
-    const options = spec.options.map((option) => (Array.isArray(option) ? option : [option, option]));
+    const options = withTexts(spec.options);
     return html`
-      <select id=${id} name=${spec.name} ?disabled=${spec.disabled} aria-describedby=${noteId}>
+      <select id=${id} name=${spec.name} ?required=${spec.required} aria-describedby=${noteId}>
         ${options.map(([each, text]) => html`<option value=${each} .selected=${each === value}>${text}</option>`)}
       </select>`;
   }
@@ -58,13 +56,18 @@ function control(spec, id, noteId) {
   return html`
     <input id=${id} name=${spec.name} type=${spec.type ?? 'text'} .value=${value}
       placeholder=${spec.placeholder ?? nothing} list=${spec.suggestions ? `${id}-list` : nothing}
-      ?required=${spec.required} ?disabled=${spec.disabled} autocomplete="off" spellcheck="false"
+      ?required=${spec.required} autocomplete="off" spellcheck="false"
       aria-describedby=${noteId} aria-invalid=${spec.error ? 'true' : nothing}>
     ${
       spec.suggestions
-        ? html`<datalist id="${id}-list">${spec.suggestions.map((each) => html`<option value=${each}></option>`)}</datalist>`
+        ? html`<datalist id="${id}-list">${withTexts(spec.suggestions).map(([each, text]) => html`<option value=${each} label=${text}></option>`)}</datalist>`
         : nothing
     }`;
+}
+
+/** @param {NonNullable<Field['options']>} options */
+function withTexts(options) {
+  return options.map((option) => (Array.isArray(option) ? option : [option, option]));
 }
 
 /** @typedef {Record<string, string | undefined>} FormValues */
@@ -97,12 +100,12 @@ let typing;
  * Shows filters. Choices apply at once, searches while typing, and the others on Enter.
  * @param {View} view
  * @param {Field[]} fields
+ * @param {(values: FormValues) => FormValues} [adjust] for filters that depend on each other
  */
-export function filters(view, fields) {
+export function filters(view, fields, adjust = (values) => values) {
   /** @param {FormValues} values */
   function url(values) {
-    const chosen = fields.map(({ name, cleared }) => [name, values[name] || cleared]);
-    return here({ ...Object.fromEntries(chosen), page: null });
+    return here({ ...adjust(values), page: null });
   }
 
   /** @param {Event} event */

@@ -1,6 +1,7 @@
 // Numbers, sizes and times as people read them.
 
 import { html } from 'lit-html';
+import { nameOf } from '../core/names.js';
 
 /** Stands for a missing value. */
 export const NONE = '–';
@@ -23,6 +24,20 @@ const SECONDS_PER = [
 /** @param {string | number | null | undefined} value an integer; a string may exceed 2^53 */
 export function count(value) {
   return value == null ? NONE : EXACT.format(BigInt(value));
+}
+
+/**
+ * @param {string | number} value
+ * @param {string} one such as "number is"
+ * @param {string} [many]
+ */
+export function counted(value, one, many = `${one}s`) {
+  return `${count(value)} ${String(value) === '1' ? one : many}`;
+}
+
+/** @param {number | null | undefined} value */
+export function percent(value) {
+  return value == null ? NONE : `${compact(value)}%`;
 }
 
 /** @param {number | null | undefined} value */
@@ -80,4 +95,20 @@ export function label(word) {
  */
 export function code(value) {
   return value == null ? NONE : html`<code><bdi>${value}</bdi></code>`;
+}
+
+/**
+ * Shows a user's words, such as a reason, isolated in the same way.
+ * @param {string | null | undefined} value
+ */
+export function prose(value) {
+  return value ? html`<bdi>${value}</bdi>` : NONE;
+}
+
+/**
+ * Shows a person or a service by name. Names need not be unique, so pointing at one shows its key.
+ * @param {string | null | undefined} principal
+ */
+export function who(principal) {
+  return principal ? html`<bdi class="who" title=${principal}>${nameOf(principal) || principal}</bdi>` : NONE;
 }

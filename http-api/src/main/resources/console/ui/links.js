@@ -19,7 +19,7 @@ export function transactionLink(id) {
 
 /**
  * @param {string | null | undefined} text
- * @param {string} [namespace]
+ * @param {string | null} [namespace]
  */
 export function searchLink(text, namespace) {
   return text ? html`<a href=${href('/search', { q: text, namespace })}>${code(text)}</a>` : NONE;

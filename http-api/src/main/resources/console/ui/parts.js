@@ -1,10 +1,10 @@
 // The building blocks of pages.
 
-/** @import { ApiError } from '../core/api.js' */
+/** @import { ApiError, Query } from '../core/api.js' */
 /** @import { Resource } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
 import { href } from '../core/router.js';
-import { code, label, NONE } from './format.js';
+import { code, count, label, NONE } from './format.js';
 import { icon } from './icons.js';
 
 /** @typedef {'good' | 'warning' | 'bad' | 'info' | 'neutral'} Tone */
@@ -19,7 +19,7 @@ const TONES = {
   expired: 'warning',
   voided: 'warning',
   unknown: 'warning',
-  cancelled: 'bad',
+  cancelled: 'warning',
   dead: 'bad',
   refused: 'bad',
 };
@@ -65,7 +65,7 @@ export function facts(values) {
 export function notice(tone, title, detail) {
   return html`
     <div class="notice ${tone}">
-      ${icon(tone === 'good' ? 'ok' : 'warning')}
+      ${icon(tone === 'good' ? 'ok' : tone === 'info' ? 'info' : 'warning')}
       <div><strong>${title}</strong>${detail ? html`<p>${detail}</p>` : nothing}</div>
     </div>`;
 }
@@ -86,7 +86,11 @@ export function failure(error, next = nothing) {
   if (!error) return nothing;
   const request = error.requestId ? html`<small>Request ${code(error.requestId)}</small>` : nothing;
   const tone = error.temporary ? 'warning' : 'bad';
-  return html`<div role="alert">${notice(tone, error.title, html`${error.message} ${next}${request}`)}</div>`;
+  return html`<div role="alert" class=${error.temporary ? 'outage' : nothing}>${notice(tone, error.title, html`${error.message} ${next}${request}`)}</div>`;
+}
+
+export function loading() {
+  return html`<div class="loading" role="status" aria-label="Loading"><i></i><i></i><i></i></div>`;
 }
 
 /**
@@ -96,21 +100,29 @@ export function failure(error, next = nothing) {
  * @param {(value: T) => unknown} show
  */
 export function loaded({ value, error, reload }, show) {
-  if (value === undefined && !error) {
-    return html`<div class="loading" role="status" aria-label="Loading"><i></i><i></i><i></i></div>`;
-  }
+  if (value === undefined && !error) return loading();
   const next = error?.temporary
     ? html`<small>Retrying. ${value === undefined ? '' : 'What you see below may be out of date.'}</small>`
     : html`<button type="button" class="link" @click=${reload}>Try again</button>`;
   return html`${failure(error, next)}${value === undefined ? nothing : show(value)}`;
 }
 
-/** @param {{ name: string, page: string, current: boolean }[]} links */
+/** @param {Record<string, number>} values counts, by what they count */
+export function figures(values) {
+  return facts(
+    Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [name, html`<span class="figure">${count(value)}</span>`]),
+    ),
+  );
+}
+
+/** @param {{ name: string, page: string, query?: Query, current: boolean }[]} links */
 export function tabs(links) {
   return html`
     <nav class="tabs" aria-label="Section">
       ${links.map(
-        ({ name, page, current }) => html`<a href=${href(page)} aria-current=${current ? 'page' : nothing}>${name}</a>`,
+        ({ name, page, query, current }) =>
+          html`<a href=${href(page, query)} aria-current=${current ? 'page' : nothing}>${name}</a>`,
       )}
     </nav>`;
 }

@@ -22,7 +22,7 @@ export function table(name, rows, columns) {
           <tr>${columns.map(([heading, , kind]) => html`<th scope="col" class=${kind ?? nothing}><span>${heading}</span></th>`)}</tr>
         </thead>
         <tbody>
-          ${rows.map((row) => html`<tr>${columns.map(([, cell, kind]) => html`<td class=${kind ?? nothing}>${cell(row)}</td>`)}</tr>`)}
+          ${rows.map((row) => html`<tr>${columns.map(([heading, cell, kind]) => html`<td class=${kind ?? nothing} data-heading=${heading}>${cell(row)}</td>`)}</tr>`)}
         </tbody>
       </table>
     </div>`;

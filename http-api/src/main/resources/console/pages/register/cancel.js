@@ -1,0 +1,79 @@
+// Cancels a document, from its row or by its number.
+
+/** @import { ListedDocument } from '#api' */
+/** @import { ApiRequest } from '../../core/api.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../../core/api.js';
+import { can } from '../../core/session.js';
+import { ask, toast } from '../../ui/dialog.js';
+import { CANCEL_UNDOES_NOTHING } from '../compensations.js';
+
+const STAYS = 'The number stays in the register and is never issued again.';
+const REASON = { name: 'reason', label: 'Reason', required: true, hint: 'Auditors see it in the gap report.' };
+
+/**
+ * @param {string} namespace
+ * @param {Pick<ListedDocument, 'id' | 'ref' | 'transaction' | 'state'>} document
+ * @param {() => void} reload
+ */
+export function cancelButton(namespace, document, reload) {
+  const { id, transaction, state } = document;
+  if (state !== 'issued' || !can('issue', namespace)) return nothing;
+  const others = transaction ? ` This cancels all numbers of transaction ${transaction}. ${CANCEL_UNDOES_NOTHING}` : '';
+
+  async function cancel() {
+    const cancelled = await ask({
+      title: `Cancel document ${id}?`,
+      text: `${STAYS}${others} You can't undo this.`,
+      fields: [REASON],
+      confirm: 'Cancel document',
+      destructive: true,
+      request: ({ reason }) => cancellation(namespace, document, reason),
+    });
+    if (cancelled) toast(`Cancelled ${id}.`);
+    reload();
+  }
+  return html`<button type="button" aria-label="Cancel ${id}" @click=${cancel}>Cancel</button>`;
+}
+
+/**
+ * @param {string} namespace
+ * @param {() => void} reload
+ */
+export function cancelByNumberButton(namespace, reload) {
+  if (!can('issue', namespace)) return nothing;
+
+  async function cancel() {
+    /** @type {ListedDocument | undefined} */
+    const cancelled = await ask({
+      title: 'Cancel a document',
+      text: `${STAYS} No payment is refunded. You can't undo this.`,
+      fields: [
+        { name: 'id', label: 'Number', required: true, hint: "As printed on the document, not the order's." },
+        REASON,
+      ],
+      confirm: 'Cancel document',
+      destructive: true,
+      request: ({ id, reason }) => cancellation(namespace, { id }, reason),
+    });
+    if (cancelled) toast(`Cancelled ${cancelled.id}.`);
+    reload();
+  }
+  return html`<button type="button" @click=${cancel}>Cancel by number</button>`;
+}
+
+/**
+ * Prefers the ref, which works for every kind of ID and during an upgrade.
+ * @param {string} namespace
+ * @param {Partial<Pick<ListedDocument, 'id' | 'ref' | 'transaction'>>} document
+ * @param {string | undefined} reason
+ * @returns {ApiRequest}
+ */
+function cancellation(namespace, { id, ref, transaction }, reason) {
+  const method = 'POST';
+  if (transaction) return { method, path: path`/v1/transactions/${transaction}/cancel`, body: { reason } };
+  // Browsers remove . and .. from a path, even if they are encoded.
+  return ref && ref !== '.' && ref !== '..'
+    ? { method, path: path`/v1/namespaces/${namespace}/refs/${ref}/cancel`, body: { reason } }
+    : { method, path: path`/v1/namespaces/${namespace}/documents/cancel`, body: { id, reason } };
+}

@@ -1,0 +1,160 @@
+// A namespace's register, and the numbers that are missing from it.
+
+/** @import { DocumentPage, Gaps, ListedDocument, Namespace } from '#api' */
+/** @import { ApiRequest } from '../../core/api.js' */
+/** @import { Resource, View } from '../../core/view.js' */
+/** @import { Field } from '../../ui/form.js' */
+/** @import { Column } from '../../ui/table.js' */
+import { html, nothing } from 'lit-html';
+import { ApiError, download, path } from '../../core/api.js';
+import { here } from '../../core/router.js';
+import { inform, toast } from '../../ui/dialog.js';
+import { filters } from '../../ui/form.js';
+import { code, NONE, prose, who } from '../../ui/format.js';
+import { icon } from '../../ui/icons.js';
+import { searchLink, transactionLink } from '../../ui/links.js';
+import { badge, card, empty, loaded } from '../../ui/parts.js';
+import { pagedTable } from '../../ui/table.js';
+import { cancelButton, cancelByNumberButton } from './cancel.js';
+import { changedScope, registerTab, scopeChoices, scopeOf, scopeQuery, scopeWords } from './frame.js';
+import { gapReport } from './gaps.js';
+
+/** @type {Field[]} */
+const LIST_FILTERS = [
+  { name: 'state', label: 'State', options: [['', 'any'], 'issued', 'cancelled'] },
+  {
+    name: 'order',
+    label: 'Sort',
+    options: [
+      ['', 'newest first'],
+      ['oldest', 'oldest first'],
+    ],
+  },
+];
+
+/**
+ * @param {View} view
+ * @param {string} name
+ */
+export function documentsPage(view, name) {
+  return registerTab(view, name, '', (namespace) => register(view, namespace));
+}
+
+/**
+ * @param {View} view
+ * @param {Namespace} namespace
+ */
+function register(view, namespace) {
+  const { name } = namespace;
+  const { state, page, order = 'newest' } = view.query;
+  const scope = scopeOf(view, namespace);
+  const documentsRequest = { path: path`/v1/namespaces/${name}/documents`, query: { ...scopeQuery(scope), state } };
+  const gapsRequest = { path: path`/v1/namespaces/${name}/gaps`, query: scope };
+
+  /** @type {Resource<DocumentPage>} */
+  const documents = view.load({
+    ...documentsRequest,
+    query: { ...documentsRequest.query, order, page_token: page, limit: 50 },
+  });
+  /** @type {Resource<Gaps> | undefined} */
+  const gaps = namespace.kind === 'sequence' ? view.load(gapsRequest) : undefined;
+  const choices = scopeChoices(view, namespace);
+
+  function reload() {
+    documents.reload();
+    gaps?.reload();
+  }
+
+  const selection = scopeWords(scope);
+  const drawGaps = gapReport(view, namespace, scope, reload);
+  return () => html`
+    ${filters(view, [...choices.fields(scope), ...LIST_FILTERS], (values) => changedScope(scope, values))}
+    ${documents.error ? nothing : choices.failure()}
+    ${gaps ? card(['Totals and gaps', ...selection].join(' · '), loaded(gaps, drawGaps), downloadButton('gaps', gapsRequest, [name, 'gaps', ...selection])) : nothing}
+    ${card(
+      'Register',
+      loaded(documents, (value) => documentsTable(namespace, value, reload)),
+      html`${cancelByNumberButton(name, reload)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}`,
+    )}`;
+}
+
+/**
+ * @param {Namespace} namespace
+ * @param {DocumentPage} page
+ * @param {() => void} reload
+ */
+function documentsTable({ name, series_counter: hasSeries }, page, reload) {
+  /** @type {Column<ListedDocument>} */
+  const series = [
+    'Series',
+    (row) => (row.series ? html`<a href=${here({ series: row.series, page: null })}>${row.series}</a>` : NONE),
+  ];
+  return pagedTable({
+    name: 'Documents',
+    rows: page.documents,
+    next: page.next_page_token,
+    whenEmpty: empty('No documents', 'None match the filters, or no ID was issued for a ref or in a transaction yet.'),
+    columns: [
+      ['Number', (row) => searchLink(row.id, name)],
+      [
+        'Ref or transaction',
+        (row) => (row.transaction ? transactionLink(row.transaction) : code(row.ref || null)),
+        'text',
+      ],
+      ...(hasSeries ? [series] : []),
+      ['Date', (row) => row.date ?? html`<span class="muted">unknown</span>`],
+      ['State', (row) => badge(row.state)],
+      ['Notes', (row) => notes(name, row), 'text'],
+      ['Issued by', (row) => who(row.by)],
+      ['Actions', (row) => cancelButton(name, row, reload), 'buttons'],
+    ],
+  });
+}
+
+/**
+ * @param {string} namespace
+ * @param {ListedDocument} document
+ */
+function notes(namespace, { reason, corrects, corrects_namespace: target, corrections }) {
+  return html`
+    ${reason ? prose(reason) : nothing}
+    ${corrects ? html`<p>Corrects ${searchLink(corrects, target ?? namespace)}</p>` : nothing}
+    ${corrections?.map((each) => html`<p>Corrected by ${searchLink(each.id, each.namespace ?? namespace)}</p>`)}`;
+}
+
+/**
+ * @param {string} what
+ * @param {ApiRequest} request
+ * @param {(string | undefined)[]} nameParts
+ */
+function downloadButton(what, request, nameParts) {
+  const fileName = `${nameParts.filter(Boolean).join('-').replaceAll(' ', '-')}.csv`;
+  // Excel expects semicolons where the decimal mark is a comma.
+  const separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : null;
+
+  /** @param {Record<string, string | null>} format */
+  const save = (format) => async () => {
+    document.querySelector('dialog')?.close();
+    toast(`Preparing ${fileName}…`);
+    try {
+      await download({ ...request, query: { ...request.query, ...format }, headers: { Accept: 'text/csv' } }, fileName);
+    } catch (thrown) {
+      toast(`${fileName} was not saved: ${ApiError.of(thrown).message}`);
+    }
+  };
+  const choose = () =>
+    inform(
+      `Download ${what}`,
+      html`
+        <p>${code(fileName)} has all ${what} that the filters select.</p>
+        <div>
+          <button type="button" @click=${save({ excel: 'true', separator })}>${icon('download')}CSV for spreadsheets</button>
+          <small>Opens in Excel with leading zeros and accents intact.</small>
+        </div>
+        <div>
+          <button type="button" @click=${save({})}>${icon('download')}Plain CSV</button>
+          <small>For other programs.</small>
+        </div>`,
+    );
+  return html`<button type="button" @click=${choose}>${icon('download')}Download ${what}</button>`;
+}

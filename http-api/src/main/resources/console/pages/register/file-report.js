@@ -1,0 +1,146 @@
+// What importing and comparing share: choosing a file, its problems with their remedies, and skipped rows.
+
+/** @import { FileImportReport, ReconciliationReport, RowProblem, SuggestedOption } from '#api' */
+/** @import { AnyUpload } from './file-options.js' */
+import { html, nothing } from 'lit-html';
+import { keyed } from 'lit-html/directives/keyed.js';
+import { field, onSubmit } from '../../ui/form.js';
+import { code, count, prose } from '../../ui/format.js';
+import { card, failure, loading, notice } from '../../ui/parts.js';
+import { table } from '../../ui/table.js';
+import { optionsCard } from './file-options.js';
+import { describe, LABELS, withoutFlags } from './file-words.js';
+import { SIZE_MIB_MAX } from './upload.js';
+
+/** @typedef {FileImportReport | ReconciliationReport} FileReport */
+
+const ROW_NUMBERS_MAX = 8;
+
+/** @param {AnyUpload} upload */
+export function fileField(upload) {
+  /** @param {Event} event */
+  function onChange(event) {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    const file = input.files?.[0];
+    if (file) upload.choose(file);
+    input.value = ''; // Otherwise choosing the same file after correcting it fires no event.
+  }
+  return html`
+    <div class="file">
+      <input type="file" aria-label="Choose a file" aria-describedby="file-note" @change=${onChange}>
+      <span class="button" aria-hidden="true">Choose a file</span>
+      <div id="file-note">
+        <strong>${prose(upload.file?.name ?? 'or drop it here')}</strong>
+        <small>CSV, text or Excel (.xlsx), as your system saved it. Up to ${SIZE_MIB_MAX} MiB and 100,000 rows.</small>
+      </div>
+    </div>`;
+}
+
+/**
+ * @template {FileReport} Report
+ * @param {AnyUpload & { report: Report | undefined }} upload
+ * @param {(report: Report) => unknown} result shows a report without problems
+ */
+export function fileReport(upload, result) {
+  if (!upload.file) return nothing;
+  const { report, error, settled } = upload;
+  /** @param {Report} value */
+  const outcome = (value) => html`
+    ${warnings(value)}
+    ${value.problems.length === 0 ? result(value) : refusal(upload, value)}
+    ${skipped(value)}`;
+  const retry = html`<button type="button" class="link" @click=${() => upload.send()}>Try again</button>`;
+  return html`
+    ${report ? optionsCard(upload, report.file) : nothing}
+    <div class="stack" aria-live="polite">${error ? failure(error, retry) : settled && report ? outcome(report) : loading()}</div>`;
+}
+
+/**
+ * @param {AnyUpload} upload
+ * @param {FileReport} report
+ */
+function refusal(upload, { problems, suggested_options: suggested }) {
+  // A jump can't be undone, so it is never accepted along with other suggestions.
+  const suggestions = suggested.filter((each) => each.name !== 'allow_jump');
+  return card(
+    'The file needs your attention',
+    html`
+      ${table('Problems', problems, [
+        ['Rows', (problem) => (problem.row === 0 ? 'all' : rowNumbers(problem))],
+        ['Number', (problem) => code(problem.id || null)],
+        ['Problem', (problem) => inWords(problem.row === 0 ? `the file ${problem.detail}` : problem.detail), 'text'],
+      ])}
+      ${suggestions.length === 0 ? html`<p>Change how the file is read, or correct the file and choose it again.</p>` : keyed(suggested, remedies(upload, suggestions))}
+      ${problems.some(isJump) ? jumpButton(upload) : nothing}`,
+  );
+}
+
+/** @param {RowProblem} problem */
+const isJump = (problem) => problem.detail.includes('--allow-jump');
+
+/** @param {AnyUpload} upload */
+function jumpButton(upload) {
+  const allow = () => upload.set({ name: 'allow_jump', value: 'true' });
+  return html`<p>Only if that number really is one of your documents: <button type="button" @click=${allow}>${LABELS.allow_jump}</button></p>`;
+}
+
+/**
+ * @param {AnyUpload} upload
+ * @param {SuggestedOption[]} suggestions
+ */
+function remedies(upload, suggestions) {
+  const apply = onSubmit((values) =>
+    upload.set(...suggestions.map(({ name, value }, index) => ({ name, value: values[index] ?? value }))),
+  );
+  return html`
+    <form class="stack remedies" aria-label="Suggestions" @submit=${apply}>
+      ${suggestions.map(({ name, value, reason, alternatives }, index) =>
+        alternatives.length === 0
+          ? html`<div><strong>${prose(describe({ name, value }))}</strong><small>${inWords(reason)}</small></div>`
+          : field(
+              {
+                name: String(index),
+                label: 'Which is right?',
+                hint: `The first choice ${reason}.`,
+                value,
+                options: [value, ...alternatives].map((each) => [each, describe({ name, value: each })]),
+              },
+              'remedy',
+            ),
+      )}
+      <div class="actions"><button type="submit" class="primary">Read the file this way</button></div>
+    </form>`;
+}
+
+/** @param {FileReport} report */
+function warnings(report) {
+  // The import's preview has its own notice about updating, with a button.
+  const lines = report.warnings
+    .filter((each) => !each.startsWith('--update'))
+    .map((each) => html`<span class="line">${inWords(each)}</span>`);
+  return lines.length === 0 ? nothing : notice('warning', 'Check this', lines);
+}
+
+/** @param {FileReport} report */
+function skipped(report) {
+  if (report.skipped.length === 0) return nothing;
+  return card(
+    'Skipped rows',
+    table('Skipped rows', report.skipped, [
+      ['Why', (group) => inWords(group.detail), 'text'],
+      ['How many', (group) => count(group.count), 'number'],
+      ['Rows', rowNumbers],
+    ]),
+  );
+}
+
+/** @param {{ rows: number[], count: number }} group */
+function rowNumbers(group) {
+  const shown = group.rows.slice(0, ROW_NUMBERS_MAX);
+  return shown.join(', ') + (group.count > shown.length ? ` and ${count(group.count - shown.length)} more` : '');
+}
+
+/** @param {string} message */
+function inWords(message) {
+  return prose(withoutFlags(message));
+}

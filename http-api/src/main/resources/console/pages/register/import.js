@@ -1,0 +1,109 @@
+// Imports the documents of a previous system, after a preview.
+
+/** @import { FileImportReport } from '#api' */
+/** @import { View } from '../../core/view.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../../core/api.js';
+import { href } from '../../core/router.js';
+import { ask } from '../../ui/dialog.js';
+import { code, count, counted } from '../../ui/format.js';
+import { badge, card, figures, notice } from '../../ui/parts.js';
+import { table } from '../../ui/table.js';
+import { fileField, fileReport } from './file-report.js';
+import { LABELS } from './file-words.js';
+import { ALL_PERIODS, registerTab } from './frame.js';
+import { Upload } from './upload.js';
+
+const LINES_CONFIRMED_MAX = 5;
+
+/**
+ * @param {View} view
+ * @param {string} name
+ */
+export function importPage(view, name) {
+  /** @type {Upload<FileImportReport>} */
+  const upload = new Upload(view, () => ({
+    path: path`/v1/namespaces/${name}/documents/import-file`,
+    query: { dry_run: 'true' },
+  }));
+  return registerTab(
+    view,
+    name,
+    '/import',
+    () => () =>
+      html`
+    <section class="card">
+      <p>Record the documents of your previous system. Nothing changes until you have seen a preview and confirmed it.</p>
+      ${fileField(upload)}
+    </section>
+    ${fileReport(upload, (report) => (report.dry_run ? preview(upload, report) : done(name, report)))}`,
+  );
+}
+
+/**
+ * @param {Upload<FileImportReport>} upload
+ * @param {FileImportReport} report
+ */
+function preview(upload, report) {
+  const update = html`
+    The file has cancellations, refs, dates or reasons that the register lacks.
+    <button type="button" class="link" @click=${() => upload.set({ name: 'update', value: 'true' })}>${LABELS.update}</button>`;
+  return card(
+    'Preview',
+    html`
+      ${report.updatable === 0 ? nothing : notice('info', `${counted(report.updatable, 'document')} could be updated`, update)}
+      ${effects(report)}`,
+    report.imported + report.updated === 0
+      ? badge('nothing to import')
+      : html`<button type="button" class="primary" @click=${() => confirm(upload, report)}>Import…</button>`,
+  );
+}
+
+/**
+ * @param {Upload<FileImportReport>} upload
+ * @param {FileImportReport} report
+ */
+async function confirm(upload, { imported, updated, lines }) {
+  const next = lines.filter((line) => line.from !== line.to).map((line) => line.next_id ?? 'none, as all are used');
+  const more = next.length > LINES_CONFIRMED_MAX ? ', and so on as in the preview' : '';
+  const moves =
+    next.length === 0
+      ? 'No counter moves.'
+      : `The next number will be ${next.slice(0, LINES_CONFIRMED_MAX).join(', ')}${more}. A counter can never go back.`;
+  const previewed = upload.request();
+  /** @type {FileImportReport | undefined} */
+  const result = await ask({
+    title: `Import ${counted(imported, 'new document')}${updated > 0 ? ` and update ${count(updated)}` : ''}?`,
+    text: `${moves} Documents can't be removed, cancellations can't be undone, and the format becomes permanent.`,
+    confirm: 'Import documents',
+    destructive: true,
+    request: () => ({ ...previewed, query: { ...previewed.query, dry_run: null } }),
+  });
+  if (result && upload.file === previewed.file) upload.report = result;
+  upload.view.redraw();
+}
+
+/**
+ * @param {string} name
+ * @param {FileImportReport} report
+ */
+function done(name, report) {
+  return card(
+    'Result',
+    html`${notice('good', 'The file was imported', 'Check the register for numbers that the file lacked.')}${effects(report)}`,
+    html`<a class="button primary" href=${href(path`/documents/${name}`, { period: ALL_PERIODS })}>Open the register</a>`,
+  );
+}
+
+/** @param {FileImportReport} report */
+function effects({ imported, updated, unchanged, cancelled, lines }) {
+  const counters = table('Next numbers', lines, [
+    [
+      'Next number',
+      (line) => (line.next_id ? html`<strong>${code(line.next_id)}</strong>` : badge('none left', 'bad')),
+    ],
+    ['Series and period', (line) => [line.series, line.period].filter(Boolean).join(' · ') || 'all'],
+    ['Counter', ({ from, to }) => (from === to ? 'stays as it is' : `moves from ${count(from)} to ${count(to)}`)],
+  ]);
+  return html`${figures({ New: imported, Updated: updated, 'Already here': unchanged, 'Cancelled in the file': cancelled })}${lines.length === 0 ? nothing : counters}`;
+}

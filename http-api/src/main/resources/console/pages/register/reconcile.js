@@ -1,0 +1,143 @@
+// Compares an export of the books with the register.
+
+/** @import { Discrepancy, Namespace, ReconciliationReport } from '#api' */
+/** @import { View } from '../../core/view.js' */
+/** @import { FormValues } from '../../ui/form.js' */
+/** @import { Column } from '../../ui/table.js' */
+import { html, nothing } from 'lit-html';
+import { path } from '../../core/api.js';
+import { field, onSubmit, valuesOf } from '../../ui/form.js';
+import { code, count, counted, NONE, prose } from '../../ui/format.js';
+import { searchLink } from '../../ui/links.js';
+import { badge, card, figures, notice } from '../../ui/parts.js';
+import { table } from '../../ui/table.js';
+import { fileField, fileReport } from './file-report.js';
+import { COLUMNS } from './file-words.js';
+import { changedScope, registerTab, scopeChoices, scopeOf, scopeQuery, scopeWords } from './frame.js';
+import { Upload } from './upload.js';
+
+/** @type {Column<Discrepancy>} */
+const ROW = ['Row in the file', (each) => count(each.row), 'number'];
+
+/** @type {Column<Discrepancy>[]} */
+const DETAILS = [
+  [COLUMNS.ref, (each) => code(each.ref || null), 'text'],
+  [COLUMNS.date, (each) => each.date ?? NONE],
+  [COLUMNS.state, (each) => (each.state ? badge(each.state, 'neutral') : NONE)],
+];
+
+/** @type {Column<Discrepancy>[]} */
+const DIFFERENCES = [
+  [
+    'In the register',
+    ({ differences }) => differences.map((each) => html`<div>${COLUMNS[each.field]}: ${prose(each.here)}</div>`),
+    'text',
+  ],
+  [
+    'In your books',
+    ({ differences }) => differences.map((each) => html`<div>${COLUMNS[each.field]}: ${prose(each.in_file)}</div>`),
+    'text',
+  ],
+];
+
+/**
+ * @param {View} view
+ * @param {string} name
+ */
+export function reconcilePage(view, name) {
+  return registerTab(view, name, '/reconcile', (namespace) => comparison(view, namespace));
+}
+
+/**
+ * @param {View} view
+ * @param {Namespace} namespace
+ */
+function comparison(view, namespace) {
+  const { name } = namespace;
+  const choices = scopeChoices(view, namespace);
+  // Changes stay out of the URL, because a navigation would drop the file.
+  let scope = scopeOf(view, namespace);
+  /** @type {Upload<ReconciliationReport>} */
+  const upload = new Upload(view, () => ({
+    path: path`/v1/namespaces/${name}/documents/reconcile`,
+    query: scopeQuery(scope),
+  }));
+
+  /** @param {FormValues} values */
+  function select(values) {
+    scope = changedScope(scope, values);
+    upload.send();
+  }
+
+  /** @param {Event} event */
+  function onChange(event) {
+    const values = valuesOf(event);
+    // While a year is being typed, it passes through 0002, 0020 and 0202.
+    if (![values.from, values.to].some((date) => date?.startsWith('0'))) select(values);
+  }
+
+  return () => html`
+    <section class="card">
+      <p>Choose what your books cover, and upload their list of documents. Comparing changes nothing.</p>
+      <form class="filters" aria-label="What to compare" @change=${onChange} @submit=${onSubmit(select)}>
+        ${choices.fields(scope).map((each) => field(each))}
+      </form>
+      ${choices.failure()}
+      ${fileField(upload)}
+    </section>
+    ${fileReport(upload, (report) => result(name, report, scopeWords(scope)))}`;
+}
+
+/**
+ * @param {string} namespace
+ * @param {ReconciliationReport} report
+ * @param {string[]} selection
+ */
+function result(namespace, report, selection) {
+  const { matching, only_here_count: here, only_in_file_count: inFile, differing_count: differing } = report;
+  /**
+   * @param {string} title
+   * @param {Discrepancy[]} rows
+   * @param {number} total
+   * @param {Column<Discrepancy>[]} columns
+   */
+  function list(title, rows, total, columns) {
+    if (total === 0) return nothing;
+    const cut = html`<span class="muted">The first ${count(rows.length)} of ${count(total)}. Choose fewer days to see the rest.</span>`;
+    return card(
+      title,
+      table(title, rows, [['Number', (each) => searchLink(each.id, namespace)], ...columns]),
+      rows.length < total ? cut : nothing,
+    );
+  }
+  const totals = figures({
+    Matching: matching,
+    'Only in the register': here,
+    'Only in your books': inFile,
+    Different: differing,
+  });
+  const limited =
+    selection.length === 0
+      ? nothing
+      : html`<span class="muted">Rows of the file outside this selection are not compared.</span>`;
+  return html`
+    ${card(['Result', ...selection].join(' · '), html`${verdict(matching, here + inFile + differing)}${totals}`, limited)}
+    ${list('Only in the register', report.only_here, here, DETAILS)}
+    ${list('Only in your books', report.only_in_file, inFile, [...DETAILS, ROW])}
+    ${list('Different', report.differing, differing, [...DIFFERENCES, ROW])}`;
+}
+
+/**
+ * @param {number} matching
+ * @param {number} others
+ */
+function verdict(matching, others) {
+  if (others > 0) return notice('bad', `Your books and the register disagree on ${counted(others, 'document')}`);
+  if (matching === 0)
+    return notice(
+      'warning',
+      'Nothing was compared',
+      'Neither has a document in this selection. Check the period and the dates.',
+    );
+  return notice('good', 'Your books and the register agree');
+}

@@ -1,0 +1,141 @@
+// Moving in from another system, and comparing the register with the books.
+
+import type { DocumentPage } from '#api';
+import { api, importDocuments, issue, newKey, newSequence } from './support/cluster';
+import {
+  answer,
+  button,
+  card,
+  dialog,
+  expect,
+  fact,
+  field,
+  link,
+  open,
+  rows,
+  screenshot,
+  test,
+  upload,
+} from './support/console';
+
+const documentsOf = async (name: string) => (await api<DocumentPage>(`GET /v1/namespaces/${name}/documents`)).documents;
+
+test('a reader uploads the books and sees the differences', async ({ page }) => {
+  const name = await newSequence('books');
+  await importDocuments(
+    name,
+    [1, 2, 3].map((n) => ({ id: `${name}-000${n}`, ref: `sale-${n}`, date: `2025-0${n}-15` })),
+  );
+  await open(page, `/documents/${name}`, (await newKey('reader')).secret);
+  await link(page, 'Compare with your books').click();
+  await upload(page, [
+    'Invoice No;Invoice Date;Status;Amount',
+    `${name}-0001;15.01.2025;Paid;10,00`,
+    `${name}-0002;15.02.2025;Void;20,00`,
+    `${name}-0004;15.04.2025;Open;30,00`,
+    'Total;;;60,00',
+  ]);
+  await expect(card(page, 'Result')).toContainText('disagree on 3 documents');
+  await expect(rows(page, 'Only in the register')).toHaveText([/-0003/]);
+  await expect(rows(page, 'Only in your books')).toHaveText([/-0004/]);
+  await expect(rows(page, 'Different')).toHaveText([/-0002.*issued.*cancelled/s]);
+  await screenshot(page, 'reconcile-differences');
+
+  await field(page, 'To date').fill('2025-01-31');
+  await expect(card(page, 'Result')).toContainText('Your books and the register agree');
+  await expect(fact(page, 'Matching')).toHaveText('1');
+});
+
+test('a refused file is fixed in place, previewed and imported', async ({ page }) => {
+  const name = await newSequence('moved');
+  await open(page, `/documents/${name}/import`);
+  await upload(page, [
+    'Number,Order,Date,Status',
+    `${name}-0001,sale-1,2025-03-14,Paid`,
+    `${name}-0002,sale-2,2025-03-15,Shelved`,
+    ',sale-3,2025-03-16,Draft',
+    `${name}-0004,sale-4,2025-03-17,Open`,
+  ]);
+  await expect(rows(page, 'Problems', /shelved/i)).toHaveCount(1);
+  await expect(page.getByRole('main')).not.toContainText('--');
+  await expect(button(page, 'Import…')).toHaveCount(0);
+  await expect(field(page, 'Number')).toHaveValue('Number');
+  await screenshot(page, 'import-refused');
+
+  await field(page, 'Order or ref').selectOption('Order');
+  await field(page, 'Which is right?').selectOption({ label: '“Shelved” means cancelled' });
+  await button(page, 'Read the file this way').click();
+  await expect(fact(page, 'New')).toHaveText('3');
+  await expect(fact(page, 'Cancelled in the file')).toHaveText('1');
+  await expect(rows(page, 'Next numbers')).toContainText([`${name}-0005`]);
+  await expect(rows(page, 'Skipped rows')).toHaveCount(1);
+  expect(await documentsOf(name)).toEqual([]);
+  await screenshot(page, 'import-preview');
+
+  await button(page, 'Import…').click();
+  await expect(dialog(page)).toContainText(`The next number will be ${name}-0005`);
+  await answer(page, 'Import documents');
+  await link(page, 'Open the register').click();
+  await expect(rows(page, 'Documents')).toHaveText([/sale-4/, /sale-2.*Cancelled/s, /sale-1/]);
+  await expect(rows(page, 'Gaps', 'Unexplained')).toContainText(`${name}-0003`);
+});
+
+test('a stray number needs a decision, and can be filtered out', async ({ page }) => {
+  const name = await newSequence('stray');
+  await open(page, `/documents/${name}/import`);
+  await upload(page, ['id,ref,Type', `${name}-0001,a,Invoice`, `${name}-0002,b,Invoice`, `${name}-8800,c,Cheque`]);
+  await expect(rows(page, 'Problems')).toContainText([`${name}-8800`]);
+  await page.getByText('More options').click();
+  await screenshot(page, 'import-stray');
+  await button(page, 'Let the counter jump far ahead').click();
+  await expect(rows(page, 'Next numbers')).toContainText([`${name}-8801`]);
+
+  await button(page, 'Remove: Let the counter jump far ahead').click();
+  await field(page, 'Keep only rows where').selectOption('Type');
+  await field(page, 'Value').fill('Invoice');
+  await button(page, 'Add: Keep only rows where').click();
+  await expect(rows(page, 'Next numbers')).toContainText([`${name}-0003`]);
+});
+
+test('a second import fills in what the first one lacked', async ({ page }) => {
+  const name = await newSequence('completed');
+  await importDocuments(name, [{ id: `${name}-0001`, ref: 'a' }]);
+  await open(page, `/documents/${name}/import`);
+  await upload(page, ['id,ref,date', `${name}-0001,a,2025-03-14`]);
+  await button(page, 'Also update documents that are already here').click();
+  await button(page, 'Import…').click();
+  await answer(page, 'Import documents');
+  await expect(fact(card(page, 'Result'), 'Updated')).toHaveText('1');
+  expect(await documentsOf(name)).toMatchObject([{ date: '2025-03-14' }]);
+});
+
+test('a file that is empty or too large says so', async ({ page }) => {
+  await open(page, '/documents/invoices/reconcile');
+  await upload(page, []);
+  await expect(rows(page, 'Problems')).toContainText(['The file']);
+  await field(page, 'Choose a file').evaluate((input: HTMLInputElement) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([new Uint8Array(10 * 2 ** 20 + 1)], 'large.csv'));
+    input.files = transfer.files;
+    input.dispatchEvent(new Event('change'));
+  });
+  await expect(page.getByRole('alert')).toContainText('The limit is 10 MiB');
+});
+
+test('continuing shows the next number first, so that a typo changes nothing', async ({ page }) => {
+  const name = await newSequence('continued');
+  await open(page, `/documents/${name}/continue`);
+  const last = field(page, 'Last number of the previous system');
+  await last.fill(`${name}-3470`);
+  await button(page, 'Preview').click();
+  await expect(card(page, 'Preview')).toContainText(`The next number will be ${name}-3471`);
+  await screenshot(page, 'continue-preview');
+
+  await last.fill(`${name}-0347`);
+  await expect(button(page, 'Continue from here')).toHaveCount(0);
+  await button(page, 'Preview').click();
+  await button(page, 'Continue from here').click();
+  await answer(page, 'Continue numbering');
+  await expect(card(page, 'Totals and gaps')).toContainText('347 from the previous system');
+  expect(await issue(name, 'next')).toBe(`${name}-0348`);
+});
