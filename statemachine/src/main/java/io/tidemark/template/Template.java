@@ -151,6 +151,11 @@ public final class Template {
     return dates.has(DateField.HOUR) && !dates.isConstant(DateField.HOUR);
   }
 
+  /** Returns whether it prints the cluster's epoch. */
+  public boolean printsEpoch() {
+    return tokens.stream().anyMatch(token -> token instanceof Token.Epoch);
+  }
+
   /** Returns whether all its date fields are equal for both moments. */
   public boolean printsSameDate(LocalDateTime a, LocalDateTime b) {
     return dates.printsSame(a, b);

@@ -85,7 +85,7 @@ record RowComparison(
           "differs from %s, the date of the document that has this number"
               .formatted(recorded.documentDay()));
     }
-    if (knowsUpdates() && !mayPrintAlike(details, recorded)) {
+    if (knowsUpdates() && !mayPrintAlike(row, known)) {
       return new Verdict.Conflict("id", DIFFERS);
     }
     if (details.corrects() != null
@@ -105,8 +105,10 @@ record RowComparison(
     return details.statedDate().isEmpty() && details.day().equals(recorded.day());
   }
 
-  /** IDs with the same value can still differ in their template or in the date that they print. */
-  private boolean mayPrintAlike(DocumentDetails details, DocumentDetails recorded) {
+  /** IDs with the same value can still differ in their template, or in a printed date or epoch. */
+  private boolean mayPrintAlike(ImportRow row, Document known) {
+    DocumentDetails details = row.number().details();
+    DocumentDetails recorded = known.details();
     Template template = namespace.sequenceAt(details.templateVersion()).compiled();
     Template original = namespace.sequenceAt(recorded.templateVersion()).compiled();
     if (template == null || original == null) {
@@ -115,6 +117,7 @@ record RowComparison(
     LocalDateTime date = details.dateTime();
     LocalDateTime recordedDate = recorded.dateTime();
     return (template.text().equals(original.text()) || template.overlaps(original))
+        && (!template.printsEpoch() || row.epoch() == known.epoch())
         && (date == null || recordedDate == null || template.printsSameDate(date, recordedDate));
   }
 

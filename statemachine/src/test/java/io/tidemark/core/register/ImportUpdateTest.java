@@ -136,6 +136,18 @@ final class ImportUpdateTest {
   }
 
   @Test
+  void anIdThatPrintsAnotherEpochIsNotTheSameDocument() {
+    ImportRow later = new ImportRow(INVOICES.value(1), 5, "order-1", "", State.CANCELLED);
+    cluster.create("epochs", RegisterCluster.gapless("{seq:4}-{epoch}"));
+    cluster.create("invoices", RegisterCluster.gapless("{seq:4}"));
+    cluster.imported("epochs", INVOICES.row(1, "", ""));
+    cluster.imported("invoices", INVOICES.row(1, "", ""));
+
+    assertConflict("id", cluster.updating("epochs", later));
+    assertEquals(UPDATED, cluster.propose(cluster.updating("invoices", later)));
+  }
+
+  @Test
   void aDocumentThatGetsARefKeepsItsPlaceInTheOrderOfIssue() {
     cluster.create("invoices", RegisterCluster.gapless("{series}/{seq:4}"));
     Line line = new Line("invoices", "A", 0);
