@@ -131,8 +131,7 @@ public final class Register {
     for (Corrections.Item item : Corrections.of(view, namespace, id)) {
       NamespaceRecord own = namespaceOf(view, namespace.tenant(), item.document());
       Document document = own.deleted() ? null : resolve(view, own, item.document());
-      // After a restore, an item of a committed transaction can still lack its numbers.
-      if (document != null && document.count() > 0 && unlessExpired(view, own, document) != null) {
+      if (document != null && unlessExpired(view, own, document) != null) {
         found.add(new Correction(own, document));
       }
     }

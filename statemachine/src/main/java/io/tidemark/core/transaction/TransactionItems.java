@@ -172,7 +172,8 @@ final class TransactionItems {
   }
 
   /**
-   * Removes items from the index of corrections.
+   * Removes items from the index of corrections. An item that ends without its numbers gets them
+   * from an import, whose documents have their own links.
    *
    * @param kept the items that take their places; empty if the transaction has no documents
    */
@@ -185,7 +186,9 @@ final class TransactionItems {
       TransactionItem item = items.get(i);
       DocumentId target = item.numbers().details().corrects();
       if (target != null
-          && (i >= kept.size() || !target.equals(kept.get(i).numbers().details().corrects()))) {
+          && (i >= kept.size()
+              || !kept.get(i).isAssigned()
+              || !target.equals(kept.get(i).numbers().details().corrects()))) {
         Corrections.remove(
             transition,
             key.tenant(),

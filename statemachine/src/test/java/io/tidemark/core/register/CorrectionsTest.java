@@ -103,6 +103,18 @@ final class CorrectionsTest {
   }
 
   @Test
+  void aTransactionThatWasOpenInABackupLeavesItsPlacesToItsImportedDocuments() {
+    cluster.transaction(open("t", 60, FIRST));
+    cluster.backUp();
+    cluster.restore(0, List.of(), "credits");
+
+    for (int value = 1; value <= 60; value++) {
+      cluster.imported("credits", row(value, "t", FIRST));
+      assertEquals(value, corrections().size());
+    }
+  }
+
+  @Test
   void anUpdateAddsLinksWhichFollowTheirDocumentToANewRef() {
     cluster.imported("credits", CREDITS.row(1, "", ""));
     cluster.transaction(RegisterCluster.open(CREDITS, "t", false));
