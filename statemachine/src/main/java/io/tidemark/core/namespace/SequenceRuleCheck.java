@@ -74,12 +74,10 @@ final class SequenceRuleCheck {
     PeriodRule periods = rule.periods();
     String template = rule.template();
     boolean hasSeries = false;
-
     if (template != null) {
       try {
         Template compiled = Template.compile(template, rule.recurrence());
         hasSeries = compiled.hasSeries();
-
         if (rule.mode() == SequenceMode.GAPLESS && !compiled.isRepeatable()) {
           faults.add(
               new FieldFault(

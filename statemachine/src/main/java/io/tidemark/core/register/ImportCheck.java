@@ -10,6 +10,7 @@ import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.ImportedTransactions;
@@ -132,7 +133,8 @@ public final class ImportCheck {
   private Verdict ofFree(ImportRow row) {
     ForeignValue number = row.number();
     String restricted = number.restrictedIn(namespace, Math.max(0, row.epoch()));
-    if (restricted != null) {
+    // The lost cluster may have had a laxer rule, and what it issued must be recorded anyway.
+    if (restricted != null && !RestoreHistory.isHeld(view, namespace)) {
       return new Verdict.Conflict("id", restricted);
     }
     Verdict unavailable = unavailable(row.ref(), number.details().corrects());

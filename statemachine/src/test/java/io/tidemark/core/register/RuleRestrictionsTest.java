@@ -56,6 +56,22 @@ final class RuleRestrictionsTest {
   }
 
   @Test
+  void aHeldNamespaceImportsWhatTheLostClusterIssuedUnderALaxerRule() {
+    cluster.create("invoices", rule(TEMPLATE, 3, "A"));
+    cluster.backUp();
+    cluster.restore(0, List.of(), "invoices");
+
+    cluster.imported(
+        "invoices", LONG.row(1, "a", ""), new Line("invoices", "A", 0).row(10, "", ""));
+    cluster.resume("invoices", List.of());
+
+    assertEquals(1, cluster.number(LONG, "a"));
+    cluster.refused(RejectionReason.SERIES_INVALID, cluster.bind(LONG, "b"));
+    cluster.create("invoices", rule(TEMPLATE, 0));
+    assertEquals(2, cluster.number(LONG, "b"));
+  }
+
+  @Test
   void eachSeriesEndsAtItsLastIdThatFits() {
     cluster.create("invoices", rule(TEMPLATE, 4));
     cluster.granted(
