@@ -10,7 +10,8 @@ public enum SkipReason {
   RULED_LINE("a ruled line"),
   HEADER("a repeated header"),
   WHERE("excluded by --where"),
-  STATE("excluded by --state");
+  STATE("excluded by --state"),
+  OUT_OF_RANGE("outside the compared period, series or dates");
 
   private final String detail;
 

@@ -90,6 +90,9 @@ final class Comparison implements Closeable {
             "documents without a date, such as %s, are in no range of dates and were not compared",
             here.id());
       }
+      if (rows != null) {
+        skipOutOfRange(rows);
+      }
     } else if (rows == null) {
       onlyHere.add(discrepancy(here.id(), null, here, List.of()));
     } else {
@@ -108,7 +111,13 @@ final class Comparison implements Closeable {
       ComparedDocument first = rows.getFirst();
       String id = first.id().equals(first.key()) ? first.id() : ids.printed(first.id());
       onlyInFile.add(discrepancy(id, first.row(), first, List.of()));
+    } else {
+      skipOutOfRange(rows);
     }
+  }
+
+  private void skipOutOfRange(List<ComparedDocument> rows) {
+    rows.forEach(row -> findings.skip(row.row(), SkipReason.OUT_OF_RANGE));
   }
 
   private boolean isInRange(List<ComparedDocument> rows) {

@@ -9,6 +9,7 @@ import io.tidemark.http.file.document.DocumentRow;
 import io.tidemark.http.file.document.FileFindings;
 import io.tidemark.http.file.document.FileOptions;
 import io.tidemark.http.file.document.IdFormat;
+import io.tidemark.http.file.document.SkipReason;
 import io.tidemark.http.file.table.FileContent;
 import io.tidemark.http.file.table.FileLimits;
 import io.tidemark.http.file.table.TableFile;
@@ -74,16 +75,9 @@ public final class Reconciliation implements Closeable {
     IdFormat ids = IdFormat.of(namespace);
     Spool<ComparedDocument> rows = spool(capacity.rowsInMemoryMax());
     FileFindings findings =
-        read(
-            options,
-            ids,
-            row -> {
-              if (range.mayHave(row.id(), ids)) {
-                add(ComparedDocument.of(row, ids), rows);
-              }
-            });
+        read(options, ids, range, row -> add(ComparedDocument.of(row, ids), rows));
     if (findings.hasProblems()) {
-      Advice advice = Advice.find(findings, options, other -> read(other, ids, _ -> {}));
+      Advice advice = Advice.find(findings, options, other -> read(other, ids, range, _ -> {}));
       return new ReconciliationReport(
           0,
           List.of(),
@@ -115,11 +109,20 @@ public final class Reconciliation implements Closeable {
     return comparison.report();
   }
 
-  private FileFindings read(FileOptions options, IdFormat ids, Consumer<DocumentRow> rows)
+  private FileFindings read(
+      FileOptions options, IdFormat ids, ComparedRange range, Consumer<DocumentRow> rows)
       throws IOException {
     FileFindings findings = new FileFindings();
     try (TableFile table = TableFile.open(content, options.encoding(), limits)) {
-      DocumentFile.of(table, options, ids, limits, findings).read(rows);
+      DocumentFile.of(table, options, ids, limits, findings)
+          .read(
+              row -> {
+                if (range.mayHave(row.id(), ids)) {
+                  rows.accept(row);
+                } else {
+                  findings.skip(row.row(), SkipReason.OUT_OF_RANGE);
+                }
+              });
     } catch (UnreadableFileException e) {
       findings.problem(e);
     }

@@ -64,15 +64,18 @@ final class ReconciliationTest {
             Map.of("id", id.toString(), "date", date, "state", "issued"), ListedDocument.class));
   }
 
+  private Reconciliation open(String file, int rowsInMemoryMax) {
+    return new Reconciliation(
+        register,
+        new FileContent.InMemory(file.getBytes(UTF_8)),
+        FileLimits.ofProcess(10_000, 1 << 20, ""),
+        new Reconciliation.Capacity(rowsInMemoryMax, 10_000));
+  }
+
   /** Returns the number of matches, and the IDs of the three lists. */
   private List<Object> reconcile(String file, ComparedRange range, int rowsInMemoryMax)
       throws IOException {
-    try (Reconciliation reconciliation =
-        new Reconciliation(
-            register,
-            new FileContent.InMemory(file.getBytes(UTF_8)),
-            FileLimits.ofProcess(10_000, 1 << 20, ""),
-            new Reconciliation.Capacity(rowsInMemoryMax, 10_000))) {
+    try (Reconciliation reconciliation = open(file, rowsInMemoryMax)) {
       ReconciliationReport report = reconciliation.run(FileOptions.NONE, range);
       assertEquals(List.of(), report.problems());
       return List.of(
@@ -118,6 +121,22 @@ final class ReconciliationTest {
     assertEquals(
         List.of(1L, List.of(), List.of("5"), List.of("3")),
         reconcile("id,date\n2,2026-02-28T20:00:00Z\n3,2026-03-31\n4,2026-04-02\n5,", march, 10));
+  }
+
+  @Test
+  void rowsOutsideTheRangeAreCountedAsSkipped() throws Exception {
+    rule = "{\"kind\":\"sequence\",\"template\":\"{series}-{seq:3}\"}";
+    issue("A-001", "2026-02-01");
+    String file = "id,date\nA-001,2026-02-01\nA-002,2026-02-02\nA-003,2026-03-01\nB-001,";
+    ComparedRange range = new ComparedRange(null, "A", LocalDate.of(2026, 3, 1), null);
+
+    try (Reconciliation reconciliation = open(file, 10)) {
+      assertEquals(
+          List.of("out_of_range [2, 3, 5]"),
+          reconciliation.run(FileOptions.NONE, range).skipped().stream()
+              .map(each -> each.reason() + " " + each.rows())
+              .toList());
+    }
   }
 
   @Test
