@@ -88,6 +88,20 @@ final class UploadsTest extends SharedServer {
   }
 
   @Test
+  void purchasesAndPaymentsAreLeftOutTogether() throws Exception {
+    String file =
+        """
+        JournalCode|PieceRef|PieceDate
+        VE|1|20260105
+        VE|2|20260106
+        AC|F-88|20260107
+        BQ|1|20260120
+        """;
+
+    assertEquals("where=JournalCode=VE", suggestion(upload("allow_missing_refs=true", file)));
+  }
+
+  @Test
   void aJumpOfOverAThousandNeedsAnOption() throws Exception {
     ok(server.post("/v1/namespaces/sales/continue", "{\"after\":\"5000\"}"));
 

@@ -65,7 +65,7 @@ final class ForeignRows {
       String nextOwn = ownIds.ceiling(Cells.folded(prefix));
       if (nextOwn == null || !nextOwn.startsWith(Cells.folded(prefix))) {
         values.add(prefix + "*");
-      } else if (row.isCancelled() || row.id().endsWith("*")) {
+      } else if (row.mayBeCancelled() || row.id().endsWith("*")) {
         return List.of();
       } else {
         values.add(row.id());

@@ -64,6 +64,9 @@ final class ImportPlan {
   /** The rows that may belong to another journal. */
   private final Set<DocumentRow> foreign = new LinkedHashSet<>();
 
+  /** The rows that repeat a number with other fields, as the payment of an invoice does. */
+  private final Set<DocumentRow> contradicting = new HashSet<>();
+
   private boolean onlyJumps;
 
   private record Checked(DocumentRow row, ImportResult.ImportedId place) {}
@@ -96,9 +99,7 @@ final class ImportPlan {
       checked.sort(ASCENDING);
       findRepeatedNumbers();
       findJumps(file, rows);
-      if (!foreign.isEmpty()) {
-        new ForeignRows(file, rows, foreign).exclusion().forEach(findings::suggest);
-      }
+      exclusion(file, rows).forEach(findings::suggest);
     } catch (UnreadableFileException e) {
       findings.problem(e);
     }
@@ -114,6 +115,7 @@ final class ImportPlan {
   void discardRows() {
     checked.clear();
     foreign.clear();
+    contradicting.clear();
   }
 
   ImportTotals totals() {
@@ -128,7 +130,6 @@ final class ImportPlan {
   /** Makes one row of the line items of each document. */
   private Collection<DocumentRow> merged(DocumentFile file, IdFormat ids) throws IOException {
     Map<String, DocumentRow> byId = new LinkedHashMap<>();
-    Set<DocumentRow> contradicting = new HashSet<>();
     file.read(
         row ->
             byId.merge(
@@ -148,13 +149,20 @@ final class ImportPlan {
                           .formatted(first.id(), first.row(), column.get()));
                   return first;
                 }));
-    // A payment often has the number of its invoice.
-    if (!contradicting.isEmpty() && contradicting.stream().noneMatch(DocumentRow::isCancelled)) {
-      new ForeignRows(file, byId.values(), contradicting)
-          .exclusionByType()
-          .forEach(findings::suggest);
-    }
     return byId.values();
+  }
+
+  /** The types to keep are alternatives, so they must be chosen for all unwanted rows at once. */
+  private List<SuggestedOption> exclusion(DocumentFile file, List<DocumentRow> rows) {
+    if (!contradicting.isEmpty() && contradicting.stream().noneMatch(DocumentRow::isCancelled)) {
+      Set<DocumentRow> unwanted = new HashSet<>(foreign);
+      unwanted.addAll(contradicting);
+      List<SuggestedOption> byType = new ForeignRows(file, rows, unwanted).exclusionByType();
+      if (!byType.isEmpty()) {
+        return byType;
+      }
+    }
+    return foreign.isEmpty() ? List.of() : new ForeignRows(file, rows, foreign).exclusion();
   }
 
   /** A refused batch is sent again without its faulty rows, to learn about the others. */

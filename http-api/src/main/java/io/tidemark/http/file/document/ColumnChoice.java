@@ -135,7 +135,8 @@ final class ColumnChoice {
               "assumes that this column has the numbers",
               values.subList(1, values.size())));
     }
-    if (ids.fits(header.headings().get(candidates.getFirst()))
+    if (!header.isMissing()
+        && ids.fits(header.headings().get(candidates.getFirst()))
         && !Headings.isUsual(header.headings().get(candidates.getFirst()))) {
       throw noHeader();
     }
@@ -183,6 +184,17 @@ final class ColumnChoice {
   }
 
   private int date(int otherwise) {
+    if (header.isMissing()) {
+      List<Integer> dated =
+          header.positions(_ -> true).stream()
+              .filter(
+                  i ->
+                      count(i, cell -> OtherRows.STAMP.matcher(cell).lookingAt() && !ids.fits(cell))
+                              * 2
+                          > sample.size())
+              .toList();
+      return dated.size() == 1 ? dated.getFirst() : otherwise;
+    }
     return withHeadings(Headings.DOCUMENT_DATE, Headings.DATE, Headings.BOOKING_DATE)
         .filter(i -> count(i, DateText::isDate) > 0)
         .findFirst()

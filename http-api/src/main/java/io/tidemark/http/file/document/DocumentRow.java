@@ -61,6 +61,11 @@ public record DocumentRow(
     return state.equals(CANCELLED);
   }
 
+  /** Also looks at a remark beside the ID, such as "INV-0002 (void)". */
+  public boolean mayBeCancelled() {
+    return isCancelled() || Vocabulary.mentionsCancelling(id);
+  }
+
   /** Returns a copy without the ref. */
   public DocumentRow withoutRef() {
     return new DocumentRow(

@@ -4,6 +4,7 @@ import io.tidemark.http.file.table.Cells;
 import io.tidemark.http.file.table.Table;
 import io.tidemark.http.file.table.TableRow;
 import io.tidemark.http.file.table.UnreadableFileException;
+import io.tidemark.layout.CopiedText;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * The row of a table that most looks like its header.
  *
- * @param number the number of that row
+ * @param number the number of that row; 0 if the table has none
  * @param titles the rows above it
  * @param score how much it looks like a header
  */
@@ -50,6 +51,46 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
       }
     }
     return Optional.ofNullable(best);
+  }
+
+  /**
+   * Numbers the columns of a table that begins with a document. Without a heading, a plain number
+   * beside other cells could as well be an amount.
+   */
+  static Optional<Header> ofBareList(List<Table> splits, IdFormat ids) throws IOException {
+    Header header = null;
+    int width = 0;
+    for (Table table : splits) {
+      TableRow first =
+          table.firstRows().stream()
+              .filter(row -> !row.filled().isEmpty())
+              .findFirst()
+              .orElse(null);
+      if (first != null && first.cells().size() > width) {
+        width = first.cells().size();
+        List<String> cells = first.filled();
+        boolean hasId =
+            cells.stream()
+                .anyMatch(
+                    cell ->
+                        ids.fitsExactly(cell)
+                            && IdFormat.hasDigit(cell)
+                            && (cells.size() == 1 || !CopiedText.isDigits(cell)));
+        List<String> headings =
+            IntStream.rangeClosed(1, width).mapToObj(i -> "column " + i).toList();
+        header = hasId ? new Header(table, 0, headings, List.of(), 0) : null;
+      }
+    }
+    return Optional.ofNullable(header);
+  }
+
+  boolean isMissing() {
+    return number == 0;
+  }
+
+  /** Returns whether this row may be a document that only has more words than the others. */
+  boolean mayBeDocument(IdFormat ids) {
+    return score < NAMED_SCORE && headings.stream().anyMatch(ids::fitsExactly);
   }
 
   private static int score(String cell, Set<String> named) {
@@ -105,6 +146,6 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
 
   /** Reads the rows below the header. The caller closes the stream. */
   Stream<TableRow> rows() throws IOException {
-    return table.rowsFrom(number).skip(1);
+    return isMissing() ? table.rowsFrom(1) : table.rowsFrom(number).skip(1);
   }
 }

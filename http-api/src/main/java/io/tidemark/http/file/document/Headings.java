@@ -12,11 +12,11 @@ enum Headings {
       bill(?:ing)? doc(?:ument)?, (?:rechnungs?|beleg|re|factuur|faktura) ?(?:nummer|nr)?,
       belegfeld 1, (?:(?:n|no|nr|num|numero?) )?(?:d[aei] )?(?:factur[ea]|fatt?ura|faktury)
       """),
-  NUMBER("number, num, no, nr, n, nummer, numero?, folio"),
+  NUMBER("number, num, no, nr, n, nummer, numero?, folio, (?:inv|invoice|piece) ref"),
   KEY("(?:invoice |document )?id"),
   DOCUMENT_DATE(
       """
-      (?:invoice|invoice bill|inv|document|doc|bill(?:ing)?|issued?|voucher|vch) ?date,
+      (?:invoice|invoice bill|inv|document|doc|bill(?:ing)?|issued?|voucher|vch|piece) ?date,
       issued(?: on)?, (?:invoiced|billed) (?:on|at), date of invoice,
       date (?:issued|of issue), (?:rechnungs|beleg|faktura|factuur|ausstellungs) ?dat(?:um|o),
       date (?:de |d )?(?:factur(?:e|ation)|emission), fecha (?:de )?(?:factura|emision),
@@ -25,7 +25,7 @@ enum Headings {
   DATE("date, datum, fecha, data, dato"),
   BOOKING_DATE(
       """
-      (?:posting|transaction|txn|order|creation|created) ?date, created(?: at| on)?, date created,
+      (?:posting|transaction|txn|order|creation|created|ecriture) ?date, created(?: at| on)?, date created,
       buchungsdatum, erstellt(?: am)?
       """),
   STATUS(
@@ -47,7 +47,8 @@ enum Headings {
   TYPE(
       """
       (?:transaction|txn|document|doc|invoice|billing|voucher|vch|move|entry)? ?type, bill ?t, kind,
-      journal, (?:beleg|faktura|rechnungs)?(?:art|typ), tipo(?: de)?(?: documento)?, diario, dagboek
+      journal(?: code)?,
+      (?:beleg|faktura|rechnungs)?(?:art|typ), tipo(?: de)?(?: documento)?, diario, dagboek
       """),
   /** Numbers that are never a document's. */
   OTHER_NUMBER(

@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
 final class OtherRows {
 
   private static final Pattern NUMBERS_AND_SPACE = Pattern.compile("[\\d\\s]+");
+  private static final Pattern PLAIN_NUMBER = Pattern.compile("\\d{1,18}");
   private static final Pattern PROSE = Pattern.compile("\\p{L}{4}:? |\\s\\p{L}{4}|\\d:\\d\\d");
 
-  private static final Pattern STAMP =
-      Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d?[./]\\d\\d?[./]\\d{4}");
+  /** A date that can't be mistaken for an amount. */
+  static final Pattern STAMP = Pattern.compile("\\d{4}-\\d\\d-\\d\\d|\\d\\d?[./]\\d\\d?[./]\\d{4}");
 
   private final ChosenColumns columns;
   private final IdFormat ids;
@@ -23,6 +24,12 @@ final class OtherRows {
 
   /** Each page of a printed list repeats them, with another page number. */
   private final Set<String> titles;
+
+  /** The latest ID, and how many there were. They tell a plain number from a count or a sum. */
+  private String previousId = "";
+
+  private int idCount;
+  private boolean isPreviousDated;
 
   OtherRows(ChosenColumns columns, IdFormat ids, DateColumn dates, FileFindings findings) {
     this.columns = columns;
@@ -39,6 +46,22 @@ final class OtherRows {
   /** Returns why a row that isn't blank is skipped, or null if it claims to be a document. */
   @Nullable SkipReason classify(TableRow row, String id) {
     boolean isDated = dates.hasDate(row);
+    SkipReason reason = reason(row, id, isDated);
+    if (reason == null && !id.equals(previousId)) {
+      previousId = id;
+      isPreviousDated = isDated;
+      idCount++;
+    } else if (reason == SkipReason.TEXT
+        && Vocabulary.mentionsCancelling(row.filled().getFirst())) {
+      findings.warn(
+          "row %d says '%.60s', which cancels nothing; if it applies to other rows, give them a"
+              + " status",
+          row.number(), row.filled().getFirst());
+    }
+    return reason;
+  }
+
+  private @Nullable SkipReason reason(TableRow row, String id, boolean isDated) {
     boolean fits = ids.fits(id);
     if (fits && isDated) {
       return null;
@@ -49,10 +72,11 @@ final class OtherRows {
     }
     String first = row.filled().getFirst();
     if (fits) {
-      return (first.equals(id) || first.equals(columns.text(row, Column.REF)))
-          ? null
-          : labelledNumber(row, id, first);
-    } else if (!isDated && Vocabulary.beginsTotal(first)) {
+      return (hasLetter(id) || hasFields(row)) ? null : undatedNumber(row, id);
+    } else if (isShifted(row)) {
+      return null;
+    } else if (!isDated
+        && (Vocabulary.beginsTotal(first) || (Vocabulary.endsTotal(id) && !hasFields(row)))) {
       return SkipReason.TOTAL;
     } else if (titles.contains(withoutNumbers(row))) {
       return SkipReason.TEXT;
@@ -61,20 +85,91 @@ final class OtherRows {
   }
 
   /** The number may be a count of rows or of pages, or that of an invoice for "Total Ltd". */
-  private @Nullable SkipReason labelledNumber(TableRow row, String id, String label) {
-    boolean isTotal = Vocabulary.beginsTotal(label);
-    if (!(isTotal || Vocabulary.beginsPageNumber(label))
-        || id.chars().anyMatch(Character::isLetter)
-        || hasFields(row)
-        || (!columns.has(Column.DATE)
-            && label.contains(" ")
-            && !Vocabulary.beginsTotal(label.substring(label.lastIndexOf(' ') + 1)))) {
+  private @Nullable SkipReason undatedNumber(TableRow row, String id) {
+    String label =
+        row.filled().stream()
+            .filter(cell -> !cell.equals(id) && (hasLetter(cell) || cell.startsWith("*")))
+            .findFirst()
+            .orElse("");
+    boolean leads = label.equals(row.filled().getFirst());
+    boolean isPage = leads && Vocabulary.beginsPageNumber(label);
+    if (label.isEmpty()) {
+      return unlabelledNumber(row, id);
+    } else if (isNextToPrevious(id)
+        && !isPage
+        && !(leads && (Vocabulary.isTotal(label) || !hasLetter(label)))) {
+      return null;
+    }
+    // Without dates, nothing but the label tells a total from a document.
+    boolean isSummary =
+        (isPreviousDated && Vocabulary.endsTotal(label))
+            || (leads
+                && (isPage || Vocabulary.beginsTotal(label))
+                && (columns.has(Column.DATE)
+                    || !label.contains(" ")
+                    || Vocabulary.endsTotal(label)));
+    if (!isSummary) {
       return null;
     }
     findings.warn(
-        "row %d begins with '%s' and is skipped, although %s could be an ID",
-        row.number(), label, id);
-    return isTotal ? SkipReason.TOTAL : SkipReason.TEXT;
+        isNextToPrevious(id)
+            ? "row %d has '%s' and is skipped, although %s continues the numbers"
+            : "row %d has '%s' and is skipped, although %s could be an ID",
+        row.number(),
+        label,
+        id);
+    return isPage ? SkipReason.TEXT : SkipReason.TOTAL;
+  }
+
+  private @Nullable SkipReason unlabelledNumber(TableRow row, String id) {
+    if (!isPreviousDated
+        || !isPlain(id)
+        || !isPlain(previousId)
+        || id.equals(previousId)
+        || isNextToPrevious(id)) {
+      return null;
+    } else if (id.equals(Integer.toString(idCount)) && Long.parseLong(previousId) > 2L * idCount) {
+      findings.warn(
+          "row %d is skipped as a count of documents, although %s could be an ID",
+          row.number(), id);
+      return SkipReason.TOTAL;
+    }
+    findings.warn(
+        "row %d has only numbers and is read as document %s; if it is a total, leave it out with"
+            + " --where",
+        row.number(), id);
+    return null;
+  }
+
+  private boolean isNextToPrevious(String id) {
+    return isPlain(id)
+        && isPlain(previousId)
+        && Math.abs(Long.parseLong(id) - Long.parseLong(previousId)) == 1;
+  }
+
+  /** Returns whether a separator without quotes has pushed the ID to the right. */
+  private boolean isShifted(TableRow row) {
+    int excess = row.cells().size() - columns.header().headings().size();
+    return excess > 0 && isSurelyId(row.text(columns.position(Column.ID) + excess));
+  }
+
+  /** Returns whether a cell is an ID with a remark, such as "INV-0002 VOID". */
+  private boolean isAnnotatedId(String cell) {
+    String word = cell.split(" ", 2)[0];
+    return ids.fitsExactly(word)
+        && (!isPlain(word) || Vocabulary.stateOf(cell.substring(word.length())) != null);
+  }
+
+  private boolean isSurelyId(String text) {
+    return ids.fitsExactly(text) && (!isPlain(text) || isNextToPrevious(text));
+  }
+
+  private static boolean isPlain(String id) {
+    return PLAIN_NUMBER.matcher(id).matches();
+  }
+
+  private static boolean hasLetter(String text) {
+    return text.chars().anyMatch(Character::isLetter);
   }
 
   private @Nullable SkipReason withoutId(TableRow row, String id, boolean isDated) {
@@ -90,7 +185,7 @@ final class OtherRows {
               && (!IdFormat.hasDigit(id)
                   || PROSE.matcher(id).find()
                   || (isAlone && STAMP.matcher(id).matches()));
-      if (mayBeDocument || !isText) {
+      if (mayBeDocument || !isText || isAnnotatedId(id)) {
         return null;
       }
       findings.warn("row %d is skipped as text, because '%.60s' is not an ID", row.number(), id);

@@ -42,7 +42,11 @@ final class SheetChoice {
               sheetsWithIds.getFirst(),
               "reads only this sheet",
               sheetsWithIds.subList(1, sheetsWithIds.size())));
-    } else if (best == null) {
+    }
+    if ((best == null || best.mayBeDocument(ids)) && names(candidates).size() <= 1) {
+      best = Header.ofBareList(candidates, ids).orElse(best);
+    }
+    if (best == null) {
       throw ColumnChoice.noHeader();
     }
     return firstWithIds == null ? best : firstWithIds;

@@ -140,10 +140,17 @@ final class StateColumns {
     String note = Vocabulary.cancelNote(cell);
     String value = (note == null || note.equals(cell)) ? cell : note.strip() + "*";
     String condition = Cells.oneLine(columns.heading(position) + (isMention ? "=" + value : ""));
+    // Each wording is reported once, and a "Cancellation fee" must not hide a later "VOID".
     findings.warn(
-        "row %d (%s) has '%s' in the column '%s', but is not read as cancelled; if it is, pass"
+        "row %d (%s) "
+            + ((isMention && note == null) ? "mentions" : "has")
+            + " '%s' in the column '%s', but is not read as cancelled; if it is, pass"
             + " --cancelled-if '%s'",
-        row.number(), id, cell, columns.heading(position), condition);
+        row.number(),
+        id,
+        cell,
+        columns.heading(position),
+        condition);
     if (note != null || columns.cancellations().contains(position)) {
       findings.suggest(
           SuggestedOption.of(

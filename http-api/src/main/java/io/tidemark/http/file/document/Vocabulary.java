@@ -66,7 +66,7 @@ final class Vocabulary {
   private static final Pattern TOTAL =
       anyOf(
           """
-          (?:grand |sub ?|sous |report )?tota(?:ls?|le|al|ux|lt), sum, count, carried forward,
+          (?:grand |sub ?|sous |report |overall )?tota(?:ls?|le|al|ux|lt), sum, count, carried forward,
           (?:gesamt|zwischen|end)?summen?, (?:ins)?gesamt, (?:gesamt)?ergebnis, ubertrag, anzahl,
           somme, summ?a, razem
           """);
@@ -158,6 +158,15 @@ final class Vocabulary {
 
   static boolean beginsTotal(String text) {
     return text.chars().allMatch(c -> c == '*') || TOTAL.matcher(words(text)).lookingAt();
+  }
+
+  static boolean isTotal(String text) {
+    return TOTAL.matcher(words(text)).matches();
+  }
+
+  /** Spreadsheets label a subtotal "Oak Ltd Total". */
+  static boolean endsTotal(String text) {
+    return isTotal(text.substring(text.lastIndexOf(' ') + 1));
   }
 
   static boolean beginsPageNumber(String text) {

@@ -55,10 +55,45 @@ final class ForeignLayoutsTest {
   }
 
   @Test
-  void theFirstDocumentIsNeverTakenForAHeader() {
+  void theFirstDocumentIsNeverTakenForAHeader() throws Exception {
+    assertEquals(
+        List.of("F2026-001 2026-03-01 issued", "F2026-002 2026-03-02 cancelled"),
+        ReadFile.of(YEARLY, "F2026-001;Oak;Tea;1.3.2026;paid\nF2026-002;Elm;Tea;2.3.2026;void")
+            .documents());
+    assertEquals(List.of("101", "102"), ReadFile.of(PLAIN, "101\n102").documents());
     assertThrows(
-        UnreadableFileException.class,
-        () -> ReadFile.of(YEARLY, "F2026-001,Oak,Tea,paid\nF2026-002,Elm,Tea,paid"));
+        UnreadableFileException.class, () -> ReadFile.of(PLAIN, "A-1,Oak,100\nA-2,Elm,250"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Overall Total,2,,", "Oak Total,2,,", ",203,,Total", ",2,,30"})
+  void aCountOrSumOfPlainNumbersIsNoDocument(String total) throws Exception {
+    ReadFile file =
+        ReadFile.of(PLAIN, "Name,Number,Date,Net\nOak,101,1.3.2026,\nOak,102,1.3.2026,\n" + total);
+
+    assertEquals(Map.of("total", 1), file.skipped());
+  }
+
+  @Test
+  void aDocumentIsNotMistakenForATotalOrANote() throws Exception {
+    assertEquals(
+        List.of("7 2026-03-01", "8"),
+        ReadFile.of(PLAIN, "Name,Number,Date\nOak,7,1.3.2026\nTotal Gas,8,").documents());
+    assertTrue(
+        ReadFile.of(YEARLY, "Number\nF2026-001\nF2026-002 VOID").rows().getLast().mayBeCancelled());
+    assertEquals(
+        3,
+        ReadFile.of(YEARLY, "Name,Number\nOak,F2026-001\nElm, Inc,F2026-002")
+            .problems()
+            .getFirst()
+            .row());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Number,Memo\n1,Cancellation fee\n2,Voided", "Number\nPaid\n1\nVoided\n2"})
+  void anEarlierWarningDoesNotHideACancellation(String text) throws Exception {
+    assertTrue(ReadFile.of(PLAIN, text).warnings().getLast().contains("'Voided'"));
   }
 
   @Test
