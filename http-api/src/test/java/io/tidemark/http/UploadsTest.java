@@ -159,6 +159,20 @@ final class UploadsTest extends SharedServer {
     assertTrue(refusal.body().contains("10 MiB"), refusal::body);
   }
 
+  @Test
+  void aChunkedBodyAtTheLimitArrivesWhole() throws Exception {
+    String rows = "{\"documents\":[{\"id\":\"1\"}]}";
+    String body = " ".repeat(ServerLimits.BODY_BYTES_MAX - rows.length()) + rows;
+
+    RunningServer.Reply reply =
+        server.send(
+            "POST",
+            DOCUMENTS + "/import",
+            BodyPublishers.fromPublisher(BodyPublishers.ofString(body)));
+
+    assertEquals(1, ok(reply).path("imported").asInt());
+  }
+
   private static RunningServer.Reply chunked(String route, int bytes) throws Exception {
     return server.send(
         "POST",

@@ -1,20 +1,27 @@
 package io.tidemark.http.edge;
 
 import io.micronaut.http.body.ByteBody;
+import io.micronaut.http.body.CloseableAvailableByteBody;
 import io.micronaut.http.exceptions.ContentLengthExceededException;
-import java.io.ByteArrayOutputStream;
 import java.util.concurrent.CompletableFuture;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
 
-/** Collects a request's body up to its route's limit. Micronaut has one limit for all routes. */
+/**
+ * Reads a request's body up to its route's limit. Micronaut has one limit for all routes.
+ *
+ * <p>The parts are only counted, and stay in Netty's buffers until the last has arrived. Callers
+ * that stall before they are authenticated could otherwise fill the heap, which ends the process.
+ */
 final class LimitedBody implements Subscriber<byte[]> {
 
-  private final CompletableFuture<byte[]> whole = new CompletableFuture<>();
-  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final CompletableFuture<LimitedBody> whole = new CompletableFuture<>();
+  private final ByteBody body;
   private final int bytesMax;
+  private long received;
 
-  private LimitedBody(int bytesMax) {
+  private LimitedBody(ByteBody body, int bytesMax) {
+    this.body = body;
     this.bytesMax = bytesMax;
   }
 
@@ -22,14 +29,21 @@ final class LimitedBody implements Subscriber<byte[]> {
    * Begins to read the body. The result fails with a {@link ContentLengthExceededException} if it
    * is too large. Once it has failed or is cancelled, the rest is discarded.
    */
-  static CompletableFuture<byte[]> read(ByteBody body, int bytesMax) {
+  static CompletableFuture<LimitedBody> read(ByteBody body, int bytesMax) {
     long length = body.expectedLength().orElse(-1);
     if (length > bytesMax) {
       return CompletableFuture.failedFuture(new ContentLengthExceededException(bytesMax, length));
     }
-    LimitedBody collector = new LimitedBody(bytesMax);
-    body.toByteArrayPublisher().subscribe(collector);
+    LimitedBody collector = new LimitedBody(body, bytesMax);
+    body.split(ByteBody.SplitBackpressureMode.FASTEST).toByteArrayPublisher().subscribe(collector);
     return collector.whole;
+  }
+
+  /** Returns the bytes, once. Blocks, so it must not run on the event loop. */
+  byte[] take() {
+    try (CloseableAvailableByteBody available = body.buffer().join()) {
+      return available.toByteArray();
+    }
   }
 
   @Override
@@ -46,10 +60,9 @@ final class LimitedBody implements Subscriber<byte[]> {
 
   @Override
   public void onNext(byte[] part) {
-    if (part.length > bytesMax - bytes.size()) {
-      onError(new ContentLengthExceededException(bytesMax, (long) bytes.size() + part.length));
-    } else {
-      bytes.writeBytes(part);
+    received += part.length;
+    if (received > bytesMax) {
+      onError(new ContentLengthExceededException(bytesMax, received));
     }
   }
 
@@ -60,6 +73,6 @@ final class LimitedBody implements Subscriber<byte[]> {
 
   @Override
   public void onComplete() {
-    whole.complete(bytes.toByteArray());
+    whole.complete(this);
   }
 }

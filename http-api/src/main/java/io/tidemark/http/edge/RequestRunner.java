@@ -13,6 +13,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import jakarta.inject.Singleton;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Runs request handlers, on the event loop or, if they may block, on a virtual thread. Puts the
@@ -88,10 +89,10 @@ final class RequestRunner {
     Exchange exchange = of(request);
     ByteBody body = ((ServerHttpRequest<?>) request).byteBody();
     if (body.expectedLength().orElse(-1) == 0) {
-      return blocking(exchange, NO_BODY, handler);
+      return blocking(exchange, () -> NO_BODY, handler);
     }
     return LimitedBody.read(body, ServerLimits.BODY_BYTES_MAX)
-        .thenCompose(bytes -> blocking(exchange, bytes, handler));
+        .thenCompose(arrived -> blocking(exchange, arrived::take, handler));
   }
 
   /** Returns the exchange of a request, creating it on first use. */
@@ -156,10 +157,11 @@ final class RequestRunner {
   }
 
   private CompletionStage<HttpResponse<?>> blocking(
-      Exchange exchange, byte[] body, BodyHandler handler) {
+      Exchange exchange, Supplier<byte[]> source, BodyHandler handler) {
     return blocking(
         exchange,
         e -> {
+          byte[] body = source.get();
           requireReadable(e, body);
           return handler.handle(e, body);
         });

@@ -101,11 +101,11 @@ public final class Uploads {
   }
 
   private static byte[] receive(Exchange exchange) {
-    CompletableFuture<byte[]> file =
+    CompletableFuture<LimitedBody> file =
         LimitedBody.read(
             ((ServerHttpRequest<?>) exchange.request()).byteBody(), ServerLimits.UPLOAD_BYTES_MAX);
     try {
-      return file.get(ARRIVAL_MAX.toSeconds(), TimeUnit.SECONDS);
+      return file.get(ARRIVAL_MAX.toSeconds(), TimeUnit.SECONDS).take();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof ContentLengthExceededException
           ? ProblemException.refused(
