@@ -75,6 +75,21 @@ final class SearchAnswersTest extends SharedServer {
   }
 
   @Test
+  void aNumberIsFoundWithTheDigitsThatItsTemplateJoinsToIt() throws Exception {
+    sequence("bills", "'mode':'gapless','template':'RE-{date:yyyy}{seq:4}','reset':'yearly'");
+    sequence(
+        "slips",
+        "'mode':'gapless','template':'S-{date:yyyy}-{seq:4}{check:luhn}','reset':'yearly','start':202");
+    post("/generate", "{'namespace':'bills','ref':'a'}");
+    String slip = ok(server.post("/generate?namespace=slips&ref=b", "")).path("id").asText();
+
+    assertAnswer("RE-20260001 was issued for a", "20260001", "bill 20260001", "bill 1");
+    assertAnswer("RE-20260002 was never issued. The latest is RE-20260001", "bill 20260002");
+    assertAnswer(slip + " was issued for b", "slip " + slip.substring("S-2026-".length()));
+    assertEquals("not_issued", search("slip 2026").at("/matches/0/number/status").asText());
+  }
+
+  @Test
   void theReadingHasTheDateThatAnImportStated() throws Exception {
     assertEquals("2026-01-02", search("old-a").at("/matches/0/reading/date").asText());
   }

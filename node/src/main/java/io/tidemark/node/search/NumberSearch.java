@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -32,6 +33,12 @@ final class NumberSearch {
 
   /** A word of this length may abbreviate a longer one, as INV does. */
   private static final int ABBREVIATION_MIN = 3;
+
+  private static final Pattern JOINED_BEFORE = Pattern.compile("[}0-9]\\{seq");
+  private static final Pattern JOINED_AFTER = Pattern.compile("\\{seq[^}]*}[{0-9]");
+
+  /** Enough for check digits or a year. */
+  private static final int JOINED_AFTER_MAX = 4;
 
   private final Scope scope;
   private final Ranking ranking;
@@ -66,10 +73,48 @@ final class NumberSearch {
     }
     List<NumberLine> lines = lines(namespace, rule);
     for (long value : inId.numbers().reversed()) {
+      List<Long> within = valuesWithin(value, rule);
+      if (!within.isEmpty()) {
+        List<NumberLine> possible = notAlwaysPrinting(value, rule, lines);
+        within.forEach(inner -> lookUp(namespace, rule, possible, inner, inId.all()));
+      }
       if (value <= rule.bounded().max()) {
         lookUp(namespace, rule, lines, value, inId.besides(value));
       }
     }
+  }
+
+  /**
+   * Returns the values that a number may contain if the template joins them to other digits, as in
+   * INV-20260031.
+   */
+  private static List<Long> valuesWithin(long number, SequenceRule rule) {
+    String template = Objects.requireNonNullElse(rule.template(), "");
+    String digits = Long.toString(number);
+    int beforeMax = JOINED_BEFORE.matcher(template).find() ? digits.length() : 0;
+    int afterMax = JOINED_AFTER.matcher(template).find() ? JOINED_AFTER_MAX : 0;
+    List<Long> values = new ArrayList<>();
+    for (int before = 0; before <= beforeMax; before++) {
+      for (int after = 0; after <= afterMax && before + after < digits.length(); after++) {
+        values.add(Long.parseLong(digits, before, digits.length() - after, 10));
+      }
+    }
+    return values.stream()
+        .distinct()
+        .filter(value -> value != number && value <= rule.bounded().max())
+        .toList();
+  }
+
+  /** Omits the lines that have the number in every ID, such as their year. */
+  private static List<NumberLine> notAlwaysPrinting(
+      long number, SequenceRule rule, List<NumberLine> lines) {
+    List<String> word = List.of(Long.toString(number));
+    return lines.stream()
+        .filter(
+            line ->
+                !Stream.of(rule.start(), rule.bounded().max())
+                    .allMatch(value -> contains(line, line.print(value), value, word)))
+        .toList();
   }
 
   /** Returns the words that neither the namespace's name nor its template's fixed text explains. */
