@@ -183,6 +183,18 @@ final class CreditNotesTest extends RegisterServer {
     assertEquals("CN-002", id(generate("credits", "ref=d&" + OF_FIRST, both)));
   }
 
+  @Test
+  void cancellingByIdShowsTheRefOnlyToAKeyThatMayRead() throws Exception {
+    ok(generate("credits", "ref=ann&" + OF_FIRST));
+    String[] till = key("till", grant(Role.ISSUER, "credits"));
+    String[] admin = key("credits", grant(Role.ADMIN, "credits"));
+    String route = "/v1/namespaces/credits/documents/cancel";
+    String body = json("{'id':'CN-001'}");
+
+    assertEquals("null", ok(server.post(route, body, till)).path("ref").asText());
+    assertEquals("ann", ok(server.post(route, body, admin)).path("ref").asText());
+  }
+
   private static Grant grant(Role role, String namespace) {
     return new Grant(role, List.of(new NamePattern(namespace)));
   }

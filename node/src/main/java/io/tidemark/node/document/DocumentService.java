@@ -1,5 +1,6 @@
 package io.tidemark.node.document;
 
+import io.tidemark.access.Permission;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.document.RefKey;
@@ -144,7 +145,10 @@ public final class DocumentService {
 
   private Document byId(View view, NamespaceRecord namespace, Caller caller, String id) {
     IdLookup.Found found = new IdLookup(view, namespace, printing).require(id);
-    return new DocumentPrinting(view, namespace, printing, caller).at(found.entry(), found.index());
+    Document document =
+        new DocumentPrinting(view, namespace, printing, caller).at(found.entry(), found.index());
+    // IDs are easy to guess, and tracing one to its ref needs read, as it does in a search.
+    return caller.may(Permission.READ, namespace.name()) ? document : document.withoutOwner();
   }
 
   /**
@@ -300,7 +304,25 @@ public final class DocumentService {
       String by,
       @Nullable Cancellation cancellation,
       @Nullable Link corrects,
-      List<Link> correctedBy) {}
+      List<Link> correctedBy) {
+
+    private Document withoutOwner() {
+      return new Document(
+          id,
+          value,
+          "",
+          "",
+          series,
+          period,
+          date,
+          state,
+          issued,
+          by,
+          cancellation,
+          corrects,
+          correctedBy);
+    }
+  }
 
   /**
    * Why, when and by whom a document was cancelled. Text that is not known is empty.
