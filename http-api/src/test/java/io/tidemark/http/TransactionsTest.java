@@ -157,7 +157,7 @@ final class TransactionsTest extends SharedServer {
   }
 
   @Test
-  void gapsAreReturnedAsJsonAndAsExactCsv() throws Exception {
+  void gapsAreReturnedAsJsonAndAsCsvWithFormulasEscaped() throws Exception {
     ok(
         put(
             "t1",
@@ -171,7 +171,7 @@ final class TransactionsTest extends SharedServer {
     Reply csv = server.get("/v1/namespaces/invoices/gaps", "Accept", "text/csv");
     assertEquals(
         "first,last,count,cause,reason,time,by,transaction\r\n"
-            + "17,18,2,voided,\"=1+1, \"\"x\"\"\",2026-12-18T12:00:00Z,,t1\r\n",
+            + "17,18,2,voided,\"'=1+1, \"\"x\"\"\",2026-12-18T12:00:00Z,,t1\r\n",
         csv.body());
   }
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CsvTable<T> {
 
+  /** The characters that can start a formula. */
+  private static final String FORMULAS = "=+-@\t\r";
+
   /** Spreadsheets round numbers to 15 digits. */
   private static final long EXACT_MAX = 999_999_999_999_999L;
 
@@ -70,25 +73,30 @@ public final class CsvTable<T> {
                 .toList());
   }
 
-  /** Returns the table of gaps. Plain cells are exact. */
+  /** Returns the table of gaps. A plain cell that looks like a formula gets an apostrophe. */
   public static CsvTable<Gap> gaps(CsvFormat format) {
     return new CsvTable<>(
         format,
         List.of("first", "last", "count", "cause", "reason", "time", "by", "transaction"),
         gap ->
             List.of(
-                cell(format, gap.first()),
-                cell(format, gap.last()),
-                gap.count() <= EXACT_MAX ? Long.toString(gap.count()) : cell(format, gap.count()),
+                escaped(format, gap.first()),
+                escaped(format, gap.last()),
+                gap.count() <= EXACT_MAX
+                    ? Long.toString(gap.count())
+                    : escaped(format, gap.count()),
                 gap.cause(),
-                cell(format, gap.reason()),
-                cell(format, gap.time()),
-                cell(format, gap.by()),
-                cell(format, gap.transaction())));
+                escaped(format, gap.reason()),
+                escaped(format, gap.time()),
+                escaped(format, gap.by()),
+                escaped(format, gap.transaction())));
   }
 
-  private static String cell(CsvFormat format, @Nullable Object value) {
-    return format.text(Objects.toString(value, ""));
+  private static String escaped(CsvFormat format, @Nullable Object value) {
+    String text = Objects.toString(value, "");
+    return !format.excel() && !text.isEmpty() && FORMULAS.indexOf(text.charAt(0)) >= 0
+        ? "'" + text
+        : format.text(text);
   }
 
   /** Returns the beginning of the file. */

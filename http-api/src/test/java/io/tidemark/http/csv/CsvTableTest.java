@@ -16,10 +16,10 @@ final class CsvTableTest {
   private static final Instant TIME = Instant.parse("2026-12-18T12:00:00Z");
 
   @Test
-  void plainGapsAreExactAndQuotedOnlyWhereNeeded() {
+  void plainGapsAreQuotedOnlyWhereNeededAndEscapeFormulas() {
     Gap gap = new Gap("#1", "-2", 2, 0L, "voided", "a\nb", TIME, " x; ", "\t\"", null, null, true);
     assertEquals(
-        "#1,-2,2,voided,\"a\nb\",2026-12-18T12:00:00Z, x; ,\"\t\"\"\"\r\n",
+        "#1,'-2,2,voided,\"a\nb\",2026-12-18T12:00:00Z, x; ,\"'\t\"\"\"\r\n",
         CsvTable.gaps(CsvFormat.PLAIN).rows(List.of(gap)));
   }
 
