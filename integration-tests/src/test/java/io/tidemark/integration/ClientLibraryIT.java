@@ -176,15 +176,53 @@ final class ClientLibraryIT {
     List<String> listed = new ArrayList<>();
     documents.list(DocumentFilter.all().pageSize(1)).forEach(each -> listed.add(each.id()));
     assertEquals(List.of("B/x/010", "B/x/011", "B/y/001"), listed);
+    assertExportsLikeTheServer(name);
+
+    documents.continueAfter("B/z/041");
+    assertEquals(List.of("B/z/042"), client.generate(request.series("z").ref("next")));
+  }
+
+  @Test
+  void creditNotesNameTheDocumentThatTheyCorrect() throws Exception {
+    String sales = "client-sales";
+    String credits = "client-credits";
+    cluster.put(sales, "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
+    cluster.put(credits, "{\"kind\":\"sequence\",\"mode\":\"gapless\",\"template\":\"C{seq:2}\"}");
+    String invoice = client.generateFor(sales, "order-1");
+    client
+        .documents(credits)
+        .importAll(
+            List.of(ImportedDocument.of("C01").corrects(sales, invoice).cancelled("a typo")));
+    client.generate(IdRequest.of(credits).ref("return-1").corrects(sales, invoice));
+    client.commit(
+        client.reserve(
+            TransactionRequest.unnamed()
+                .item(TransactionRequest.Item.of(credits).corrects(sales, invoice))));
+
+    Document cancelled = client.documents(sales).cancelById(invoice, "all returned");
+    assertEquals(Optional.of("all returned"), cancelled.reason());
+    assertEquals(List.of("C01", "C02", "C03"), cancelled.correctedBy());
+    Document oldest =
+        client
+            .documents(credits)
+            .page(DocumentFilter.all().newestFirst(), "")
+            .documents()
+            .getLast();
+    assertEquals(Optional.of(invoice), oldest.corrects());
+    assertEquals(Optional.of(sales), oldest.correctsNamespace());
+    assertEquals(Optional.of("a typo"), oldest.reason());
+    assertEquals(Optional.empty(), oldest.date());
+    assertExportsLikeTheServer(sales);
+    assertExportsLikeTheServer(credits);
+  }
+
+  private void assertExportsLikeTheServer(String name) throws Exception {
     ByteArrayOutputStream csv = new ByteArrayOutputStream();
-    documents.export(DocumentFilter.all(), CsvFormat.EXCEL, csv);
+    client.documents(name).export(DocumentFilter.all(), CsvFormat.EXCEL, csv);
     String path = "/v1/namespaces/" + name + "/documents?excel=true";
     assertEquals(
         cluster.nodes().getFirst().call("GET", path, Map.of("Accept", "text/csv"), null).body(),
         csv.toString(StandardCharsets.UTF_8));
-
-    documents.continueAfter("B/z/041");
-    assertEquals(List.of("B/z/042"), client.generate(request.series("z").ref("next")));
   }
 
   @Test

@@ -32,6 +32,13 @@ public final class AsyncDocuments {
         Document::read);
   }
 
+  /** Cancels the document that has this printed ID. */
+  public CompletableFuture<Document> cancelById(String id, String reason) {
+    Map<String, Object> body =
+        reason.isEmpty() ? Map.of("id", id) : Map.of("id", id, "reason", reason);
+    return client.send(ClientRequest.post(path + "/documents/cancel", body), Document::read);
+  }
+
   private String refPath(String ref) {
     return path + "/refs/" + ClientRequest.segment(ref);
   }

@@ -1,6 +1,7 @@
 package io.tidemark.client;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -15,6 +16,10 @@ public final class Document {
   private final Optional<String> date;
   private final Optional<Instant> issuedAt;
   private final Optional<String> by;
+  private final Optional<String> reason;
+  private final Optional<String> corrects;
+  private final Optional<String> correctsNamespace;
+  private final List<String> correctedBy;
 
   /** The state of a document. */
   public enum State {
@@ -49,6 +54,10 @@ public final class Document {
     Optional<Instant> issued = json.time("issued_at");
     this.issuedAt = issued.isPresent() ? issued : json.time("bound_at");
     this.by = json.optionalText("by");
+    this.reason = json.optionalText("reason");
+    this.corrects = json.optionalText("corrects");
+    this.correctsNamespace = json.optionalText("corrects_namespace");
+    this.correctedBy = List.copyOf(json.texts("corrected_by"));
   }
 
   static Document read(JsonObject json) throws MalformedResponseException {
@@ -82,7 +91,10 @@ public final class Document {
     return period;
   }
 
-  /** Returns the document date, such as {@code 2026-11-30}; by default, the day of issue. */
+  /**
+   * Returns the document date, such as {@code 2026-11-30}; by default, the day of issue. It is
+   * empty if the document was imported without one.
+   */
   public Optional<String> date() {
     return date;
   }
@@ -95,6 +107,26 @@ public final class Document {
   /** Returns the principal that requested the ID. */
   public Optional<String> by() {
     return by;
+  }
+
+  /** Returns why the document was cancelled. */
+  public Optional<String> reason() {
+    return reason;
+  }
+
+  /** Returns the ID of the document that this one corrects. */
+  public Optional<String> corrects() {
+    return corrects;
+  }
+
+  /** Returns the namespace of the corrected document, if that is another one. */
+  public Optional<String> correctsNamespace() {
+    return correctsNamespace;
+  }
+
+  /** Returns the IDs of the documents that correct this one, such as its credit notes. */
+  public List<String> correctedBy() {
+    return correctedBy;
   }
 
   @Override

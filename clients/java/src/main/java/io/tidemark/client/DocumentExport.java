@@ -16,7 +16,20 @@ import java.util.function.Function;
  */
 final class DocumentExport {
   private static final List<String> COLUMNS =
-      List.of("id", "ref", "transaction", "series", "period", "date", "state", "issued_at", "by");
+      List.of(
+          "id",
+          "ref",
+          "transaction",
+          "series",
+          "period",
+          "date",
+          "state",
+          "issued_at",
+          "by",
+          "reason",
+          "corrects",
+          "corrects_namespace",
+          "corrected_by");
 
   private final Function<String, CompletableFuture<DocumentPage>> pages;
   private final CsvFormat format;
@@ -81,6 +94,10 @@ final class DocumentExport {
         document.date().orElse(""),
         document.state().word(),
         document.issuedAt().map(Instant::toString).orElse(""),
-        document.by().orElse(""));
+        document.by().orElse(""),
+        document.reason().orElse(""),
+        document.corrects().orElse(""),
+        document.correctsNamespace().orElse(""),
+        String.join(" ", document.correctedBy()));
   }
 }

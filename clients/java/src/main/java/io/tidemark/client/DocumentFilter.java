@@ -46,6 +46,11 @@ public final class DocumentFilter {
     return with("to", day.toString());
   }
 
+  /** Reverses the order of issue. */
+  public DocumentFilter newestFirst() {
+    return with("order", "newest");
+  }
+
   /** Sets how many documents one request fetches: at most 1,000, which is the default. */
   public DocumentFilter pageSize(int documents) {
     return with("limit", Integer.toString(documents));

@@ -34,6 +34,11 @@ public final class Documents {
     return Waiting.await(async.cancel(ref, reason));
   }
 
+  /** Like {@link #cancel}, but finds the document by its printed ID, so it needs no ref. */
+  public Document cancelById(String id, String reason) {
+    return Waiting.await(async.cancelById(id, reason));
+  }
+
   /**
    * Fetches one page of documents.
    *

@@ -20,6 +20,9 @@ public record Generated(List<String> ids, boolean cancelled) {
   }
 
   static Generated read(JsonObject json) throws MalformedResponseException {
+    for (String warning : json.texts("warnings")) {
+      System.getLogger(Generated.class.getPackageName()).log(System.Logger.Level.WARNING, warning);
+    }
     List<String> ids = json.texts("ids");
     return new Generated(
         ids.isEmpty() ? List.of(json.requiredText("id")) : ids,

@@ -60,6 +60,16 @@ public final class IdRequest {
     return with("ref", document);
   }
 
+  /** Names the document of the same namespace that this one corrects, as a credit note does. */
+  public IdRequest corrects(String id) {
+    return with("corrects", id);
+  }
+
+  /** Names the document of another namespace that this one corrects. */
+  public IdRequest corrects(String namespace, String id) {
+    return corrects(id).with("corrects_namespace", namespace);
+  }
+
   /**
    * Makes the request idempotent: sending it again within a day returns the same IDs. This is
    * slower, because each such request is written to disk on a majority of nodes.

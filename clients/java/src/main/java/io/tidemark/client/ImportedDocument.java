@@ -36,6 +36,21 @@ public final class ImportedDocument {
     return with("state", Document.State.CANCELLED.word());
   }
 
+  /** Records the document as cancelled, and why. */
+  public ImportedDocument cancelled(String reason) {
+    return reason.isEmpty() ? cancelled() : cancelled().with("reason", reason);
+  }
+
+  /** Names the document of the same namespace that this one corrects, as a credit note does. */
+  public ImportedDocument corrects(String id) {
+    return with("corrects", id);
+  }
+
+  /** Names the document of another namespace that this one corrects. */
+  public ImportedDocument corrects(String namespace, String id) {
+    return corrects(id).with("corrects_namespace", namespace);
+  }
+
   /** Records this transaction with the ID, so that its retry gets no second number. */
   public ImportedDocument transaction(String id) {
     return with("transaction", id);

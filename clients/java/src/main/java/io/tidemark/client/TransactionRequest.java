@@ -57,6 +57,16 @@ public final class TransactionRequest {
       return with("series", series);
     }
 
+    /** Names the document of the same namespace that this one corrects, as a credit note does. */
+    public Item corrects(String id) {
+      return with("corrects", id);
+    }
+
+    /** Names the document of another namespace that this one corrects. */
+    public Item corrects(String namespace, String id) {
+      return corrects(id).with("corrects_namespace", namespace);
+    }
+
     private Item with(String name, Object value) {
       Map<String, Object> more = new LinkedHashMap<>(fields);
       more.put(name, value);

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -69,7 +70,7 @@ final class DocumentsTest {
     script.add(new Response(503, "{'code':'draining'}"));
     scriptOk("{'documents':[],'next_page_token':'p2'}");
     scriptOk(
-        "{'documents':[{'id':'002','ref':'=1,2','state':'cancelled'}],'next_page_token':null}");
+        "{'documents':[{'id':'002','ref':'=1,2','state':'cancelled','reason':'twice'}],'next_page_token':null}");
   }
 
   @Test
@@ -95,16 +96,16 @@ final class DocumentsTest {
   void anExportHasExactCellsUnlessItIsForASpreadsheet() throws IOException {
     assertEquals(
         """
-        id,ref,transaction,series,period,date,state,issued_at,by\r
-        001,Größe,,,,,issued,,\r
-        002,'=1,2',,,,,cancelled,,\r
+        id,ref,transaction,series,period,date,state,issued_at,by,reason,corrects,corrects_namespace,corrected_by\r
+        001,Größe,,,,,issued,,,,,,\r
+        002,'=1,2',,,,,cancelled,,,twice,,,\r
         """,
         export(CsvFormat.PLAIN));
     assertEquals(
         """
-        \uFEFFid;ref;transaction;series;period;date;state;issued_at;by\r
-        '=''001''';Größe;;;;;issued;;\r
-        '=''002''';'=''=1,2''';;;;;cancelled;;\r
+        \uFEFFid;ref;transaction;series;period;date;state;issued_at;by;reason;corrects;corrects_namespace;corrected_by\r
+        '=''001''';Größe;;;;;issued;;;;;;\r
+        '=''002''';'=''=1,2''';;;;;cancelled;;;twice;;;\r
         """,
         export(new CsvFormat(';', true)));
   }
@@ -152,6 +153,20 @@ final class DocumentsTest {
 
     assertEquals("/v1/generate {'namespace':'a','series':'B','ref':'x/y'}", requests.get(0));
     assertEquals("/v1/namespaces/a/refs/x%2Fy/cancel {'reason':'twice'}", requests.get(1));
+  }
+
+  @Test
+  void aWarningInAResponseIsLogged() {
+    List<String> logged = new CopyOnWriteArrayList<>();
+    Logger logger = Logger.getLogger("io.tidemark.client");
+    logger.setFilter(entry -> logged.add(entry.getLevel() + " " + entry.getMessage()));
+    try {
+      scriptOk("{'id':'1','warnings':['another date']}");
+      assertEquals("1", client.generateWithState(IdRequest.of("a").ref("x").date(DAY)).id());
+    } finally {
+      logger.setFilter(null);
+    }
+    assertEquals(List.of("WARNING another date"), logged);
   }
 
   @Test
