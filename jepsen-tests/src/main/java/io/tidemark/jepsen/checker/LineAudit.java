@@ -28,6 +28,7 @@ public final class LineAudit {
   public static long reportedTotal(JsonNode audit) {
     return audit.path("issued").asLong()
         + audit.path("explained").asLong()
+        + audit.path("unexplained").asLong()
         + audit.path("external").asLong();
   }
 
@@ -47,6 +48,7 @@ public final class LineAudit {
     compare(audit, "issued", spans.size(), found);
     Set<Long> cancelledGaps = new HashSet<>();
     long explained = 0;
+    long unexplained = 0;
     long external = 0;
     for (JsonNode gap : audit.path("gaps")) {
       Span span =
@@ -59,6 +61,8 @@ public final class LineAudit {
       compare(gap, "count", count, found);
       if (span.fate().equals("external")) {
         external += count;
+      } else if (isUnexplained(gap)) {
+        unexplained += count;
       } else {
         explained += count;
       }
@@ -74,9 +78,16 @@ public final class LineAudit {
     cancelled.forEach(
         value -> found.add("%d is a cancelled document, but no cancelled gap".formatted(value)));
     compare(audit, "explained", explained, found);
+    compare(audit, "unexplained", unexplained, found);
     compare(audit, "external", external, found);
     checkCoverage(spans, audit.path("mark").asLong(), found);
     return found;
+  }
+
+  /** Returns whether a gap is one that an import skipped, and still lacks a reason. */
+  static boolean isUnexplained(JsonNode gap) {
+    return gap.path("cause").asText().equals("not_imported")
+        && !gap.path("explained").asBoolean(true);
   }
 
   private static void compare(JsonNode report, String field, long listed, List<String> found) {

@@ -28,7 +28,8 @@ public final class Register implements Checker {
   private static final int REFUSALS_MAX = 30;
 
   private static final Set<String> CALLS =
-      Set.of("issue", "import", "commit", "cancel", "continue", "open", "close");
+      Set.of(
+          "issue", "import", "commit", "cancel", "correct", "explain", "continue", "open", "close");
 
   /** An ID, an owner or a series in a namespace. */
   private record Name(String namespace, String text) {}
@@ -38,6 +39,7 @@ public final class Register implements Checker {
   private final Verdict.Findings findings = new Verdict.Findings("register");
   private final Map<Name, String> owners = new HashMap<>();
   private final Map<Name, Document> acknowledged = new HashMap<>();
+  private final Map<Name, Amendments> amendments = new HashMap<>();
   private final Set<Name> cancelRequested = new HashSet<>();
   private final Set<Name> cancelled = new HashSet<>();
   private final Set<String> voided = new HashSet<>();
@@ -80,6 +82,10 @@ public final class Register implements Checker {
     return new Name(value.path("namespace").asText(INVOICES), value.path(field).asText());
   }
 
+  private Amendments amendmentsOf(JsonNode value) {
+    return amendments.computeIfAbsent(nameOf(value, "series"), _ -> new Amendments());
+  }
+
   private void succeeded(Operation operation) {
     JsonNode value = operation.value();
     if (CALLS.contains(operation.f())) {
@@ -87,6 +93,11 @@ public final class Register implements Checker {
     }
     switch (operation.f()) {
       case "number", "issue", "import", "commit" -> acknowledge(operation);
+      case "correct" -> {
+        acknowledge(operation);
+        amendmentsOf(value).corrected(value.path("corrects").asText(), value.path("id").asText());
+      }
+      case "explain" -> amendmentsOf(value).explained(value.path("id").asText());
       case "cancel" -> cancelled.add(nameOf(value, "document"));
       case "void" -> voided.add(value.path("document").asText());
       case "open" -> {
@@ -153,6 +164,7 @@ public final class Register implements Checker {
                 "%s got %s, but the register has %s".formatted(owner.text(), document.ids(), ids));
           }
         });
+    amendmentsOf(audit).missingFrom(audit).forEach(what -> violation(operation, what));
     if (audit.has("mark")) {
       List<String> discrepancies = new ArrayList<>(LineAudit.discrepancies(audit));
       if (everHeld.contains(line.namespace())

@@ -50,11 +50,50 @@ record RegisterCalls(String namespace, String series) {
   }
 
   void cancel(Session session, String ref) {
+    sendCancel(
+        session, ref, "/refs/" + ref + "/cancel", Calls.object().put("reason", "wrong amount"));
+  }
+
+  void cancelById(Session session, String ref, String id) {
+    sendCancel(
+        session,
+        ref,
+        "/documents/cancel",
+        Calls.object().put("id", id).put("reason", "wrong address"));
+  }
+
+  void cancelByImport(Session session, String ref, String id) {
+    ObjectNode body = Calls.object().put("update", true);
+    body.putArray("documents").addObject().put("id", id).put("state", "cancelled");
+    sendCancel(session, ref, "/documents/import", body);
+  }
+
+  private void sendCancel(Session session, String ref, String resource, ObjectNode body) {
     session.call(
         "cancel",
         document(ref),
-        client -> client.post(path("/refs/" + ref + "/cancel"), "{\"reason\":\"wrong amount\"}"),
+        client -> client.post(path(resource), body.toString()),
         reply -> reply.isOk() ? document(ref) : null);
+  }
+
+  /** Requests a credit note for a document of this line. */
+  void correct(Session session, String ref, String original) {
+    String body = selector().put("ref", ref).put("corrects", original).toString();
+    session.call(
+        "correct",
+        document(ref),
+        client -> client.post("/generate", body),
+        reply ->
+            reply.isOk() ? document(ref).put("id", idOf(reply)).put("corrects", original) : null);
+  }
+
+  void explain(Session session, String id) {
+    String body = Calls.object().put("first", id).put("reason", "a deleted draft").toString();
+    session.call(
+        "explain",
+        selector().put("id", id),
+        client -> client.post(path("/gaps/explain"), body),
+        reply -> reply.isOk() ? selector().put("id", id) : null);
   }
 
   CallResult importOne(Session session, String ref, String id) {
@@ -113,7 +152,16 @@ record RegisterCalls(String namespace, String series) {
     return readPages(
         client,
         "/documents",
-        page -> copy(page.path("documents"), rows, "id", "ref", "transaction", "state"));
+        page ->
+            copy(
+                page.path("documents"),
+                rows,
+                "id",
+                "ref",
+                "transaction",
+                "state",
+                "corrects",
+                "corrected_by"));
   }
 
   private boolean readGaps(NodeClient client, ObjectNode audit) {
@@ -124,8 +172,9 @@ record RegisterCalls(String namespace, String series) {
         page -> {
           audit.put("issued", page.path("issued").asLong());
           audit.put("explained", page.path("explained").asLong());
+          audit.put("unexplained", page.path("unexplained").asLong());
           audit.put("external", page.path("external").asLong());
-          copy(page.path("gaps"), gaps, "first", "last", "count", "cause");
+          copy(page.path("gaps"), gaps, "first", "last", "count", "cause", "explained");
         });
   }
 

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The part of the {@code documents} workload that uses UUIDs and series. Clients issue, cancel and
- * import the same refs concurrently, and import values on both sides of the mark.
+ * The part of the {@code documents} workload that uses UUIDs and series. Clients issue, cancel,
+ * correct and import the same refs concurrently, and import values on both sides of the mark.
  */
 final class RegisterClients {
   private static final RegisterCalls PAYMENTS = new RegisterCalls("d-payments", "");
@@ -53,9 +53,12 @@ final class RegisterClients {
     } else if (choice < 7) {
       line.cancel(session, ref);
     } else if (choice < 11 && !payment) {
-      line.importOne(session, ref, idNearMark(index, random));
+      long value = valueNearMark(index, random);
+      if (line.importOne(session, ref, idOf(line, value)).isOk() && value > 1) {
+        line.explain(session, idOf(line, value - 1)); // The import may have skipped it.
+      }
     } else if (choice == 11 && !payment) {
-      continueAfter(session, line, idNearMark(index, random));
+      continueAfter(session, line, idOf(line, valueNearMark(index, random)));
     } else if (choice == 11) {
       transactWithoutItems(session);
     } else {
@@ -63,6 +66,17 @@ final class RegisterClients {
       if (id != null && !payment) {
         lastValues.accumulateAndGet(index, LineAudit.valueOf(id), Math::max);
       }
+      if (id != null && choice < 15) {
+        amend(session, line, ref, id);
+      }
+    }
+  }
+
+  private static void amend(Session session, RegisterCalls line, String ref, String id) {
+    switch (session.random().nextInt(line.equals(PAYMENTS) ? 2 : 3)) {
+      case 0 -> line.correct(session, "credit-" + ref, id);
+      case 1 -> line.cancelById(session, ref, id);
+      default -> line.cancelByImport(session, ref, id);
     }
   }
 
@@ -73,9 +87,12 @@ final class RegisterClients {
         : last - random.nextInt(Math.min(last, RECENT));
   }
 
-  private String idNearMark(int index, SplittableRandom random) {
-    long value = Math.max(1, lastValues.get(index) + random.nextInt(-NEAR, NEAR + 1));
-    return "B-%s-%012d".formatted(LINES.get(index).series(), value);
+  private long valueNearMark(int index, SplittableRandom random) {
+    return Math.max(1, lastValues.get(index) + random.nextInt(-NEAR, NEAR + 1));
+  }
+
+  private static String idOf(RegisterCalls line, long value) {
+    return "B-%s-%012d".formatted(line.series(), value);
   }
 
   private static void continueAfter(Session session, RegisterCalls line, String id) {

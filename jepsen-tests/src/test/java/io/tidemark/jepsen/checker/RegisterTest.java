@@ -96,6 +96,29 @@ final class RegisterTest {
   }
 
   @Test
+  void rejectsACreditNoteThatItsOriginalDoesNotName() {
+    history.ok(
+        0,
+        "n1",
+        "correct",
+        "{'namespace':'n','series':'a','document':'r2','id':'a-4','corrects':'a-3'}");
+    String oneWay = AUDIT.replace("'r2'", "'r2','corrects':'a-3'");
+    assertTrue(verdict(oneWay.replace("'r1'", "'r1','corrected_by':['a-4']")).isValid());
+    assertRejected(oneWay, "a-4 corrects a-3, but");
+  }
+
+  @Test
+  void rejectsALostExplanation() {
+    String audit =
+        AUDIT
+            .replace("'external':2", "'unexplained':2")
+            .replace("'external'", "'not_imported','explained':false");
+    assertTrue(verdict(audit).isValid());
+    call("explain", "", "a-2");
+    assertRejected(audit, "2 has lost its explanation");
+  }
+
+  @Test
   void rejectsALostCancellation() {
     call("cancel", "r1", "");
     assertRejected(AUDIT, "r1 can't be in the state 'issued'");
