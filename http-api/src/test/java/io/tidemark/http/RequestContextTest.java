@@ -59,6 +59,7 @@ final class RequestContextTest extends SharedServer {
         "DELETE | /v1/namespaces/a/refs/a            | -",
         "POST   | /v1/namespaces/a/documents/import  |"
             + " {\"documents\":[{\"id\":\"5\",\"ref\":\"b\"}]}",
+        "POST   | /v1/namespaces/a/documents/cancel  | {\"id\":\"1\"}",
         "PUT    | /v1/leases/a                       | {\"holder\":\"h\"}",
         "DELETE | /v1/leases/a?token=1               | -",
         "PUT    | /v1/worker-pools/a/leases/h        | {}",
@@ -84,6 +85,14 @@ final class RequestContextTest extends SharedServer {
     enforceAccess();
     String url = createDestination("root");
     change(method, path, Objects.requireNonNullElse(body, "").replace("$URL", url));
+  }
+
+  @Test
+  void anUploadAndAnExplanationCarryTheContext() throws Exception {
+    createNamespace("a", GAPLESS);
+    enforceAccess();
+    change("POST", "/v1/namespaces/a/documents/import-file", "id,ref\n3,c");
+    change("POST", "/v1/namespaces/a/gaps/explain", "{\"first\":\"2\",\"reason\":\"deleted\"}");
   }
 
   @Test

@@ -98,6 +98,6 @@ final class DocumentExport {
         document.reason().orElse(""),
         document.corrects().orElse(""),
         document.correctsNamespace().orElse(""),
-        String.join(" ", document.correctedBy()));
+        String.join(", ", document.correctedBy()));
   }
 }
