@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 /** Checks all rows of a file, among themselves and against the register, and writes nothing. */
 final class ImportPlan {
 
-  /** A row is stray if it skips more numbers than this, and than ten times the file's rows. */
+  /** A row is stray if it skips more numbers than this, and than ten per document in the file. */
   private static final int JUMP_MAX = 1_000;
 
   private static final int JUMP_PER_ROW_MAX = 10;
