@@ -37,7 +37,7 @@ final class RowKeys {
       new RowKeyCodec<>(RowKeyWriter::text, RowKeyReader::text);
   private static final RowKeyCodec<Long> LONG = unsigned(Long.BYTES);
   private static final RowKeyCodec<Boolean> BOOLEAN =
-      integer(1).map(n -> n == 1, set -> set ? 1 : 0);
+      integer(1).map(RowKeys::toBoolean, set -> set ? 1 : 0);
   private static final RowKeyCodec<RequestHash> HASH =
       ASCII.map(RequestHash::new, RequestHash::hex);
   private static final RowKeyCodec<NamespaceName> NAME =
@@ -145,5 +145,12 @@ final class RowKeys {
 
   private static RowKeyCodec<Integer> integer(int bytes) {
     return unsigned(bytes).map(Long::intValue, Integer::longValue);
+  }
+
+  private static boolean toBoolean(int stored) {
+    if (stored != 0 && stored != 1) {
+      throw new IllegalArgumentException("%d is not a boolean".formatted(stored));
+    }
+    return stored == 1;
   }
 }
