@@ -252,9 +252,23 @@ final class Markers implements AutoCloseable {
         {"documents":[
           {"id":"<ImportRow.id>/0001","ref":"<ImportRow.ref>"},
           {"id":"<ImportRow.id>/0002",
-           "transaction":"<ImportRow.transaction>"}]}\
+           "transaction":"<ImportRow.transaction>"},
+          {"id":"<ImportRow.id>/0004","ref":"b","state":"cancelled","reason":"<ImportRow.reason>",
+           "corrects":"<ImportRow.corrects>/0001"}]}\
         """);
+    post(
+        BRANCHES + "/gaps/explain",
+        "{\"first\":\"<ImportRow.id>/0003\",\"reason\":\"<ExplainRequest.reason>\"}");
+    post(
+        BRANCHES + "/documents/cancel",
+        "{\"id\":\"<ImportRow.id>/0001\",\"reason\":\"<CancelRequest.reason>\"}");
     remember(BRANCHES + "/refs/<ImportRow.ref>");
+    put(
+        "/v1/namespaces/restricted",
+        """
+        {"kind":"sequence","mode":"gapless","template":"{series}/{seq:4}",
+         "allowed_series":["<NamespaceRule.allowed_series>"]}\
+        """);
   }
 
   private void learnClusterSecret(String path) throws IOException {

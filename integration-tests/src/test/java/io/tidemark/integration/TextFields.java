@@ -18,6 +18,8 @@ final class TextFields {
       kind mode number_at order permission preset rendering reset role series_counter state
       namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant}
       AddRequest.name ReplaceRequest.by raft_address members/{name}
+      corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
+      query.from query.unambiguous query.update query.year
       """;
 
   /** Fields that only select something which another field has stored, or that are not stored. */
@@ -26,6 +28,9 @@ final class TextFields {
       AccessCheck.key KeyRotationRequest.key KeyRotationRequest.replaces
       DecodeRequest.id RootKeyRequest.proof ResumeRequest.after query.series
       compensations/{id} keys/{id} persons/{name} refs/{ref}
+      CancelRequest.id ExplainRequest.first ExplainRequest.last
+      GenerateRequest.corrects Reservation.corrects
+      query.cancelled_if query.column query.date_format query.sheet query.where
       """;
 
   private static final Set<String> EXEMPT = Set.of((NOT_FREE_TEXT + NOT_STORED).split("\\s+"));
