@@ -17,25 +17,16 @@ public final class LineStarts {
   private LineStarts() {}
 
   /**
-   * Returns the first value of a line that has no high-water mark yet. A period that starts after
-   * the floor skips nothing: the old cluster stopped before it could open that period, whatever
-   * time zone data its nodes had.
-   *
-   * @param label the period's label, or {@link PeriodLabel#NONE}
-   * @param period the period's start and end according to the proposer's time zone data
-   */
-  public static long firstValueOf(
-      EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
-    return rule.skip(rule.start(), skipped(floor, 0, rule, label, period));
-  }
-
-  /**
-   * Returns how many values such a line skips.
+   * Returns how many values a line without a high-water mark skips. A period that starts after the
+   * floor skips nothing: the old cluster stopped before it could open that period, whatever time
+   * zone data its nodes had.
    *
    * @param lostEarlyMillis the longest {@code early} of a rule that the old cluster may have had
    *     instead of this one
+   * @param label the period's label, or {@link PeriodLabel#NONE}
+   * @param period the period's start and end according to the proposer's time zone data
    */
-  static long skipped(
+  public static long skipped(
       EpochFloor floor,
       long lostEarlyMillis,
       SequenceRule rule,

@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  *       skips values in every period that the restore's bound on {@code early} could have opened.
  *   <li>So does a sequence that is {@linkplain UnusedSequences unused} in a backup, and it may also
  *       have had any time zone.
+ *   <li>A bound counts from where the lost cluster started the line, which depended on that
+ *       cluster's rule and time zone data. So a line that skips for one restore also skips for
+ *       every earlier one that could have applied there.
  * </ol>
  *
  * @param base the cluster's floor before these restores
@@ -105,17 +108,27 @@ public record RestoreHistory(EpochFloor base, List<Restore> restores) {
     if (namespace.pastUse().neverIssued()) {
       return rule.start();
     }
-    long first = LineStarts.firstValueOf(base, rule, label, period);
-    for (Restore restore : restores) {
+    boolean allowsForLostStarts = view.cluster().featureLevel() >= FeatureLevel.LOST_LINE_STARTS;
+    long first = rule.start();
+    boolean lost = false;
+    long lostEarlyMillis = 0;
+    for (Restore restore : restores.reversed()) {
       boolean unused = UnusedSequences.includes(view, namespace, restore.epoch());
       boolean absent = namespace.number() >= restore.nextNamespaceNumber();
       // A floor that isn't exact allows for every time zone.
       EpochFloor floor =
-          new EpochFloor(skippedBy(restore, view, namespace), restore.floorMillis(), !unused);
-      long lostEarlyMillis = unused || absent ? restore.earlyMillisMax() : 0;
-      first = rule.skip(first, LineStarts.skipped(floor, lostEarlyMillis, rule, label, period));
+          new EpochFloor(
+              skippedBy(restore, view, namespace), restore.floorMillis(), !unused && !lost);
+      long earlyMillis = Math.max(lostEarlyMillis, unused || absent ? restore.earlyMillisMax() : 0);
+      long skipped = LineStarts.skipped(floor, earlyMillis, rule, label, period);
+      first = rule.skip(first, skipped);
+      if (skipped > 0 && allowsForLostStarts) {
+        lost = true;
+        lostEarlyMillis = earlyMillis;
+      }
     }
-    return first;
+    EpochFloor floor = new EpochFloor(base.values(), base.timeMillis(), base.exact() && !lost);
+    return rule.skip(first, LineStarts.skipped(floor, lostEarlyMillis, rule, label, period));
   }
 
   /** Returns whether the namespace was held when the cluster of this epoch started. */

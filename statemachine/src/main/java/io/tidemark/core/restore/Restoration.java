@@ -201,6 +201,9 @@ public record Restoration(
     if (!unused.isEmpty()) {
       level = Math.max(level, FeatureLevel.UNUSED_SEQUENCES);
     }
+    if (byNamespace && !backup.floor().equals(EpochFloor.NONE)) {
+      level = Math.max(level, FeatureLevel.LOST_LINE_STARTS);
+    }
     ClusterRecord restored = restored(backup, floor, backup.rows() + unused.size() + begun, level);
     Transition transition = new Transition(restored, tables);
     EventRules.restored(transition, backup, cutoff.millis());

@@ -126,6 +126,9 @@ public final class FeatureLevel {
   /** Enables the record of the sequences that were unused in a restored backup. */
   public static final int UNUSED_SEQUENCES = 7;
 
+  /** Enables allowing for where a lost cluster, itself restored, may have started a line. */
+  public static final int LOST_LINE_STARTS = 7;
+
   /** Enables the caller's scope in commits, cancellations and new compensations. */
   public static final int SCOPED_COMMANDS = 7;
 

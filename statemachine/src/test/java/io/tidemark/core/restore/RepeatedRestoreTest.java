@@ -33,6 +33,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters run, are restored from backups, and continue. Nothing may be allocated twice. */
 @Tag("slow")
@@ -61,6 +62,15 @@ public class RepeatedRestoreTest {
     Allocations allocations = runClusters(seed, Mistake.NONE, name -> new MemoryStore(), directory);
     assertTrue(allocations.lines() + allocations.workers() > 0, "something was allocated");
     delete(directory);
+  }
+
+  /**
+   * With these seeds, two restored clusters disagree on whether a day began after the first floor.
+   */
+  @ParameterizedTest
+  @ValueSource(longs = {4_635, 12_595, 13_168, 18_063, 19_752})
+  void aLineStartsAboveWhereTheLostClusterMayHaveStartedIt(long seed) {
+    nothingIsAllocatedTwiceAcrossRestores(seed);
   }
 
   @Property(tries = 20)

@@ -126,7 +126,7 @@ class RestorationTest {
       String day, String zone, long startMillis, long floorMillis, boolean exact) {
     SequenceRule daily =
         SequenceRule.DEFAULT.withTemplate("{date:yyyyMMdd}-{seq}", Reset.DAILY, zone);
-    return LineStarts.firstValueOf(
+    return firstValueOf(
         new EpochFloor(100, floorMillis, exact),
         daily,
         new PeriodLabel(day),
@@ -143,7 +143,7 @@ class RestorationTest {
     assertEquals(101, firstOf("2027-01-16", "UTC", midnight, midnight, true));
     assertEquals(
         101,
-        LineStarts.firstValueOf(
+        firstValueOf(
             new EpochFloor(100, BEGIN_MILLIS, true),
             SequenceRule.DEFAULT,
             PeriodLabel.NONE,
@@ -276,7 +276,7 @@ class RestorationTest {
     assertEquals(new EpochFloor(Long.MAX_VALUE, 9, true), first.raised(Long.MAX_VALUE, 7));
     assertEquals(
         SequenceRule.VALUE_MAX + 1,
-        LineStarts.firstValueOf(
+        firstValueOf(
             new EpochFloor(Long.MAX_VALUE, 0, true),
             SequenceRule.DEFAULT,
             PeriodLabel.NONE,
@@ -313,5 +313,10 @@ class RestorationTest {
     assertNotNull(
         new Restoration(NEW, 1, 1, new Cutoff(1, 1), null, NamespaceBounds.NONE)
             .refusal(ClusterRecord.genesis(TestCluster.ID)));
+  }
+
+  private static long firstValueOf(
+      EpochFloor floor, SequenceRule rule, PeriodLabel label, TimeWindow period) {
+    return rule.skip(rule.start(), LineStarts.skipped(floor, 0, rule, label, period));
   }
 }
