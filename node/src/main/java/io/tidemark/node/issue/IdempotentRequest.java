@@ -9,6 +9,7 @@ import io.tidemark.node.issue.IdempotentStep.Propose;
 import io.tidemark.node.issue.IdempotentStep.Verdict;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.ReservationResult;
+import io.tidemark.node.log.ArchiveOutage;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
@@ -189,7 +190,7 @@ final class IdempotentRequest {
       }
       if (context.leaderTracker().isLost()
           || context.leaderTracker().millisUntil(deadlineNanos) <= 0) {
-        return Finish.with(withEffect(Problem.unavailable(Problem.Code.NO_QUORUM, detail)));
+        return Finish.with(withEffect(Problem.unavailable(ArchiveOutage.codeOf(detail), detail)));
       }
       // The command is idempotent, so it is safe to retry.
       LockSupport.parkNanos(RETRY_NANOS);

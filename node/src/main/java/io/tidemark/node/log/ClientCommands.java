@@ -138,9 +138,9 @@ public final class ClientCommands {
         yield new Committed<>(expected.cast(outcome), position);
       }
       case Proposal.Refused(String detail) ->
-          throw ProblemException.unavailable(Problem.Code.NO_QUORUM, detail);
+          throw ProblemException.unavailable(ArchiveOutage.codeOf(detail), detail);
       case Proposal.Unknown(String detail) ->
-          throw ProblemException.unknown(Problem.Code.NO_QUORUM, detail, true);
+          throw ProblemException.unknown(ArchiveOutage.codeOf(detail), detail, true);
     };
   }
 

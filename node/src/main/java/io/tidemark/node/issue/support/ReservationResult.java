@@ -5,6 +5,7 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.period.PeriodClock;
+import io.tidemark.node.log.ArchiveOutage;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.service.request.Problem;
 import java.time.Instant;
@@ -28,9 +29,9 @@ public sealed interface ReservationResult {
       case Proposal.Decided decided ->
           throw new IllegalStateException("not an outcome of a reservation: " + decided.outcome());
       case Proposal.Refused(String detail) ->
-          new Failed(Problem.unavailable(Problem.Code.NO_QUORUM, detail));
+          new Failed(Problem.unavailable(ArchiveOutage.codeOf(detail), detail));
       case Proposal.Unknown(String detail) ->
-          new Failed(Problem.unavailable(Problem.Code.NO_QUORUM, detail));
+          new Failed(Problem.unavailable(ArchiveOutage.codeOf(detail), detail));
     };
   }
 

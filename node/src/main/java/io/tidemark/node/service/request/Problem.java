@@ -181,6 +181,10 @@ public record Problem(
     SNAPSHOT_FAILED(503, "Snapshot failed"),
     /** There is no key to rotate, or no new master key to rotate to. */
     ENCRYPTION_CONFLICT(409, "Encryption conflict"),
+    /** The archive's store can't be written, and the request depends on it. */
+    ARCHIVE_UNAVAILABLE(503, "Archive unavailable"),
+    /** The state of the archive, or of its location, does not allow the change. */
+    ARCHIVE_CONFLICT(409, "Archive conflict"),
     /** The backup could not be written. */
     BACKUP_FAILED(503, "Backup failed"),
     /**

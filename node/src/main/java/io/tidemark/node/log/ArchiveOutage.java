@@ -1,0 +1,27 @@
+package io.tidemark.node.log;
+
+import io.tidemark.node.service.request.Problem;
+
+/**
+ * Marks a submission that failed because the archive is behind. Nodes exchange only a text about
+ * such a failure, so this class both writes the text and recognizes it.
+ */
+public final class ArchiveOutage {
+  /** Nodes of different versions must agree on it. */
+  private static final String MARK = "the archive is unavailable: ";
+
+  private ArchiveOutage() {}
+
+  /** Returns the detail for a submission that the archive has refused or held for too long. */
+  public static String detail(String cause) {
+    return MARK
+        + cause
+        + "; see 'tidemark archive status', and repair the store, or give up exact restores with"
+        + " 'tidemark archive set-mode async --force'";
+  }
+
+  /** Returns the problem code for the detail of any undecided proposal. */
+  public static Problem.Code codeOf(String detail) {
+    return detail.startsWith(MARK) ? Problem.Code.ARCHIVE_UNAVAILABLE : Problem.Code.NO_QUORUM;
+  }
+}
