@@ -1,0 +1,49 @@
+package io.tidemark.node.archive;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The progress of the archive, as one node sees it. Serialized between nodes; fields may be added.
+ *
+ * @param node the reporting node
+ * @param location its archive setting; null if it has none
+ * @param writing whether it leads a cluster that archives. If not, it knows no progress and no lag
+ * @param archivedIndex the last log index that a restore would reach; -1 if none is known
+ * @param lagEntries how many applied entries are not archived
+ * @param lagMillis for how long the oldest of them has waited
+ * @param lastSegment the number of the newest segment; 0 if none is known
+ * @param base the base that this segment names
+ * @param upload the base that is being written
+ * @param error why the last attempt failed; null after a success
+ * @param putFailures the failed attempts of this process to write to the archive
+ * @param masterKeys the ids of the master keys that retained objects need
+ * @param plaintext whether any retained object is not encrypted
+ */
+public record ArchiveStatus(
+    String node,
+    @Nullable String location,
+    boolean writing,
+    long archivedIndex,
+    long lagEntries,
+    long lagMillis,
+    long lastSegment,
+    @Nullable Base base,
+    @Nullable Upload upload,
+    @Nullable String error,
+    long putFailures,
+    List<String> masterKeys,
+    boolean plaintext) {
+
+  /** A complete base backup of the state at a log index. */
+  public record Base(long index, long createdMillis, long sizeBytes) {}
+
+  /** A base backup in progress. Its size is 0 while the snapshot is being taken. */
+  public record Upload(long writtenBytes, long sizeBytes) {}
+
+  /** Returns the status of a node that doesn't write the archive. */
+  public static ArchiveStatus idle(String node, @Nullable String location, long putFailures) {
+    return new ArchiveStatus(
+        node, location, false, -1, 0, 0, 0, null, null, null, putFailures, List.of(), false);
+  }
+}
