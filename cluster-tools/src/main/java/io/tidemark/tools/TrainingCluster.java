@@ -83,7 +83,8 @@ final class TrainingCluster implements AutoCloseable {
                     UpgradeMode.AUTOMATIC,
                     /* outboundCaFile= */ null,
                     keys,
-                    Zones.NONE)));
+                    Zones.NONE,
+                    null)));
     this.configs = all;
   }
 

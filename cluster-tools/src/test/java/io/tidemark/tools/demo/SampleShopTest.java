@@ -59,7 +59,8 @@ final class SampleShopTest {
                 UpgradeMode.AUTOMATIC,
                 null,
                 MasterKeyConfig.NONE,
-                Zones.NONE));
+                Zones.NONE,
+                null));
     ShopWebhooks webhooks = new ShopWebhooks(port + 2);
     try (DemoSetup setup = new DemoSetup(List.of(node), true, webhooks)) {
       DemoApi anonymous = new DemoApi(List.of(node.endpoint()));

@@ -2,6 +2,7 @@ package io.tidemark.node.config;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.store.ArchiveLocation;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Optional;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param outboundCaFile CAs that outgoing HTTPS requests trust besides the JDK's; null for none
  * @param masterKeys the source of the master keys for encryption at rest
  * @param zones the availability zones of this node and of the preferred leader
+ * @param archive where this node writes the cluster's archive; null if it can't
  */
 public record NodeConfig(
     NodeName name,
@@ -38,7 +40,8 @@ public record NodeConfig(
     UpgradeMode upgrade,
     @Nullable Path outboundCaFile,
     MasterKeyConfig masterKeys,
-    Zones zones) {
+    Zones zones,
+    @Nullable ArchiveLocation archive) {
 
   /**
    * How a starting node forms, joins or returns to its cluster.

@@ -5,8 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.files.PrivateFiles;
+import io.tidemark.node.archive.store.ArchiveLocation;
+import io.tidemark.node.archive.store.ArchiveLocation.Bucket;
+import io.tidemark.node.archive.store.ArchiveLocation.Directory;
 import io.tidemark.node.config.NodeConfig.StartOptions;
 import io.tidemark.snapshot.encrypted.BackupKey;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -48,6 +52,7 @@ final class NodeConfigCheck {
     TlsFiles tls = tls();
     Boolean console = given.parse(Settings.CONSOLE);
     Path outboundCaFile = outboundCaFile();
+    ArchiveLocation archive = archive(dataDir, outboundCaFile);
     MasterKeyConfig masterKeys = masterKeys(dataDir);
     Zones zones = new Zones(zone(Settings.ZONE), zone(Settings.PREFERRED_LEADER_ZONE));
     PeerTls peerTls = new PeerTlsCheck(given).result(name);
@@ -70,7 +75,8 @@ final class NodeConfigCheck {
             requireNonNull(upgrade),
             outboundCaFile,
             masterKeys,
-            zones),
+            zones,
+            archive),
         given.warnings);
   }
 
@@ -101,6 +107,25 @@ final class NodeConfigCheck {
     return directory == null || interval == null || retain == null
         ? null
         : new BackupSchedule(directory, interval, retain, encryptTo);
+  }
+
+  private @Nullable ArchiveLocation archive(@Nullable Path dataDir, @Nullable Path caFile) {
+    ArchiveLocation location = given.parse(Settings.ARCHIVE);
+    URI endpoint = given.parse(Settings.ARCHIVE_ENDPOINT);
+    String region = given.parse(Settings.ARCHIVE_REGION);
+    requireWith(Settings.ARCHIVE_ENDPOINT, Settings.ARCHIVE);
+    requireWith(Settings.ARCHIVE_REGION, Settings.ARCHIVE);
+    if (location instanceof Directory(Path path)
+        && dataDir != null
+        && path.startsWith(dataDir.toAbsolutePath().normalize())) {
+      given.error(
+          Settings.ARCHIVE,
+          "%s is inside the data directory, and would be lost with it; use a volume that all nodes share"
+              .formatted(path));
+    }
+    return location instanceof Bucket bucket
+        ? new Bucket(bucket.name(), bucket.prefix(), endpoint, region, caFile)
+        : location;
   }
 
   @Nullable TlsFiles tls() {

@@ -2,6 +2,9 @@ package io.tidemark.node.config;
 
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.store.ArchiveLocation;
+import io.tidemark.node.archive.store.ArchiveLocation.Bucket;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -212,8 +215,8 @@ public final class Settings {
       define("outbound_ca_file", "FILE", SettingText::parsePath)
           .example("/etc/ca.crt")
           .help(
-              "Also trust the CAs in this PEM file when connecting to JWKS URLs, webhooks"
-                  + " and the trace collector.")
+              "Also trust the CAs in this PEM file when connecting to JWKS URLs, webhooks,"
+                  + " the archive and the trace collector.")
           .alsoForIssuers(
               "Also trust the CAs in this PEM file when connecting to the trace collector.")
           .reportedAs(NodeConfig::outboundCaFile);
@@ -280,6 +283,29 @@ public final class Settings {
               "Encrypt scheduled backups with the key or passphrase in this file (default:"
                   + " unencrypted).")
           .reportedAs(NodeConfig::backup, BackupSchedule::encryptTo);
+
+  static final Setting<ArchiveLocation> ARCHIVE =
+      define("archive", "URL", ArchiveLocation::parse)
+          .example("s3://backups/tidemark")
+          .help(
+              "Where the archive is: s3://BUCKET/PREFIX or file:///DIRECTORY. Set it on all"
+                  + " voters, then run 'tidemark archive enable' (default: none).")
+          .reportedAs(NodeConfig::archive);
+
+  static final Setting<URI> ARCHIVE_ENDPOINT =
+      define("archive_endpoint", "URL", Bucket::parseEndpoint)
+          .whenUnset("`AWS_ENDPOINT_URL_S3`, `AWS_ENDPOINT_URL`, or AWS")
+          .example("https://minio.example.com:9000")
+          .help("The URL of an S3-compatible server (default: AWS_ENDPOINT_URL, or AWS).")
+          .reportedAs(
+              config -> config.archive() instanceof Bucket bucket ? bucket.endpoint() : null);
+
+  static final Setting<String> ARCHIVE_REGION =
+      define("archive_region", "REGION", Bucket::parseRegion)
+          .whenUnset("`AWS_REGION`, `AWS_DEFAULT_REGION`, or the AWS profile's")
+          .example("eu-west-1")
+          .help("The region of the archive's bucket (default: AWS_REGION).")
+          .reportedAs(config -> config.archive() instanceof Bucket bucket ? bucket.region() : null);
 
   static {
     for (Limit limit : Limit.values()) {

@@ -35,7 +35,8 @@ public final class NodeConfigs {
         UpgradeMode.AUTOMATIC,
         null,
         MasterKeyConfig.NONE,
-        Zones.NONE);
+        Zones.NONE,
+        null);
   }
 
   /** Returns a copy in which a component, or one of its {@link StartOptions}, has another value. */
