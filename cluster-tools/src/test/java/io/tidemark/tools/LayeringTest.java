@@ -69,6 +69,7 @@ final class LayeringTest {
           "limit",
           "encryption",
           "issuer",
+          "archive",
           "restore");
 
   private static final int FILES_MAX = 30;

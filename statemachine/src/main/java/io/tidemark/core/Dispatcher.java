@@ -4,6 +4,8 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRules;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenRules;
+import io.tidemark.core.archive.ArchiveCommand;
+import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -106,6 +108,7 @@ final class Dispatcher {
       case CompensationCommand c -> compensation(transition, envelope, c);
       case LimitCommand.SetLimits c -> LimitRules.set(transition, c);
       case EncryptionCommand c -> EncryptionRules.decide(transition, envelope, c);
+      case ArchiveCommand c -> ArchiveRules.decide(transition, envelope, c);
       default ->
           throw new BrokenInvariantException(
               "no rule decides " + envelope.command().getClass().getName());

@@ -1,5 +1,6 @@
 package io.tidemark.core;
 
+import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -129,6 +130,9 @@ public final class ReplicatedState {
     if (cluster.featureLevel() > FeatureLevel.LATEST) {
       throw new LaterLevelException(cluster.featureLevel());
     }
-    return new Transition(cluster, tables);
+    if (position.term() > cluster.applied().term()) {
+      ArchiveRules.endTerm(tables);
+    }
+    return new Transition(cluster, tables, position);
   }
 }

@@ -53,6 +53,7 @@ final class CommandEncoding {
     addWindowCommands(union);
     addNamespaceCommands(union);
     AccessEncoding.addCommands(union);
+    ArchiveEncoding.addCommands(union);
     CompensationEncoding.addCommands(union);
     EncryptionEncoding.addCommands(union);
     EventEncoding.addCommands(union);

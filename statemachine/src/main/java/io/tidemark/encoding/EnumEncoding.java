@@ -4,6 +4,8 @@ import static io.tidemark.encoding.Codec.TEXT;
 
 import io.tidemark.access.AccessMode;
 import io.tidemark.access.Role;
+import io.tidemark.core.archive.ArchiveMode;
+import io.tidemark.core.archive.ArchiveRecord.RestoreMark;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.line.GapRecord;
@@ -180,6 +182,28 @@ final class EnumEncoding {
                 case MONITOR -> "monitor";
                 case CLUSTER_AUDITOR -> "cluster-auditor";
                 case BACKUP -> "backup";
+              });
+
+  static final Codec<ArchiveMode> ARCHIVE_MODE =
+      named(
+          "archive mode",
+          ArchiveMode.values(),
+          mode ->
+              switch (mode) {
+                case OFF -> "off";
+                case ASYNC -> "async";
+                case SYNC -> "sync";
+              });
+
+  static final Codec<RestoreMark> RESTORE_MARK =
+      named(
+          "restore mark",
+          RestoreMark.values(),
+          mark ->
+              switch (mark) {
+                case NONE -> "none";
+                case INEXACT -> "inexact";
+                case EXACT -> "exact";
               });
 
   static final Codec<RejectionReason> REASON =

@@ -39,6 +39,7 @@ final class OutcomeEncoding {
     Union<Outcome> union = new Union<>("outcome");
     addBasicOutcomes(union);
     AccessEncoding.addOutcomes(union);
+    ArchiveEncoding.addOutcomes(union);
     CompensationEncoding.addOutcomes(union);
     EncryptionEncoding.addOutcomes(union);
     EventEncoding.addOutcomes(union);

@@ -109,7 +109,24 @@ public final class RecordEncoding {
       sortedMap(NODE, INCARNATION);
   private static final Codec<ClusterRecord> CLUSTER = array(RecordEncoding::cluster);
 
+  private static final Codec<Membership> MEMBERSHIP =
+      versioned(f -> f.field(members(f.field(NODES, Membership::voters)), members -> members));
+
   private RecordEncoding() {}
+
+  /** Encodes a configuration entry for the archive, independently of Ratis' format. */
+  public static byte[] encodeMembership(Membership members) {
+    return MEMBERSHIP.encode(members);
+  }
+
+  /**
+   * Decodes a configuration entry.
+   *
+   * @throws EncodingException if it is malformed, or of a later version
+   */
+  public static Membership decodeMembership(byte[] bytes) {
+    return MEMBERSHIP.decode("configuration", bytes);
+  }
 
   /** Returns the key of the cluster record, the only row of table {@code meta}. */
   public static byte[] clusterKey() {

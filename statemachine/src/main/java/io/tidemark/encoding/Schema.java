@@ -64,7 +64,8 @@ public final class Schema {
               IssuerEncoding.ISSUERS,
               IssuerEncoding.PACE,
               RegisterEncoding.UNUSED,
-              RegisterEncoding.CORRECTIONS));
+              RegisterEncoding.CORRECTIONS,
+              ArchiveEncoding.ARCHIVE));
 
   private static final int ABSENT = -1;
 

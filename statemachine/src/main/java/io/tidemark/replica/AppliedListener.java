@@ -5,6 +5,7 @@ import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * Port: is notified of applied entries, on the apply thread. It must be fast and must not throw: an
@@ -20,6 +21,13 @@ public interface AppliedListener {
    * @param replies one per command, in order
    */
   void applied(LogPosition position, Entry entry, List<Reply> replies);
+
+  /**
+   * Like {@link #applied}, but called for every entry, including those without commands.
+   *
+   * @param entry copies the entry's bytes, so a listener that doesn't need them costs nothing
+   */
+  default void logged(Supplier<AppliedEntry> entry, List<Reply> replies) {}
 
   /**
    * Called when the whole state was replaced: created empty or loaded from a snapshot at startup,

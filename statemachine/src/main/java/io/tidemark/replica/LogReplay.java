@@ -1,6 +1,5 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.LogSegment;
@@ -19,7 +18,7 @@ final class LogReplay {
 
   private final RaftFiles raft;
   private final SkippedEntries skips;
-  private final ReplicaKeys keys;
+  private final EntryReplay replay;
 
   /** The term that was applied from each index on. It grows by one per election. */
   private final NavigableMap<Long, Long> terms = new ConcurrentSkipListMap<>();
@@ -27,7 +26,7 @@ final class LogReplay {
   LogReplay(RaftFiles raft, SkippedEntries skips, ReplicaKeys keys) {
     this.raft = raft;
     this.skips = skips;
-    this.keys = keys;
+    this.replay = new EntryReplay(keys);
   }
 
   /** Notes an entry that the live store has applied. */
@@ -61,7 +60,7 @@ final class LogReplay {
                   if (entry.getIndex() == wanted[0]
                       && entry.getIndex() <= lastIndex
                       && isApplied(entry.getTerm(), entry.getIndex())) {
-                    apply(store, entry);
+                    store.writeOnly(tables -> replay.apply(tables, asApplied(entry)));
                     wanted[0]++;
                   }
                 });
@@ -78,18 +77,15 @@ final class LogReplay {
     throw new IOException("entry %d is not in the log".formatted(next));
   }
 
-  private void apply(Store store, LogEntryProto entry) {
+  private AppliedEntry asApplied(LogEntryProto entry) {
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
-    store.writeOnly(
-        tables -> {
-          if (entry.hasConfigurationEntry()) {
-            ReplicatedState.changeMembers(
-                tables, position, PendingConfigurations.membersOf(entry.getConfigurationEntry()));
-          } else if (entry.hasStateMachineLogEntry() && !skips.skipped().contains(position)) {
-            Replica.applyCommands(tables, position, LogSegment.keyOf(entry), keys.decode(entry));
-          } else {
-            ReplicatedState.advance(tables, position);
-          }
-        });
+    if (entry.hasConfigurationEntry()) {
+      return AppliedEntry.configuration(
+          position, PendingConfigurations.membersOf(entry.getConfigurationEntry()));
+    }
+    return entry.hasStateMachineLogEntry() && !skips.skipped().contains(position)
+        ? AppliedEntry.commands(
+            position, entry.getStateMachineLogEntry().getLogData().toByteArray())
+        : AppliedEntry.empty(position);
   }
 }

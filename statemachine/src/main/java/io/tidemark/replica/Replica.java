@@ -1,6 +1,7 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.encryption.EncryptionRules;
@@ -14,6 +15,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.crypto.DecryptionException;
+import io.tidemark.crypto.EncryptedEntry;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.encoding.UnsupportedVersionException;
@@ -37,10 +39,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +70,7 @@ final class Replica {
 
   private final ReplicaDirectory directory;
   private final FaultLatch faults;
+  private final ConflictHalt conflicts;
   private final AppliedListener listener;
   private final RaftEvents events;
   private final ReplicaKeys keys;
@@ -104,6 +109,7 @@ final class Replica {
       RaftEvents events) {
     this.directory = directory;
     this.faults = faults;
+    this.conflicts = new ConflictHalt(directory, faults);
     this.listener = listener;
     this.events = events;
     this.keys = new ReplicaKeys(masters);
@@ -135,6 +141,7 @@ final class Replica {
         () -> {
           directory.create();
           new DivergenceMarker(directory).requireAbsent();
+          conflicts.checkMarker();
           snapshots.open();
           receiver.open();
           DurabilityMarkerFile markerFile = DurabilityMarkerFile.open(directory.durabilityMarker());
@@ -205,10 +212,10 @@ final class Replica {
    * Applies the commands of an entry.
    *
    * @param entryBytes the entry's size in the log
-   * @param key what the entry is encrypted with; null for none
+   * @param stored the commands as the log stores them
    */
   List<Reply> apply(
-      LogPosition position, int entryBytes, @Nullable WrappedKey key, Supplier<Entry> decoded) {
+      LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
     if (opened().skips().skipped().contains(position)) {
       LOG.warn(
           "entry {} is skipped, as all members have agreed: none of its commands are applied",
@@ -216,11 +223,12 @@ final class Replica {
       advance(position);
       return List.of();
     }
-    return faults.apply(position, () -> applyAndNotify(position, entryBytes, key, decoded));
+    return faults.apply(position, () -> applyAndNotify(position, entryBytes, stored, decoded));
   }
 
   private List<Reply> applyAndNotify(
-      LogPosition position, int entryBytes, @Nullable WrappedKey key, Supplier<Entry> decoded) {
+      LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
+    WrappedKey key = EncryptedEntry.keyOf(stored.asReadOnlyByteBuffer());
     Entry entry;
     List<Reply> replies;
     try {
@@ -236,9 +244,11 @@ final class Replica {
     } catch (IOException e) {
       throw new UncheckedIOException("the replica's files can't be written", e);
     }
+    conflicts.check(replies);
     keys.applied(key, replies);
     keyChange().applied(key);
     listener.applied(position, entry, replies);
+    listener.logged(() -> AppliedEntry.commands(position, stored.toByteArray()), replies);
     schedule.executed(entry.envelopes().size());
     afterApply(position, entryBytes);
     return replies;
@@ -280,17 +290,20 @@ final class Replica {
 
   /** Applies an entry that has no commands. */
   void advance(LogPosition position) {
-    change(position, tables -> ReplicatedState.advance(tables, position));
+    change(AppliedEntry.empty(position), tables -> ReplicatedState.advance(tables, position));
   }
 
   /** Applies a membership change. */
   void changeMembers(LogPosition position, Membership members) {
-    change(position, tables -> ReplicatedState.changeMembers(tables, position, members));
+    change(
+        AppliedEntry.configuration(position, members),
+        tables -> ReplicatedState.changeMembers(tables, position, members));
     confirmConfiguration(position);
     listener.membersChanged(live.read(View::cluster));
   }
 
-  private void change(LogPosition position, Consumer<Tables> change) {
+  private void change(AppliedEntry entry, Consumer<Tables> change) {
+    LogPosition position = entry.position();
     faults.apply(
         position,
         () -> {
@@ -299,6 +312,7 @@ final class Replica {
                 change.accept(tables);
                 return position;
               });
+          listener.logged(() -> entry, List.of());
           afterApply(position, 0);
           return position;
         });
@@ -477,6 +491,7 @@ final class Replica {
           "the newest snapshot is of cluster %s at %s, its name and this node say cluster %s at %s"
               .formatted(cluster.clusterId(), cluster.applied(), clusterId, position));
     }
+    live.read(view -> Optional.ofNullable(ArchiveRecord.of(view))).ifPresent(conflicts::check);
     schedule.loaded(position.index());
     listener.stateReplaced(cluster);
     publishApplied(position);

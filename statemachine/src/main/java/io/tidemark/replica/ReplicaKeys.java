@@ -12,14 +12,13 @@ import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.encoding.EntryEncoding;
-import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.store.HybridStore;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
@@ -112,9 +111,8 @@ final class ReplicaKeys {
   }
 
   /** Decrypts and decodes the commands of a log entry. */
-  Entry decode(LogEntryProto entry) {
-    WrappedKey key = LogSegment.keyOf(entry);
-    byte[] stored = entry.getStateMachineLogEntry().getLogData().toByteArray();
+  Entry decode(byte[] stored) {
+    WrappedKey key = EncryptedEntry.keyOf(ByteBuffer.wrap(stored));
     return EntryEncoding.decode(key == null ? stored : EncryptedEntry.decrypt(stored, unwrap(key)));
   }
 

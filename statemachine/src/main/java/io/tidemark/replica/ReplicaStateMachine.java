@@ -12,7 +12,6 @@ import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.replica.disk.DurableFiles;
-import io.tidemark.replica.disk.LogSegment;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.transfer.CheckpointReceiver;
@@ -328,12 +327,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto logEntry = Objects.requireNonNull(transaction.getLogEntry());
     LogPosition position = new LogPosition(logEntry.getTerm(), logEntry.getIndex());
+    ByteString stored = logEntry.getStateMachineLogEntry().getLogData();
     List<Reply> replies =
         replica.apply(
-            position,
-            logEntry.getSerializedSize(),
-            LogSegment.keyOf(logEntry),
-            () -> entryOf(transaction, logEntry));
+            position, logEntry.getSerializedSize(), stored, () -> entryOf(transaction, stored));
     updateLastAppliedTermIndex(termIndex(position));
     // Ratis caches every response for a while, even on members with no client waiting for it.
     return CompletableFuture.completedFuture(
@@ -341,10 +338,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   }
 
   /** Returns the entry, reusing the one that the leader already decoded if possible. */
-  private Entry entryOf(TransactionContext transaction, LogEntryProto logEntry) {
+  private Entry entryOf(TransactionContext transaction, ByteString stored) {
     return transaction.getStateMachineContext() instanceof Entry decoded
         ? decoded
-        : replica.keys().decode(logEntry);
+        : replica.keys().decode(stored.toByteArray());
   }
 
   /**

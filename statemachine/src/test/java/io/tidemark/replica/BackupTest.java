@@ -45,6 +45,7 @@ import io.tidemark.core.value.Sha256;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.EncryptedEntry;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
@@ -77,6 +78,7 @@ import java.util.Set;
 import java.util.stream.Gatherers;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -119,7 +121,7 @@ class BackupTest {
   private RaftStorage storage;
   private Replica replica;
   private long index;
-  private @Nullable WrappedKey entryKey;
+  private @Nullable DataKey entryKey;
 
   @BeforeEach
   void start() throws Exception {
@@ -171,11 +173,11 @@ class BackupTest {
 
   @Test
   void anEncryptedSnapshotExportsTheSameBytesAsAClearStore() throws IOException {
-    entryKey = DataKey.generate(MASTER).wrapped();
+    entryKey = DataKey.generate(MASTER);
     fill(FeatureLevel.CHECKPOINTS);
     byte[] exported = backup();
 
-    assertEquals(Optional.of(entryKey), SnapshotFile.claimedKey(snapshot()));
+    assertEquals(Optional.of(entryKey.wrapped()), SnapshotFile.claimedKey(snapshot()));
     assertEquals(List.of(), DurableFiles.list(work));
     Path clear = home.resolve("clear");
     try (MemoryStore store = new MemoryStore()) {
@@ -190,7 +192,7 @@ class BackupTest {
 
   @Test
   void anEncryptedBackupFlushesWhileItSortsAndEndsIfThatFails() throws IOException {
-    entryKey = DataKey.generate(MASTER).wrapped();
+    entryKey = DataKey.generate(MASTER);
     fill(FeatureLevel.CHECKPOINTS);
     List<Integer> flushedAt = new ArrayList<>();
     OutputStream client =
@@ -495,7 +497,11 @@ class BackupTest {
             new Envelope(
                 NODE, incarnation, NOW_MILLIS, ++index, TenantId.DEFAULT, "", "", 1, command));
       }
-      replica.apply(new LogPosition(0, index), 0, entryKey, () -> new Entry(envelopes));
+      ByteString stored =
+          entryKey == null
+              ? ByteString.EMPTY
+              : ByteString.copyFrom(EncryptedEntry.encrypt(new byte[0], entryKey));
+      replica.apply(new LogPosition(0, index), 0, stored, () -> new Entry(envelopes));
     }
   }
 }

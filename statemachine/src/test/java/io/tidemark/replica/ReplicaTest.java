@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,7 +87,7 @@ class ReplicaTest {
     listener.whileReported(() -> seen.add(replica.applied()));
     LogPosition position = new LogPosition(1, 0);
 
-    replica.apply(position, 0, null, () -> Proposal.registration(1));
+    replica.apply(position, 0, ByteString.EMPTY, () -> Proposal.registration(1));
 
     assertEquals(List.of(LogPosition.NOTHING), seen);
     assertEquals(position, replica.applied());
@@ -101,7 +102,7 @@ class ReplicaTest {
           reported.add(position);
         });
 
-    replica.apply(new LogPosition(1, 0), 0, null, () -> Proposal.registration(1));
+    replica.apply(new LogPosition(1, 0), 0, ByteString.EMPTY, () -> Proposal.registration(1));
     replica.advance(new LogPosition(1, 1));
 
     assertEquals(List.of(new LogPosition(1, 0), new LogPosition(1, 1)), reported);
@@ -114,7 +115,7 @@ class ReplicaTest {
 
     assertThrows(
         IllegalStateException.class,
-        () -> replica.apply(next(), 0, null, () -> EntryEncoding.decode(later)));
+        () -> replica.apply(next(), 0, ByteString.EMPTY, () -> EntryEncoding.decode(later)));
 
     assertTrue(faults.all().getFirst().detail().endsWith("upgrade this node"));
     assertEquals(Optional.empty(), SkippedEntries.open(directory.root()).failed());

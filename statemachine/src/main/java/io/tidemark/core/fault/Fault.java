@@ -29,6 +29,8 @@ public record Fault(Cause cause, String detail, @Nullable Throwable thrown) {
     REMOVED(76),
     /** The node lacks the master key that its data is encrypted with. */
     KEY_MISSING(77),
+    /** A restore has fenced the cluster, or its archive holds another history. */
+    FENCED(78),
     /** Anything that should not be possible. */
     UNEXPECTED(79);
 

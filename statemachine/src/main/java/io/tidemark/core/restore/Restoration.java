@@ -1,6 +1,7 @@
 package io.tidemark.core.restore;
 
 import io.tidemark.core.access.RootKey;
+import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.line.LineCommand;
@@ -182,6 +183,7 @@ public record Restoration(
     AccessRestoration.applyTo(tables, rootKey, recordedMillis(tables));
     TransactionRestoration.applyTo(tables);
     EncryptionRules.clear(tables);
+    ArchiveRules.restore(tables);
     EpochFloor floor = backup.floor().raised(valuesMax, floorMillis(backup));
     RestoreHistory history = history(tables);
     List<NamespaceKey> unused = UnusedSequences.in(tables);

@@ -42,6 +42,7 @@ public final class Transition {
 
   private final EntryTables tables;
   private final ClusterRecord before;
+  private final LogPosition position;
 
   /** The undo log of the current command, latest first. */
   private final Deque<Runnable> undo = new ArrayDeque<>();
@@ -67,7 +68,13 @@ public final class Transition {
   /** Whether the entry's clocks show that replicated time is current. */
   private boolean timeConfirmed;
 
+  /** Begins a change outside the log, which keeps the applied position. */
   public Transition(ClusterRecord before, Tables tables) {
+    this(before, tables, before.applied());
+  }
+
+  public Transition(ClusterRecord before, Tables tables, LogPosition position) {
+    this.position = position;
     this.tables = new EntryTables(tables);
     this.before = before;
     this.members = before.members();
@@ -134,6 +141,11 @@ public final class Transition {
    */
   public ClusterRecord cluster() {
     return before;
+  }
+
+  /** Returns the position of the entry. */
+  public LogPosition position() {
+    return position;
   }
 
   public long replicatedTimeMillis() {

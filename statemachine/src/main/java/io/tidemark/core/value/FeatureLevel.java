@@ -156,8 +156,11 @@ public final class FeatureLevel {
   /** Enables the record of series that share a counter. */
   public static final int SHARED_SERIES = 7;
 
+  /** Enables the archive. A leader of an earlier version would reply without waiting for it. */
+  public static final int ARCHIVE = 8;
+
   /** The highest level that this version supports. */
-  public static final int LATEST = 7;
+  public static final int LATEST = 8;
 
   private FeatureLevel() {}
 }

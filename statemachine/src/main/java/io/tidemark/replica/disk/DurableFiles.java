@@ -31,7 +31,7 @@ public final class DurableFiles {
   }
 
   /** Replaces a file's content atomically. */
-  static void replace(Path file, byte[] content) throws IOException {
+  public static void replace(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileChannel channel = FileChannel.open(temporary, CREATE, TRUNCATE_EXISTING, WRITE)) {
       ByteBuffer buffer = ByteBuffer.wrap(content);

@@ -48,6 +48,11 @@ public record ReplicaDirectory(Path root) {
     return root.resolve("witness");
   }
 
+  /** Returns the file that exists once another cluster has taken over the archive. */
+  public Path conflictMarker() {
+    return root.resolve("fenced");
+  }
+
   /** Returns the file that lists failed and skipped entries. */
   Path skips() {
     return root.resolve("skips");

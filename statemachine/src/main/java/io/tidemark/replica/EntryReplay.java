@@ -1,0 +1,48 @@
+package io.tidemark.replica;
+
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.crypto.MasterKeys;
+import io.tidemark.encoding.RecordEncoding;
+import java.util.List;
+
+/**
+ * Applies entries to other tables, with the same result as on the replica that first applied them.
+ */
+public final class EntryReplay {
+  private final ReplicaKeys keys;
+
+  public EntryReplay(MasterKeys masters) {
+    this(new ReplicaKeys(masters));
+  }
+
+  EntryReplay(ReplicaKeys keys) {
+    this.keys = keys;
+  }
+
+  /**
+   * Applies the next entry, and returns one reply per command.
+   *
+   * @throws io.tidemark.crypto.MissingKeyException if its master key is missing
+   * @throws io.tidemark.crypto.DecryptionException if it was modified
+   * @throws io.tidemark.encoding.EncodingException if it is malformed, or of a later version
+   */
+  public List<Reply> apply(Tables tables, AppliedEntry entry) {
+    LogPosition position = entry.position();
+    return switch (entry.kind()) {
+      case COMMANDS ->
+          Replica.applyCommands(tables, position, entry.key(), keys.decode(entry.bytes()));
+      case CONFIGURATION -> {
+        ReplicatedState.changeMembers(
+            tables, position, RecordEncoding.decodeMembership(entry.bytes()));
+        yield List.of();
+      }
+      case EMPTY -> {
+        ReplicatedState.advance(tables, position);
+        yield List.of();
+      }
+    };
+  }
+}
