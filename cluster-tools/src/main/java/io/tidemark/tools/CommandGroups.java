@@ -19,7 +19,8 @@ final class CommandGroups implements IHelpSectionRenderer {
               List.of("generate", "decode", "search", "namespace", "documents", "gaps")),
           new Group("Transactions and leases", List.of("tx", "saga", "destination", "lease")),
           new Group(
-              "Cluster operations", List.of("cluster", "member", "node", "snapshot", "upgrade")),
+              "Cluster operations",
+              List.of("cluster", "member", "node", "archive", "snapshot", "upgrade")),
           new Group("Monitoring and troubleshooting", List.of("check", "debug", "bench")),
           new Group(
               "Security",

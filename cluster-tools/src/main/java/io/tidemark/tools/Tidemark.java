@@ -8,6 +8,7 @@ import io.tidemark.tools.access.AccessCommand;
 import io.tidemark.tools.access.ApiKeyCommand;
 import io.tidemark.tools.access.TokenCommand;
 import io.tidemark.tools.access.WhoamiCommand;
+import io.tidemark.tools.archive.ArchiveCommand;
 import io.tidemark.tools.bench.BenchCommand;
 import io.tidemark.tools.certs.CertsCommand;
 import io.tidemark.tools.check.CheckCommand;
@@ -145,6 +146,7 @@ public final class Tidemark implements Runnable {
       case "key" -> new ApiKeyCommand();
       case "token" -> new TokenCommand();
       case "tenant" -> new TenantCommand();
+      case "archive" -> new ArchiveCommand();
       case "snapshot" -> new SnapshotCommand();
       case "server", "issuer" -> TidemarkServer.subcommand(name, start, environment);
       case "train" -> new TrainCommand(start);

@@ -5,14 +5,14 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Shows the progress of slow snapshot commands on standard error. */
-final class ProgressLines {
+/** Shows the progress of slow commands on standard error. */
+public final class ProgressLines {
 
   private static final Duration INTERVAL = Duration.ofSeconds(4);
 
   private ProgressLines() {}
 
-  static ProgressReporter start(CommandSpec spec) {
+  public static ProgressReporter start(CommandSpec spec) {
     PrintWriter err = spec.commandLine().getErr();
     return ProgressReporter.start(
         INTERVAL,

@@ -1,0 +1,199 @@
+package io.tidemark.node.archive.restore;
+
+import io.tidemark.archive.ArchiveKeys;
+import io.tidemark.archive.BaseRef;
+import io.tidemark.archive.BrokenArchiveException;
+import io.tidemark.archive.ChainLink;
+import io.tidemark.archive.Fence;
+import io.tidemark.archive.Segment;
+import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.archive.store.StoredObject;
+import io.tidemark.snapshot.Progress;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reads an archive's objects. It retries, so that one failed request doesn't end a long replay. */
+final class Chain {
+
+  private static final int PAGE_KEYS_MAX = 50_000;
+  private static final int FETCHES_MAX = 8;
+  private static final int ATTEMPTS_MAX = 4;
+  private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+  private final ObjectStore store;
+  private final Progress progress;
+  private final RestoreClock clock;
+
+  /** A verified segment with its hash. */
+  record Stored(Segment segment, String hash) {}
+
+  /** The object with the highest number. */
+  record Tail(long number, boolean isFence, long modifiedMillis) {}
+
+  @FunctionalInterface
+  private interface Request<T> {
+    T send() throws IOException;
+  }
+
+  Chain(ObjectStore store, Progress progress, RestoreClock clock) {
+    this.store = store;
+    this.progress = progress;
+    this.clock = clock;
+  }
+
+  /**
+   * Finds the tail in a listing. Probing for the first free number would stop at a hole.
+   *
+   * @param known an earlier tail, from which the listing continues
+   */
+  Tail tail(@Nullable Tail known) throws IOException {
+    Tail tail = known;
+    List<StoredObject> page = listAfter(known == null ? "" : ArchiveKeys.segment(known.number()));
+    while (!page.isEmpty()) {
+      for (StoredObject object : page) {
+        OptionalLong number = ArchiveKeys.numberOf(object.key());
+        if (number.isPresent()) {
+          tail =
+              new Tail(
+                  number.getAsLong(),
+                  object.size() == Fence.BYTES,
+                  object.modified().toEpochMilli());
+        }
+      }
+      page = page.size() < PAGE_KEYS_MAX ? List.of() : listAfter(page.getLast().key());
+    }
+    if (tail == null) {
+      throw new IOException(
+          "there is no archive at this location; give the URL of the nodes' --archive setting");
+    }
+    return tail;
+  }
+
+  /** Returns the tail, or the segment that it fences. */
+  Segment lastSegment(Tail tail) throws IOException {
+    for (long number = tail.number(); ; number--) {
+      if (ChainLink.decode(number, get(number)) instanceof Segment segment) {
+        return segment;
+      }
+    }
+  }
+
+  /** Passes on a range of segments in order, while it fetches the next few. */
+  void forEach(long first, long last, Consumer<Stored> action) throws IOException {
+    Queue<Future<Stored>> fetches = new ArrayDeque<>();
+    try (ExecutorService threads = Executors.newFixedThreadPool(FETCHES_MAX)) {
+      long next = first;
+      while (next <= last || !fetches.isEmpty()) {
+        while (next <= last && fetches.size() < FETCHES_MAX) {
+          long number = next++;
+          fetches.add(threads.submit(() -> segment(number)));
+        }
+        action.accept(await(fetches.remove()));
+      }
+    }
+  }
+
+  /** Returns the base that was the newest when this one was begun, or null if none is known. */
+  @Nullable BaseRef baseBefore(BaseRef base) throws IOException {
+    try {
+      BaseRef named = segment(base.firstSegment()).segment().base();
+      return named.equals(base) ? segment(base.firstSegment() - 1).segment().base() : named;
+    } catch (BrokenArchiveException _) {
+      return null;
+    }
+  }
+
+  void download(BaseRef base, Path file) throws IOException {
+    long sizeBytes = retrying(() -> copy(base, file));
+    if (sizeBytes != base.sizeBytes()) {
+      throw new BrokenArchiveException(
+          base.key(), "has %d bytes instead of %d".formatted(sizeBytes, base.sizeBytes()));
+    }
+  }
+
+  /** Returns false if the number is taken, perhaps by an attempt whose response was lost. */
+  boolean put(Fence fence) throws IOException {
+    return retrying(() -> store.putIfAbsent(ArchiveKeys.segment(fence.number()), fence.encode()));
+  }
+
+  private long copy(BaseRef base, Path file) throws IOException {
+    progress.begin("downloading the base", base.sizeBytes());
+    try (InputStream in = store.download(base.key());
+        OutputStream out = Files.newOutputStream(file)) {
+      byte[] buffer = new byte[1 << 16];
+      for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+        out.write(buffer, 0, read);
+        progress.advance(read);
+      }
+    } catch (NoSuchFileException _) {
+      throw missing(base.key());
+    }
+    return Files.size(file);
+  }
+
+  private Stored segment(long number) throws IOException {
+    byte[] bytes = get(number);
+    return switch (ChainLink.decode(number, bytes)) {
+      case Segment segment -> new Stored(segment, ChainLink.hashOf(bytes));
+      case Fence _ ->
+          throw new BrokenArchiveException(
+              ArchiveKeys.segment(number), "is a fence in the middle of a cluster's segments");
+    };
+  }
+
+  private byte[] get(long number) throws IOException {
+    String key = ArchiveKeys.segment(number);
+    return retrying(() -> store.get(key)).orElseThrow(() -> missing(key));
+  }
+
+  private List<StoredObject> listAfter(String key) throws IOException {
+    return retrying(() -> store.list(ArchiveKeys.SEGMENTS, key, PAGE_KEYS_MAX));
+  }
+
+  private <T> T retrying(Request<T> request) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return request.send();
+      } catch (IOException e) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw e;
+        }
+        clock.sleep(RETRY_PAUSE.multipliedBy(attempt));
+      }
+    }
+  }
+
+  private static Stored await(Future<Stored> fetch) throws IOException {
+    try {
+      return fetch.get();
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException cause) {
+        throw cause;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the replay was interrupted");
+    }
+  }
+
+  private static BrokenArchiveException missing(String key) {
+    return new BrokenArchiveException(key, "is missing");
+  }
+}
