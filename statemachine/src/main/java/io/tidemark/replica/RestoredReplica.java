@@ -1,5 +1,6 @@
 package io.tidemark.replica;
 
+import io.tidemark.core.restore.Fork;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Store;
 import io.tidemark.crypto.DataKey;
@@ -46,7 +47,7 @@ public final class RestoredReplica {
   public static SnapshotSummary write(
       SnapshotSource backup,
       String checksum,
-      Restoration restoration,
+      Fork restoration,
       Path directory,
       StoreFactory stores,
       @Nullable MasterKey master)
@@ -62,7 +63,9 @@ public final class RestoredReplica {
       if (!SnapshotFile.load(backup.workingIn(home.live()), store).checksum().equals(checksum)) {
         throw new IOException("%s was changed while it was restored".formatted(backup.file()));
       }
-      progress.begin("raising the sequences", Progress.UNKNOWN);
+      if (restoration instanceof Restoration) {
+        progress.begin("raising the sequences", Progress.UNKNOWN);
+      }
       store.writeOnly(restoration::applyTo);
       progress.begin("writing the snapshot", Progress.UNKNOWN);
       SnapshotWriter.write(store, key, file, new CheckpointStorage(home.checkpoints()));

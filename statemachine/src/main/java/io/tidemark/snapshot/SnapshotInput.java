@@ -1,6 +1,7 @@
 package io.tidemark.snapshot;
 
 import io.tidemark.core.access.AccessRecord;
+import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.crypto.DataKey;
@@ -135,6 +136,7 @@ final class SnapshotInput {
     long count = 0;
     long historyCount = 0;
     AccessRecord access = null;
+    ArchiveRecord archive = null;
     boolean ofEncryptedCluster = false;
     int tag = in.readByte();
     for (Section<?, ?> section : Section.of(schema)) {
@@ -149,6 +151,8 @@ final class SnapshotInput {
         rows.add(section, key, record);
         if (section.encoding().id().equals(AccessRecord.TABLE)) {
           access = (AccessRecord) section.encoding().decode(record);
+        } else if (section.encoding().id().equals(ArchiveRecord.TABLE)) {
+          archive = (ArchiveRecord) section.encoding().decode(record);
         }
         ofEncryptedCluster |= section.encoding().id().equals(EncryptionRecord.TABLE);
         last = key;
@@ -174,7 +178,8 @@ final class SnapshotInput {
             checksum),
         cluster,
         access,
-        ofEncryptedCluster);
+        ofEncryptedCluster,
+        archive);
   }
 
   private SnapshotHeader readHeader() throws IOException {

@@ -38,6 +38,10 @@ final class SnapshotText {
     json.put("rows", content.summary().rows());
     json.put("size_bytes", content.summary().sizeBytes());
     json.put("sha256", content.summary().checksum());
+    if (content.fence() > 0) {
+      json.put("exact", content.isExact());
+      json.put("archive_fence", content.fence());
+    }
     return json.toString();
   }
 
@@ -55,6 +59,10 @@ final class SnapshotText {
     lines.add("ROWS       " + content.summary().rows());
     lines.add("SIZE       %d bytes".formatted(content.summary().sizeBytes()));
     lines.add("SHA-256    " + content.summary().checksum());
+    if (content.fence() > 0) {
+      lines.add("ARCHIVE    fenced at segment " + content.fence());
+      lines.add("EXACT      " + (content.isExact() ? "yes" : "no, a restore needs bounds"));
+    }
     return String.join("\n", lines);
   }
 

@@ -14,6 +14,9 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.archive.ArchiveCommand;
+import io.tidemark.core.archive.ArchiveMode;
+import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -25,6 +28,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -55,11 +59,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How a restore treats API keys and single namespaces. */
+/** How a restore treats API keys, single namespaces and files from the archive. */
 final class SnapshotRestoreCommandTest {
 
   private static final NodeName NODE = new NodeName("n1");
@@ -367,6 +372,102 @@ final class SnapshotRestoreCommandTest {
     return Duration.between(
         Instant.parse(restored.path("periods_from").asText()),
         Instant.parse(restored.path("new_namespace_periods_from").asText()));
+  }
+
+  /** Returns a backup of a cluster with a root key that archives in sync, after a last change. */
+  private Path archived(Consumer<Tables> change) {
+    Path file = backup(true);
+    try (MemoryStore store = new MemoryStore()) {
+      SnapshotFile.load(file, store);
+      apply(store, 10, new ArchiveCommand.Enable("archive"));
+      apply(store, 11, new ArchiveCommand.SetMode(ArchiveMode.SYNC, false));
+      store.writeOnly(change);
+      store.read(view -> SnapshotFile.write(view, file));
+    }
+    return file;
+  }
+
+  private CommandRun restoreWithoutBounds(Path file, String node, String more) {
+    String line =
+        "snapshot restore %s --data-dir %s --name %s --peers n1=127.0.0.1:7400,n2=127.0.0.1:7401 %s"
+            .formatted(file, home.resolve(node), node, more);
+    return CommandRun.run(ShellLine.words(line).toArray(String[]::new));
+  }
+
+  @Test
+  void anExactFileNeedsNoOptionsAndGivesEveryNodeTheSameState() throws IOException {
+    Path file = archived(tables -> ArchiveRules.markRestored(tables, 9, true));
+    assertTrue(
+        CommandRun.run("snapshot", "status", file.toString()).out().contains("EXACT      yes"));
+
+    JsonNode first = json(restoreWithoutBounds(file, "n1", "-o json"));
+    CommandRun second = restoreWithoutBounds(file, "n2", "--old-cluster-stopped");
+
+    assertTrue(first.path("exact").asBoolean());
+    assertTrue(first.path("commands").path("n2").asText().endsWith("n2=127.0.0.1:7401"));
+    assertTrue(second.out().contains(first.required("sha256").asText()), second::toString);
+    assertTrue(second.out().contains("sync mode, after the fence at segment 9"), second::toString);
+    try (MemoryStore state = stateOf("n2")) {
+      assertEquals(List.of(OLD_KEY.id()), state.read(AccessRecord::of).roots());
+    }
+  }
+
+  @Test
+  void anExactFileOfAnEncryptedClusterNeedsOnlyTheKey() throws IOException {
+    MasterKey master = MasterKey.generate();
+    Path file =
+        archived(
+            tables -> {
+              EncryptionRules.adopt(tables, DataKey.generate(master).wrapped());
+              ArchiveRules.markRestored(tables, 9, true);
+            });
+    assertEquals(77, restoreWithoutBounds(file, "n1", "").exit());
+
+    Path keys = Files.writeString(home.resolve("keys"), master.reveal());
+    String options = "-o json --encryption-key-command 'cat %s'".formatted(keys);
+    assertEquals(
+        json(restoreWithoutBounds(file, "n1", options)).required("sha256"),
+        json(restoreWithoutBounds(file, "n2", options)).required("sha256"));
+    assertEquals(Optional.of(master.id()), masterKeyOfRestoredNode());
+  }
+
+  @Test
+  void anExactFileRefusesBoundsByName() {
+    Path file = archived(tables -> ArchiveRules.markRestored(tables, 9, true));
+    Map.of(
+            "--raise-by",
+            "0",
+            "--hold",
+            "invoices",
+            "--clock-error-at-most",
+            "60",
+            "--root-key-hash",
+            "x:y")
+        .forEach(
+            (option, value) ->
+                refused(
+                    restoreWithoutBounds(file, "n1", option + " " + value), "leave out " + option));
+    assertFalse(Files.exists(home.resolve("n1")));
+  }
+
+  @Test
+  void anInexactFileNeedsBoundsAndContinuesTheArchive() throws IOException {
+    Path file = archived(tables -> ArchiveRules.markRestored(tables, 9, false));
+    refused(restoreWithoutBounds(file, "n1", ""), "--reserved-at-most");
+    refused(restoreWithoutBounds(file, "n1", "--raise-by 5"), "--old-cluster-stopped");
+
+    JsonNode restored = json(restore(file));
+    assertEquals(9, restored.path("archive_fence").asLong());
+    assertTrue(restored.has("root_key"));
+  }
+
+  @Test
+  void aPlainBackupOfAClusterInSyncIsNotExact() {
+    Path file = archived(_ -> {});
+    refused(restoreWithoutBounds(file, "n1", ""), "--reserved-at-most");
+
+    CommandRun run = restoreWithoutBounds(file, "n1", "--raise-by 5 --old-cluster-stopped");
+    assertTrue(run.out().contains("does not archive"), run::toString);
   }
 
   @Test

@@ -10,26 +10,19 @@ import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.restore.Restoration.Cutoff;
 import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.core.value.Sha256;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.snapshot.SnapshotContent;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All inputs that determine the state of a restored cluster. Nodes with the same plan compute the
- * same state and cluster id; nodes with different plans get different cluster ids.
+ * The plan for a backup that may lack what its cluster did last, with the operator's bounds on
+ * that.
  *
- * @param backup the verified backup
- * @param peers all members of the new cluster
  * @param valuesMax see {@link Restoration}
  * @param incarnationsMax see {@link Restoration}
  * @param rootKey see {@link Restoration}
@@ -42,7 +35,8 @@ public record RestorePlan(
     long incarnationsMax,
     Cutoff cutoff,
     @Nullable RootKey rootKey,
-    NamespaceBounds namespaces) {
+    NamespaceBounds namespaces)
+    implements ClusterPlan {
 
   /** An upper bound on registrations per second; more than 7 nodes can start in that time. */
   public static final long INCARNATIONS_PER_SECOND_MAX = 10;
@@ -88,37 +82,28 @@ public record RestorePlan(
     return bound.pattern() + "=" + bound.values();
   }
 
-  /**
-   * Returns the new cluster's id: a version 8 UUID (RFC 9562, section 5.8) derived from the SHA-256
-   * of the whole plan and the version of the restore algorithm.
-   */
-  public String clusterId() {
-    MessageDigest digest = Sha256.begin();
+  @Override
+  public String canonicalText() {
     long earlyMillis = namespaces.earlyMillisMax();
-    String text =
-        "tidemark restore 3\n%s\n%s\n%d\n%d\n%d\n%d\n"
-                .formatted(
-                    backup.summary().checksum(),
-                    peers,
-                    valuesMax,
-                    incarnationsMax,
-                    cutoff.millis(),
-                    cutoff.clockErrorMillisMax())
-            + (rootKey == null ? "" : rootKey.text() + "\n")
-            + (earlyMillis == 0 ? "" : "early " + earlyMillis + "\n")
-            + namespaces.bounds().stream()
-                .map(bound -> "bound " + text(bound) + "\n")
-                .collect(Collectors.joining())
-            + namespaces.holds().stream()
-                .map(hold -> "hold " + hold + "\n")
-                .collect(Collectors.joining());
-    ByteBuffer hash = ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-    long high = (hash.getLong() & ~0xF000L) | 0x8000L;
-    long low = (hash.getLong() & ~(0b11L << 62)) | (0b10L << 62);
-    return new UUID(high, low).toString();
+    return "tidemark restore 3\n%s\n%s\n%d\n%d\n%d\n%d\n"
+            .formatted(
+                backup.summary().checksum(),
+                peers,
+                valuesMax,
+                incarnationsMax,
+                cutoff.millis(),
+                cutoff.clockErrorMillisMax())
+        + (rootKey == null ? "" : rootKey.text() + "\n")
+        + (earlyMillis == 0 ? "" : "early " + earlyMillis + "\n")
+        + namespaces.bounds().stream()
+            .map(bound -> "bound " + text(bound) + "\n")
+            .collect(Collectors.joining())
+        + namespaces.holds().stream()
+            .map(hold -> "hold " + hold + "\n")
+            .collect(Collectors.joining());
   }
 
-  /** Returns the transformation to apply to the backup's state. */
+  @Override
   public Restoration restoration() {
     return new Restoration(clusterId(), valuesMax, incarnationsMax, cutoff, rootKey, namespaces);
   }

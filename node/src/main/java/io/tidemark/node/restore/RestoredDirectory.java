@@ -35,7 +35,7 @@ public final class RestoredDirectory {
    */
   public static SnapshotSummary write(
       SnapshotSource backup,
-      RestorePlan plan,
+      ClusterPlan plan,
       Path directory,
       NodeName node,
       @Nullable MasterKey master)

@@ -61,7 +61,8 @@ public record Restoration(
     long incarnationsMax,
     Cutoff cutoff,
     @Nullable RootKey rootKey,
-    NamespaceBounds namespaces) {
+    NamespaceBounds namespaces)
+    implements Fork {
 
   /**
    * When the original cluster stopped.
@@ -141,8 +142,8 @@ public record Restoration(
     return cluster.secret() != null && cluster.replicatedTimeMillis() > 0;
   }
 
-  /** Returns why the backup can't be restored within these bounds and what to do, or null. */
-  public @Nullable String refusal(ClusterRecord backup) {
+  /** Returns why no kind of restore can use the backup and what to do, or null. */
+  public static @Nullable String whyUnusable(ClusterRecord backup) {
     if (backup.featureLevel() > FeatureLevel.LATEST) {
       return "the backup is at feature level %d, this version knows %d; restore it with a later version"
           .formatted(backup.featureLevel(), FeatureLevel.LATEST);
@@ -150,6 +151,15 @@ public record Restoration(
     if (!canBeRestored(backup)) {
       return "the backup was taken before its cluster had served anything; form a new cluster, or"
           + " take a later backup";
+    }
+    return null;
+  }
+
+  /** Returns why the backup can't be restored within these bounds and what to do, or null. */
+  public @Nullable String refusal(ClusterRecord backup) {
+    String unusable = whyUnusable(backup);
+    if (unusable != null) {
+      return unusable;
     }
     if (backup.replicatedTimeMillis() - cutoff.millis() > cutoff.clockErrorMillisMax()) {
       return "the backup is of %s, which is after %s by this machine's clock; set the clock right"
@@ -165,11 +175,7 @@ public record Restoration(
     return null;
   }
 
-  /**
-   * Converts the tables from the backup's state to the new cluster's.
-   *
-   * @throws IllegalStateException if the backup can't be restored
-   */
+  @Override
   public void applyTo(Tables tables) {
     ClusterRecord backup = tables.cluster();
     String refusal = refusal(backup);
