@@ -194,7 +194,13 @@ public final class Node implements NodeServices {
         new DrainService(config, begun.issuance(), started, started.peers(), drainThread);
     service.start();
     drainService = service;
-    new LeaderZoneService(config.name(), config.zones(), started, started.peers(), nanos)
+    new LeaderZoneService(
+            config.name(),
+            config.zones(),
+            started,
+            started.peers(),
+            voter -> started.archive().isFitToLead(voter).join(),
+            nanos)
         .start(drainThread);
     checks.start(drainThread, started, watch, () -> notReadyReason().isEmpty());
     try {

@@ -7,6 +7,8 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.ArchiveControl;
+import io.tidemark.node.archive.ArchiveStatus;
 import io.tidemark.node.backup.BackupSource;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.Submission;
@@ -15,6 +17,8 @@ import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +51,26 @@ public final class InMemoryMember implements LocalMember {
 
   /** Receives each of this member's commands before the log does. */
   public volatile Consumer<Command> beforeCommand = _ -> {};
+
+  /** Behaves like a node without an archive location, unless a test replaces it. */
+  public volatile ArchiveControl archive =
+      new ArchiveControl() {
+        @Override
+        public ArchiveStatus localStatus() {
+          return ArchiveStatus.idle("n1", null, 0);
+        }
+
+        @Override
+        public ArchiveStatus status() {
+          return localStatus();
+        }
+
+        @Override
+        public String prepare() {
+          throw ProblemException.refused(
+              Problem.Code.ARCHIVE_CONFLICT, "n1 has no archive location");
+        }
+      };
 
   private final String processNonce = UUID.randomUUID().toString();
 
@@ -88,6 +112,11 @@ public final class InMemoryMember implements LocalMember {
   @Override
   public @Nullable RootKey rootKey() {
     return null;
+  }
+
+  @Override
+  public ArchiveControl archive() {
+    return archive;
   }
 
   @Override

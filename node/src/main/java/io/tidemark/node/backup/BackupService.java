@@ -2,7 +2,6 @@ package io.tidemark.node.backup;
 
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.crypto.MasterKey;
-import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -20,13 +19,10 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongUnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,15 +43,10 @@ public final class BackupService {
   private static final Duration STALL_MAX = Duration.ofMinutes(2);
 
   private final ClusterState state;
-  private final BackupSource source;
+  private final BackupWorkspace workspace;
   private final Path work;
-  private final LongUnaryOperator reserveBytes;
   private final Listener onDownload;
   private final Semaphore permits = new Semaphore(DOWNLOADS_MAX);
-  private boolean cleared;
-
-  /** The disk space that the backups in progress may use. Guarded by {@code this}. */
-  private long claimedBytes;
 
   /** Observes downloads. */
   @FunctionalInterface
@@ -79,9 +70,8 @@ public final class BackupService {
       LongUnaryOperator reserveBytes,
       Listener onDownload) {
     this.state = state;
-    this.source = source;
+    this.workspace = new BackupWorkspace(source, work, reserveBytes);
     this.work = work;
-    this.reserveBytes = reserveBytes;
     this.onDownload = onDownload;
   }
 
@@ -105,7 +95,7 @@ public final class BackupService {
     boolean handedOver = false;
     try {
       requireReady();
-      backup = open();
+      backup = workspace.open();
       onDownload.downloading(context, plaintext && backup.masterKey() != null);
       BackupKey key = plaintext ? null : masterKeyOf(backup);
       Backup download = startSending(backup, key, new BackupPipe(stallMax));
@@ -166,7 +156,7 @@ public final class BackupService {
     permits.release();
     try {
       if (backup != null) {
-        close(backup);
+        workspace.close(backup);
       }
     } catch (IOException e) {
       LOG.warn("the snapshot of a backup can't be closed", e);
@@ -183,8 +173,8 @@ public final class BackupService {
    */
   SnapshotSource write(Path file, @Nullable BackupKey configured) throws IOException {
     requireReady();
-    LogicalBackup backup = open();
-    try (Closeable _ = () -> close(backup)) {
+    LogicalBackup backup = workspace.open();
+    try (Closeable _ = () -> workspace.close(backup)) {
       BackupKey key = configured == null ? masterKeyOf(backup) : configured;
       SnapshotFile.write(
           backup, file, (path, out) -> sealing(backup, key).over(path, interruptible(out)));
@@ -220,58 +210,6 @@ public final class BackupService {
       throw ProblemException.unavailable(
           Problem.Code.NOT_READY, "the cluster has served nothing yet, so there is no backup");
     }
-  }
-
-  private LogicalBackup open() throws IOException {
-    clear();
-    LogicalBackup backup = source.open(work);
-    boolean claimed = false;
-    try {
-      claim(backup.temporaryBytes());
-      claimed = true;
-      return backup;
-    } finally {
-      if (!claimed) {
-        backup.close();
-      }
-    }
-  }
-
-  /** Leaves the disk reserve alone, because the cluster refuses new documents without it. */
-  private synchronized void claim(long bytes) throws IOException {
-    if (bytes == 0) {
-      return;
-    }
-    long reserve = reserveBytes.applyAsLong(work.toFile().getTotalSpace());
-    long spare = Math.max(0, work.toFile().getUsableSpace() - reserve - claimedBytes);
-    if (spare < bytes) {
-      throw new IOException(
-          ("sorting the encrypted history needs %d MiB in %s, but only %d MiB are free beyond the"
-                  + " disk reserve and other backups, so free some disk space")
-              .formatted(Math.ceilDiv(bytes, 1 << 20), work, spare >> 20));
-    }
-    claimedBytes += bytes;
-  }
-
-  private void close(LogicalBackup backup) throws IOException {
-    synchronized (this) {
-      claimedBytes -= backup.temporaryBytes();
-    }
-    backup.close();
-  }
-
-  /** Deletes the leftovers of an earlier process, before the first backup. */
-  private synchronized void clear() throws IOException {
-    if (cleared) {
-      return;
-    }
-    PrivateFiles.createDirectory(work);
-    try (Stream<Path> left = Files.walk(work)) {
-      for (Path file : left.skip(1).sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
-    cleared = true;
   }
 
   /**

@@ -59,6 +59,8 @@ public final class ExchangeService {
     addMethod(builder, PeerRpc.READ_CHECKPOINT, exchange);
     addMethod(builder, PeerRpc.REPORT_KEYS, exchange);
     addMethod(builder, PeerRpc.REPORT_TRAFFIC, exchange);
+    addMethod(builder, PeerRpc.REPORT_ARCHIVE, exchange);
+    addMethod(builder, PeerRpc.PROBE_STORE, exchange);
     addMethod(builder, PeerRpc.ISSUER_PROPOSE, exchange);
     addMethod(builder, PeerRpc.ISSUER_POLL, exchange);
     addMethod(builder, PeerRpc.ISSUER_WATCH, exchange);

@@ -47,6 +47,14 @@ public interface PeerExchange {
     return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
   }
 
+  default CompletableFuture<ReportArchive.Response> reportArchive(ReportArchive.Request request) {
+    return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
+  }
+
+  default CompletableFuture<ProbeStore.Response> probeStore(ProbeStore.Request request) {
+    return CompletableFuture.failedFuture(new IllegalStateException("Raft is not running yet"));
+  }
+
   /** Returns what handles the requests of issuers. */
   default IssuerExchange issuers() {
     return IssuerExchange.STARTING;

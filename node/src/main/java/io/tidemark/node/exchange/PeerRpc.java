@@ -106,6 +106,20 @@ public final class PeerRpc<Q, A> {
           ReportTraffic.Response.class,
           PeerExchange::reportTraffic);
 
+  public static final PeerRpc<ReportArchive.Request, ReportArchive.Response> REPORT_ARCHIVE =
+      new PeerRpc<>(
+          "ReportArchive",
+          ReportArchive.Request.class,
+          ReportArchive.Response.class,
+          PeerExchange::reportArchive);
+
+  public static final PeerRpc<ProbeStore.Request, ProbeStore.Response> PROBE_STORE =
+      new PeerRpc<>(
+          "ProbeStore",
+          ProbeStore.Request.class,
+          ProbeStore.Response.class,
+          PeerExchange::probeStore);
+
   public static final PeerRpc<IssuerPropose.Request, Propose.Response> ISSUER_PROPOSE =
       new PeerRpc<>(
           "IssuerPropose",

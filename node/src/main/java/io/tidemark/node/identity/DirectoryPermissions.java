@@ -27,6 +27,7 @@ final class DirectoryPermissions {
           "replica",
           "sightings",
           "backup",
+          "archive-work",
           "access.proof",
           "addresses");
 

@@ -18,4 +18,9 @@ public interface LogWriter {
    * @return always completes normally
    */
   CompletableFuture<Submission> submit(Entry entry, long timeoutMillis);
+
+  /** Returns whether replies wait for the archive, long after their entries are committed. */
+  default boolean holdsReplies() {
+    return false;
+  }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.node.log;
 
 import io.tidemark.core.access.TokenCommand;
+import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
@@ -43,8 +45,8 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>A command is submitted at most once; there are no hidden retries.
  *   <li>An outcome is returned only if its reply echoes the command's incarnation and nonce.
- *   <li>At most {@code entriesInFlightMax} entries are in flight, and at most {@code
- *       queuedCommandsMax} commands are queued.
+ *   <li>At most {@code entriesInFlightMax} entries are in flight unless they wait for the archive,
+ *       and at most {@code queuedCommandsMax} commands are queued.
  *   <li>The node halts when a reply says that this process is superseded.
  *   <li>Until the process is registered, only its registration is proposed. Any other command would
  *       be treated as coming from a superseded process.
@@ -76,6 +78,9 @@ public final class Proposer {
    */
   private static final int ENTRY_TRANSACTIONS_MAX = 200;
 
+  /** The limit on entries in flight while the log holds their replies. */
+  private static final int HELD_ENTRIES_MAX = 64;
+
   private final LogWriter log;
   private final NodeName self;
   private final InstantSource wall;
@@ -93,6 +98,7 @@ public final class Proposer {
   /** The commands in flight that were sent since the last tick. Only these delay the next batch. */
   private int commandsInFlight;
 
+  private boolean tickScheduled;
   private boolean flushing;
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
@@ -203,6 +209,7 @@ public final class Proposer {
   public void tick() {
     synchronized (lock) {
       ticks++;
+      tickScheduled = false;
       commandsInFlight = 0;
     }
     flush();
@@ -268,6 +275,9 @@ public final class Proposer {
           batch = takeBatch();
           inFlight++;
           commandsInFlight += batch.size();
+          if (log.holdsReplies() && !tickScheduled) {
+            scheduleTick();
+          }
         }
         submit(batch, tick);
       }
@@ -280,9 +290,21 @@ public final class Proposer {
     }
   }
 
+  /**
+   * Keeps a command from waiting for the puts of earlier entries before it waits for its own. The
+   * pause grows with the load, so batches still form. The caller must hold the lock.
+   */
+  private void scheduleTick() {
+    tickScheduled = true;
+    CompletableFuture.delayedExecutor(inFlight, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
+        .execute(this::tick);
+  }
+
   /** Returns whether the next batch may be sent. The caller must hold the lock. */
   private boolean maySend() {
-    return inFlight < limits.getInt(Limit.ENTRIES_IN_FLIGHT_MAX)
+    int inFlightMax =
+        log.holdsReplies() ? HELD_ENTRIES_MAX : limits.getInt(Limit.ENTRIES_IN_FLIGHT_MAX);
+    return inFlight < inFlightMax
         && !queue.isEmpty()
         && (queue.size() >= (long) commandsInFlight * commandsInFlight
             || queuedWeight >= limits.getInt(Limit.ENTRY_COMMANDS_MAX));
@@ -293,13 +315,21 @@ public final class Proposer {
     int weight = 0;
     for (Pending next = queue.peek(); next != null; next = queue.peek()) {
       weight += weightOf(next.command);
-      if (!batch.isEmpty() && weight > limits.getInt(Limit.ENTRY_COMMANDS_MAX)) {
+      if (!batch.isEmpty()
+          && (weight > limits.getInt(Limit.ENTRY_COMMANDS_MAX)
+              || travelsAlone(next)
+              || travelsAlone(batch.getFirst()))) {
         break;
       }
       batch.add(queue.remove());
       queuedWeight -= weightOf(next.command);
     }
     return batch;
+  }
+
+  /** An entry passes the archive's gate only if all of its commands may. */
+  private static boolean travelsAlone(Pending pending) {
+    return ArchiveRules.isExempt(pending.command);
   }
 
   private int weightOf(Command command) {

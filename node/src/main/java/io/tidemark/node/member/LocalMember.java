@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.node.archive.ArchiveControl;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.peer.MembershipChanger;
@@ -26,6 +27,9 @@ public interface LocalMember extends ReplicatedLog, StateReader {
 
   /** Returns the interface for membership changes. */
   MembershipChanger roster();
+
+  /** Returns the interface to the archive's writer. */
+  ArchiveControl archive();
 
   /** See {@link ReplicaStateMachine#openBackup}. */
   LogicalBackup openBackup(Path work) throws IOException;

@@ -2,6 +2,7 @@ package io.tidemark.node.member;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKeys;
+import io.tidemark.node.archive.Archiver;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Admit;
 import io.tidemark.node.exchange.Applied;
@@ -15,9 +16,11 @@ import io.tidemark.node.exchange.OfferCheckpoint;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.Pending;
 import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.exchange.ProbeStore;
 import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.exchange.ReadCheckpoint;
 import io.tidemark.node.exchange.ReadIndex;
+import io.tidemark.node.exchange.ReportArchive;
 import io.tidemark.node.exchange.ReportKeys;
 import io.tidemark.node.exchange.ReportTraffic;
 import io.tidemark.node.exchange.TakeSnapshot;
@@ -65,7 +68,8 @@ final class MemberExchange implements PeerExchange {
       OnDemandSnapshots snapshot,
       CheckpointExchange checkpoints,
       EncryptionKeyReporter keys,
-      IssuerFeedService issuers) {}
+      IssuerFeedService issuers,
+      Archiver archiver) {}
 
   /**
    * @param directory must have an identity
@@ -274,7 +278,7 @@ final class MemberExchange implements PeerExchange {
       OfferCheckpoint.Request request) {
     Running now = running;
     return now == null || !request.clusterId().equals(identity().clusterId())
-        ? noTransfer(request.clusterId())
+        ? unable("transfer a checkpoint", request.clusterId())
         : now.checkpoints().handle(request);
   }
 
@@ -282,7 +286,7 @@ final class MemberExchange implements PeerExchange {
   public CompletableFuture<ReadCheckpoint.Response> readCheckpoint(ReadCheckpoint.Request request) {
     Running now = running;
     return now == null || !request.clusterId().equals(identity().clusterId())
-        ? noTransfer(request.clusterId())
+        ? unable("transfer a checkpoint", request.clusterId())
         : now.checkpoints().handle(request);
   }
 
@@ -290,10 +294,7 @@ final class MemberExchange implements PeerExchange {
   public CompletableFuture<ReportKeys.Response> reportKeys(ReportKeys.Request request) {
     Running now = running;
     return now == null || !request.clusterId().equals(identity().clusterId())
-        ? CompletableFuture.failedFuture(
-            new IllegalStateException(
-                "node %s of cluster %s can't report the keys of cluster %s now"
-                    .formatted(identity().node(), identity().clusterId(), request.clusterId())))
+        ? unable("report the keys", request.clusterId())
         : now.keys().report(request.reload()).thenApply(ReportKeys.Response::new);
   }
 
@@ -306,11 +307,28 @@ final class MemberExchange implements PeerExchange {
             new ReportTraffic.Response(self.traffic(), now.issuers().traffic()));
   }
 
-  private <T> CompletableFuture<T> noTransfer(String clusterId) {
+  @Override
+  public CompletableFuture<ReportArchive.Response> reportArchive(ReportArchive.Request request) {
+    Running now = running;
+    return now == null || !request.clusterId().equals(identity().clusterId())
+        ? unable("report the archive", request.clusterId())
+        : CompletableFuture.completedFuture(
+            new ReportArchive.Response(now.archiver().localStatus()));
+  }
+
+  @Override
+  public CompletableFuture<ProbeStore.Response> probeStore(ProbeStore.Request request) {
+    Running now = running;
+    return now == null || !request.clusterId().equals(identity().clusterId())
+        ? unable("test the archive", request.clusterId())
+        : now.archiver().probe(request.race()).thenApply(ProbeStore.Response::new);
+  }
+
+  private <T> CompletableFuture<T> unable(String action, String clusterId) {
     return CompletableFuture.failedFuture(
         new IllegalStateException(
-            "node %s of cluster %s can't transfer a checkpoint of cluster %s now"
-                .formatted(identity().node(), identity().clusterId(), clusterId)));
+            "node %s of cluster %s can't %s of cluster %s now"
+                .formatted(identity().node(), identity().clusterId(), action, clusterId)));
   }
 
   private Identity identity() {

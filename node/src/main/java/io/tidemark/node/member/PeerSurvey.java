@@ -262,7 +262,7 @@ final class PeerSurvey implements Peers {
    *
    * @param here handles the request if the member is this node
    */
-  private <Q, A> CompletableFuture<A> send(
+  <Q, A> CompletableFuture<A> send(
       NodeName member,
       PeerRpc<Q, A> call,
       Q request,

@@ -9,6 +9,10 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.ArchiveFeed;
+import io.tidemark.node.archive.Archiver;
+import io.tidemark.node.archive.ReplyGate;
+import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
@@ -20,7 +24,6 @@ import io.tidemark.node.feed.IssuerFeedService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
-import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.member.read.AppliedWaits;
 import io.tidemark.node.member.read.CatchUp;
@@ -40,6 +43,7 @@ import io.tidemark.node.member.watch.RollCall;
 import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
+import io.tidemark.node.process.DiskWatch;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.DataKeyStatus;
@@ -50,6 +54,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -94,6 +99,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final MemberChanges changes;
   private final Peers peers;
   private final IssuerFeedService issuers;
+  private final Archiver archiver;
+  private final ReplyGate gate;
   private final LeaderWatch leaders;
   private final MajorityWatch majority;
   private final ConnectionWatch connections;
@@ -136,7 +143,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
       MemberExchange exchange,
       AppliedWaits waits,
       MembershipWatch membership,
-      ChangeFeed feed)
+      ChangeFeed feed,
+      ArchiveFeed archive)
       throws IOException {
     this.directory = setup.directory();
     this.files =
@@ -152,7 +160,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         new Division(server, RaftServers.groupIdOf(setup.identity()), setup.addresses());
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
     this.pending = new PendingSubmissions(setup.ports().nanoTicker());
-    Submitter submitter = new Submitter(division, pending);
+    this.gate = archive.gate();
+    Submitter submitter = new Submitter(division, pending, gate, setup.ports().nanoTicker());
     this.route = new LogRoute(division, submitter, client, pending);
     this.leadership =
         new Leadership(division, client, setup.config().limits().get(Limit.ELECTION_MILLIS_MAX));
@@ -216,6 +225,20 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.identity().rootKey() != null,
             () -> setup.ports().self().notReadyReason().isEmpty(),
             setup.ports().nanoTicker());
+    InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
+    DiskWatch disk =
+        new DiskWatch(peers, this, setup.config().limits().get(Limit.DISK_RESERVE_BYTES));
+    this.archiver =
+        new Archiver(
+            setup.config(),
+            new RaftArchiveHost(division, this, submitter, survey, exchange, wall),
+            archive,
+            new BackupWorkspace(
+                stateMachine::openBackup,
+                directory.root().resolve("archive-work"),
+                disk::reserveBytes),
+            wall,
+            setup.ports().random());
     exchange.open(
         new MemberExchange.Running(
             division,
@@ -229,14 +252,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                 new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
             checkpoints,
             reload -> keyReporter.report(reload),
-            issuers));
+            issuers,
+            archiver));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
-    this.certificate =
-        new CertificateWatch(
-            division.self(),
-            transport,
-            () -> Instant.ofEpochMilli(setup.ports().self().clockMillis()));
+    this.certificate = new CertificateWatch(division.self(), transport, wall);
     this.progress = new PeerProgressWatch(stateMachine::read, division::heldIndexes, progressStore);
     this.timer =
         Executors.newSingleThreadScheduledExecutor(
@@ -247,6 +267,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   static RaftMember start(Setup setup) throws IOException {
     AppliedWaits waits = new AppliedWaits();
     ChangeFeed feed = new ChangeFeed(setup.ports().listener());
+    ArchiveFeed archive =
+        new ArchiveFeed(
+            setup.config().archive() != null,
+            setup.ports().nanoTicker(),
+            Thread::startVirtualThread);
     MembershipWatch membership =
         new MembershipWatch(
             setup.directory(), setup.addresses(), setup.ports().faults(), setup.transport());
@@ -257,8 +282,9 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.ports().masterKeys(),
             RaftServers.snapshotBounds(setup.config().limits(), setup.ports().random()),
             setup.ports().faults(),
-            new WakingListener(feed, waits, membership),
+            new WakingListener(feed, waits, membership, archive),
             setup.ports().events());
+    archive.readFrom(stateMachine::read);
     MemberExchange exchange =
         new MemberExchange(
             setup.directory(),
@@ -281,7 +307,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     try {
       start(server);
       RaftMember member =
-          new RaftMember(setup, server, stateMachine, exchange, waits, membership, feed);
+          new RaftMember(setup, server, stateMachine, exchange, waits, membership, feed, archive);
       member.scheduleChecks();
       started = true;
       return member;
@@ -389,6 +415,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     return issuers().takeStale(tokenIssuer);
   }
 
+  @Override
+  public Archiver archive() {
+    return archiver;
+  }
+
   /** Returns the service for issuer nodes. */
   public IssuerFeedService issuers() {
     return issuers;
@@ -410,6 +441,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         ? CompletableFuture.completedFuture(
             new Submission.Refused("node %s is not a member yet".formatted(self())))
         : route.submit(entry, timeoutMillis);
+  }
+
+  @Override
+  public boolean holdsReplies() {
+    return gate.isGated();
   }
 
   @Override
@@ -465,6 +501,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   /** Stops Raft within a bounded time. Does not transfer leadership. */
   @Override
   public void close() {
+    archiver.close();
     stateMachine.expectClose();
     timer.shutdownNow();
     client.close();
@@ -501,6 +538,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
+    Recurring.run(timer, "run the archive", POLL_MILLIS, archiver::poll);
     Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::poll);
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
     Recurring.run(timer, "call the other members", POLL_MILLIS, rollCall::poll);

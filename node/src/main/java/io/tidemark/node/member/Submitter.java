@@ -1,10 +1,16 @@
 package io.tidemark.node.member;
 
+import io.tidemark.core.archive.ArchiveRules;
+import io.tidemark.encoding.EncodingException;
+import io.tidemark.encoding.EntryEncoding;
+import io.tidemark.node.archive.ReplyGate;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.EntryRefusedException;
 import io.tidemark.replica.RepliesMessage;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
@@ -19,16 +25,27 @@ import org.jspecify.annotations.Nullable;
  * qualify: Ratis also returns it for entries that a deposed leader has already appended, and that
  * its successor may still commit.
  *
- * <p>Every reply passes through here on the leader, whichever node proposed the entry.
+ * <p>Every reply passes through here on the leader, whichever node proposed the entry. So this is
+ * where replies wait for the archive.
  */
 final class Submitter {
 
+  /** The gate gives up this much earlier than the proposer, which then learns the reason. */
+  private static final long GATE_MARGIN_MILLIS = 200;
+
+  /** Exempt commands are small and travel alone, so a larger entry need not be decoded. */
+  private static final int EXEMPT_BYTES_MAX = 4_096;
+
   private final Division division;
   private final PendingSubmissions pending;
+  private final ReplyGate gate;
+  private final LongSupplier nanos;
 
-  Submitter(Division division, PendingSubmissions pending) {
+  Submitter(Division division, PendingSubmissions pending, ReplyGate gate, LongSupplier nanos) {
     this.division = division;
     this.pending = pending;
+    this.gate = gate;
+    this.nanos = nanos;
   }
 
   /**
@@ -40,13 +57,40 @@ final class Submitter {
       return CompletableFuture.completedFuture(
           new Submission.Refused("node %s is not the leader".formatted(division.self())));
     }
+    Submission refusal = gate.isGated() ? gate.refusal() : null;
+    if (refusal != null && !isExempt(entry)) {
+      return CompletableFuture.completedFuture(refusal);
+    }
+    long deadlineNanos =
+        nanos.getAsLong()
+            + TimeUnit.MILLISECONDS.toNanos(
+                timeoutMillis - Math.min(GATE_MARGIN_MILLIS, timeoutMillis / 4));
     return pending.track(
         division.self(),
         division
             .write(Message.valueOf(ByteString.copyFrom(entry)))
-            .<Submission>thenApply(this::toSubmission)
+            .thenCompose(reply -> onceArchived(toSubmission(reply), entry, deadlineNanos))
             .exceptionally(thrown -> new Submission.Unknown(reason(thrown))),
         timeoutMillis);
+  }
+
+  private CompletableFuture<Submission> onceArchived(
+      Submission submission, byte[] entry, long deadlineNanos) {
+    return gate.isGated()
+            && submission instanceof Submission.Committed committed
+            && !isExempt(entry)
+        ? gate.hold(committed, TimeUnit.NANOSECONDS.toMillis(deadlineNanos - nanos.getAsLong()))
+        : CompletableFuture.completedFuture(submission);
+  }
+
+  private static boolean isExempt(byte[] entry) {
+    try {
+      return entry.length <= EXEMPT_BYTES_MAX
+          && EntryEncoding.decode(entry).envelopes().stream()
+              .allMatch(envelope -> ArchiveRules.isExempt(envelope.command()));
+    } catch (EncodingException e) {
+      return false;
+    }
   }
 
   private Submission toSubmission(RaftClientReply reply) {

@@ -4,14 +4,19 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.node.archive.ArchiveFeed;
 import io.tidemark.node.member.read.AppliedWaits;
+import io.tidemark.replica.AppliedEntry;
 import io.tidemark.replica.AppliedListener;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
- * Forwards apply notifications, tracks the membership, and wakes callers that wait for an index.
+ * Forwards apply notifications, tracks the membership, feeds the archive, and wakes callers that
+ * wait for an index.
  */
-record WakingListener(AppliedListener next, AppliedWaits waits, MembershipWatch membership)
+record WakingListener(
+    AppliedListener next, AppliedWaits waits, MembershipWatch membership, ArchiveFeed archive)
     implements AppliedListener {
 
   @Override
@@ -20,8 +25,14 @@ record WakingListener(AppliedListener next, AppliedWaits waits, MembershipWatch 
   }
 
   @Override
+  public void logged(Supplier<AppliedEntry> entry, List<Reply> replies) {
+    archive.logged(entry, replies);
+  }
+
+  @Override
   public void stateReplaced(ClusterRecord cluster) {
     next.stateReplaced(cluster);
+    archive.refresh();
     membership.onMembership(cluster);
   }
 

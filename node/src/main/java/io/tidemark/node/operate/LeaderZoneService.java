@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,16 +27,27 @@ public final class LeaderZoneService {
   private final Zones zones;
   private final ReplicatedLog log;
   private final Peers peers;
+  private final Predicate<NodeName> isFit;
   private final LongSupplier nanos;
   private final LeaderPlacement placement;
 
-  /** Creates the service without starting it. */
+  /**
+   * Creates the service without starting it.
+   *
+   * @param isFit whether a voter could write the archive; may block
+   */
   public LeaderZoneService(
-      NodeName self, Zones zones, ReplicatedLog log, Peers peers, LongSupplier nanos) {
+      NodeName self,
+      Zones zones,
+      ReplicatedLog log,
+      Peers peers,
+      Predicate<NodeName> isFit,
+      LongSupplier nanos) {
     this.self = self;
     this.zones = zones;
     this.log = log;
     this.peers = peers;
+    this.isFit = isFit;
     this.nanos = nanos;
     this.placement = new LeaderPlacement(self, zones.preferredLeader());
   }
@@ -60,6 +72,7 @@ public final class LeaderZoneService {
     List<MemberStatus> members = peers.statuses(STATUS_MILLIS_MAX).join();
     placement
         .leads(members, TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong()))
+        .filter(isFit)
         .ifPresent(this::handOver);
   }
 

@@ -26,6 +26,11 @@ public final class ClockCarryingLog implements LogWriter {
   }
 
   @Override
+  public boolean holdsReplies() {
+    return log.holdsReplies();
+  }
+
+  @Override
   public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
     if (log.leader() == null) {
       return withClocks(entry, timeoutMillis); // It will be refused, so don't delay it.

@@ -1,0 +1,52 @@
+package io.tidemark.node.archive;
+
+import io.tidemark.node.archive.store.ArchiveLocation;
+import io.tidemark.node.archive.store.ObjectStore;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** This node's client of the store, which is opened on first use. Thread-safe. */
+final class NodeStore implements AutoCloseable {
+  private final @Nullable ArchiveLocation location;
+  private final AtomicLong failures = new AtomicLong();
+  private @Nullable ObjectStore store;
+  private boolean closed;
+
+  NodeStore(@Nullable ArchiveLocation location) {
+    this.location = location;
+  }
+
+  synchronized ObjectStore get() throws IOException {
+    if (location == null) {
+      throw new IOException("it has no archive location; restart it with --archive URL");
+    }
+    if (closed) {
+      throw new IOException("it is stopping");
+    }
+    if (store == null) {
+      store = location.open();
+    }
+    return store;
+  }
+
+  @Nullable String url() {
+    return location == null ? null : location.toString();
+  }
+
+  void countFailure() {
+    failures.incrementAndGet();
+  }
+
+  long failures() {
+    return failures.get();
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (store != null) {
+      store.close();
+    }
+  }
+}
