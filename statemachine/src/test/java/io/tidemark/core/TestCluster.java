@@ -44,6 +44,7 @@ public final class TestCluster {
 
   public final MemoryStore store = new MemoryStore();
   private long nowMillis = BEGIN_MILLIS;
+  private long term = 1;
   private long index;
   private long lastNonce;
 
@@ -118,7 +119,14 @@ public final class TestCluster {
   }
 
   public LogPosition nextPosition() {
-    return new LogPosition(1, index++);
+    return new LogPosition(term, index++);
+  }
+
+  /** Begins the next term with a configuration entry, as a new leader does. Returns the term. */
+  public long elect() {
+    term++;
+    changeMembers(cluster().members());
+    return term;
   }
 
   public long nextNonce() {
@@ -280,7 +288,7 @@ public final class TestCluster {
                 .sum());
   }
 
-  Map<String, String> dump() {
+  public Map<String, String> dump() {
     return store.read(TestCluster::dump);
   }
 

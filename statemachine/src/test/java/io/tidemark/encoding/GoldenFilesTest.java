@@ -119,6 +119,7 @@ final class GoldenFilesTest {
     IssuerSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     RegisterSamples.commands().values().forEach(command -> commands.add(command.getClass()));
     RegisterSamples.level7Commands().values().forEach(command -> commands.add(command.getClass()));
+    ArchiveSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
     commands.add(Command.Unrecognized.class);
     assertEquals(Subtypes.recordsOf(Command.class), commands);
     assertEquals(
@@ -134,6 +135,7 @@ final class GoldenFilesTest {
                 RegisterSamples.level7Outcomes(),
                 EncryptionSamples.OUTCOMES,
                 IssuerSamples.OUTCOMES,
+                ArchiveSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
@@ -256,6 +258,7 @@ final class GoldenFilesTest {
     addLimits(goldens);
     addEncryption(goldens);
     addIssuers(goldens);
+    addArchive(goldens);
     addRegister(goldens);
     addEvents(goldens);
     addCompensations(goldens);
@@ -464,6 +467,20 @@ final class GoldenFilesTest {
     goldens.add(replies("reply-issuer", IssuerSamples.OUTCOMES));
     addRow(goldens, IssuerEncoding.ISSUERS, IssuerSamples.NUMBER, IssuerSamples.RECORD);
     addRow(goldens, IssuerEncoding.PACE, OneRow.KEY, IssuerSamples.PACE);
+  }
+
+  private static void addArchive(List<Golden<?>> goldens) throws IOException {
+    for (Map.Entry<String, Command> sample : ArchiveSamples.COMMANDS.entrySet()) {
+      goldens.add(entry("entry-archive-" + sample.getKey(), 8, sample.getValue()));
+    }
+    goldens.add(replies("reply-archive", ArchiveSamples.OUTCOMES));
+    goldens.add(
+        cbor(
+            "configuration",
+            ArchiveSamples.CONFIGURATION,
+            RecordEncoding.encodeMembership(ArchiveSamples.CONFIGURATION),
+            RecordEncoding::decodeMembership));
+    addRow(goldens, ArchiveEncoding.ARCHIVE, OneRow.KEY, ArchiveSamples.RECORD);
   }
 
   private static void addEncryption(List<Golden<?>> goldens) throws IOException {

@@ -8,16 +8,21 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.snapshot.SnapshotSummary;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Records what a replica reports. */
 final class RecordingListener implements AppliedListener, RaftEvents {
 
   private final List<LogPosition> applied = new CopyOnWriteArrayList<>();
+  private final List<Supplier<AppliedEntry>> logged =
+      Collections.synchronizedList(new ArrayList<>());
   private final List<ClusterRecord> replaced = new CopyOnWriteArrayList<>();
   private final List<Membership> members = new CopyOnWriteArrayList<>();
   private final List<String> leaders = new CopyOnWriteArrayList<>();
@@ -41,6 +46,16 @@ final class RecordingListener implements AppliedListener, RaftEvents {
   public void applied(LogPosition position, Entry entry, List<Reply> replies) {
     applied.add(position);
     whileReported.run();
+  }
+
+  @Override
+  public void logged(Supplier<AppliedEntry> entry, List<Reply> replies) {
+    logged.add(entry);
+  }
+
+  /** All applied entries, in callback order. */
+  List<AppliedEntry> entries() {
+    return List.copyOf(logged).stream().map(Supplier::get).toList();
   }
 
   @Override

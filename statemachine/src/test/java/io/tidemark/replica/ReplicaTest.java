@@ -6,7 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.archive.ArchiveCommand;
+import io.tidemark.core.archive.ArchiveConflict;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Entry;
 import io.tidemark.core.fault.Fault;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NodeName;
@@ -18,6 +26,7 @@ import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
+import io.tidemark.snapshot.StateHash;
 import io.tidemark.store.MemoryStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,6 +72,10 @@ class ReplicaTest {
             .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
             .build();
     storage.initialize();
+    open();
+  }
+
+  private void open() throws IOException {
     replica =
         new Replica(
             directory,
@@ -119,6 +132,48 @@ class ReplicaTest {
 
     assertTrue(faults.all().getFirst().detail().endsWith("upgrade this node"));
     assertEquals(Optional.empty(), SkippedEntries.open(directory.root()).failed());
+  }
+
+  @Test
+  void theListenersEntriesReplayToTheSameStateWithoutTheSkippedOne() throws IOException {
+    LogPosition skipped = new LogPosition(1, 1);
+    replica.close();
+    SkippedEntries skips = SkippedEntries.open(directory.root());
+    skips.fail(skipped);
+    skips.offer(skipped);
+    skips.skip(skipped);
+    open();
+
+    apply(Proposal.registration(1));
+    apply(Proposal.registration(2));
+    advance(1);
+    apply(Proposal.registration(3));
+
+    assertEquals(4, listener.entries().size());
+    assertEquals(AppliedEntry.empty(skipped), listener.entries().get(1));
+    try (MemoryStore copy = new MemoryStore()) {
+      EntryReplay replay = new EntryReplay(MasterKeys.NONE);
+      copy.writeOnly(tables -> ReplicatedState.begin(tables, CLUSTER));
+      listener.entries().forEach(entry -> copy.writeOnly(tables -> replay.apply(tables, entry)));
+      assertEquals(replica.read(StateHash::of), copy.read(StateHash::of));
+    }
+  }
+
+  @Test
+  void aFenceHaltsBeforeAnyoneSeesItsEntryAndAgainAtTheNextStart() throws IOException {
+    ArchiveConflict fence = new ArchiveConflict(true, 9);
+    apply(Proposal.registration(1));
+    propose(new IncarnationCommand.FinishUpgrade(FeatureLevel.ARCHIVE));
+    propose(new ArchiveCommand.Enable("a1"));
+
+    assertThrows(IllegalStateException.class, () -> propose(new ArchiveCommand.Halt(1, fence)));
+    assertEquals(3, listener.entries().size());
+    assertEquals(Optional.empty(), SkippedEntries.open(directory.root()).failed());
+
+    replica.close();
+    assertThrows(IOException.class, this::open);
+    assertEquals(List.of(Fault.Cause.FENCED, Fault.Cause.FENCED), faults.causes());
+    assertEquals(fence.detail(), faults.all().getLast().detail());
   }
 
   @Test
@@ -254,6 +309,14 @@ class ReplicaTest {
       throw new IOException("Input/output error");
     }
     fsynced.add(directory);
+  }
+
+  private void propose(Command command) {
+    apply(new Entry(List.of(Proposal.envelope("n1", new IncarnationNumber(1), "", command))));
+  }
+
+  private void apply(Entry entry) {
+    replica.apply(next(), 0, ByteString.copyFrom(EntryEncoding.encode(entry)), () -> entry);
   }
 
   private void advance(long entries) {

@@ -8,6 +8,7 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Subtypes;
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -201,7 +202,7 @@ final class StoresAgreeTest {
         traffic.learn(replies);
         replies.forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
       }
-      // These two are left out of the random traffic, because they change its rules.
+      // These are left out of the random traffic, because they change its rules.
       for (int i = 0; i < 20; i++) {
         Envelope sender = traffic.nextEntry().envelopes().getFirst();
         Entry entry =
@@ -210,6 +211,7 @@ final class StoresAgreeTest {
                     withCommand(sender, new IncarnationCommand.FinishUpgrade(FeatureLevel.LATEST)),
                     withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000)),
                     withCommand(sender, new EncryptionCommand.PadLog(1)),
+                    withCommand(sender, new ArchiveCommand.Enable("a1")),
                     withCommand(
                         sender,
                         new EncryptionCommand.ChangeKey(

@@ -96,6 +96,13 @@ final class Backups {
     return restoration;
   }
 
+  /** Copies the present state to a new store, through a backup file. */
+  Store copy(Cluster cluster) {
+    Store store = cluster.emptyStore();
+    SnapshotFile.load(write(cluster, "copy"), store);
+    return store;
+  }
+
   /** Restores the present state in place, and discards the result. */
   void checkRestores(Cluster cluster) {
     Restoration restoration = restoration(cluster, 3, List.of(), List.of());

@@ -147,6 +147,9 @@ final class ScriptWriter {
           .run();
     }
     add(ISSUING, 3);
+    if (dice.percent(30)) {
+      archived();
+    }
     return List.copyOf(steps);
   }
 
@@ -253,6 +256,16 @@ final class ScriptWriter {
     steps.add(TransactionSteps.registerCompensation(dice, id));
     steps.add(dice.percent(70) ? TransactionSteps.voidTransaction(dice, id) : NodeSteps.pass(dice));
     add(COMPENSATIONS, 1 + dice.below(5));
+  }
+
+  /** An exact restore loses nothing, whatever state the earlier scenes have left. */
+  private void archived() {
+    steps.add(ArchiveSteps.enable());
+    add(TRANSACTIONS, dice.below(3));
+    steps.add(ArchiveSteps.restoreExactly());
+    mixed();
+    steps.add(ArchiveSteps.setMode(dice));
+    add(ISSUING, 2);
   }
 
   /** A restore loses some requests, and the operator makes up for it. */
