@@ -41,6 +41,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.ReadGate;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.ScanThread;
 import io.tidemark.node.log.StateReader;
@@ -156,9 +157,10 @@ public final class Serving implements IdIssuing {
     SecureRandom random = new SecureRandom();
     this.log = member;
     VoterClocks clocks = new VoterClocks(name, peers::voterClocks, wall, nanos);
+    ReadGate readGate = new ReadGate(state);
     this.proposer =
         new Proposer(
-            new ClockCarryingLog(log, clocks, nanos),
+            readGate.watching(new ClockCarryingLog(log, clocks, nanos)),
             name,
             wall,
             limits,
@@ -226,7 +228,7 @@ public final class Serving implements IdIssuing {
             state,
             nanos,
             count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
-    ClusterState cluster = new ClusterState(state, log, leaderTracker);
+    ClusterState cluster = new ClusterState(state, log, leaderTracker).behind(readGate, proposer);
     this.services = createServices(config, commands, cluster, clocks, random);
     this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
     applied.setAuthorizer(access.authorizer());
@@ -249,6 +251,8 @@ public final class Serving implements IdIssuing {
     TransactionService transactions =
         new TransactionService(
             commands, cluster, shares, disk, printing, random::nextLong, this::issueUnguarded);
+    // Operators need these services while the archive is down, and they hand out no IDs.
+    ClusterState ungated = cluster.ungated();
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
         new MarkService(commands, peers, cluster, wall, printing),
@@ -263,12 +267,12 @@ public final class Serving implements IdIssuing {
         new SearchService(cluster, scans, decoding, printing),
         new OperationsService(
             commands, log, peers, leaderTracker, nanos, limits.get(Limit.DRAIN_MILLIS_MAX)),
-        new UpgradeService(commands, cluster, peers),
+        new UpgradeService(commands, ungated, peers),
         new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
-        new LimitService(commands, cluster),
-        encryption.service(commands, cluster, peers, disk::reserveBytes),
+        new LimitService(commands, ungated),
+        encryption.service(commands, ungated, peers, disk::reserveBytes),
         new BackupService(
-            cluster,
+            ungated,
             member::openBackup,
             config.dataDir().resolve(BACKUP_WORK),
             disk::reserveBytes,

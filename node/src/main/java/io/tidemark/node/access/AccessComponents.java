@@ -56,6 +56,7 @@ public final class AccessComponents {
       LongSupplier nanos,
       InstantSource wall) {
     QuorumRead quorum = new QuorumRead(log, leaderTracker);
+    // Without a read gate, so that an operator can authenticate while the archive is down.
     ClusterState cluster = new ClusterState(state, log, leaderTracker);
     this.http = config.ports().http();
     AccessState known = new StoredAccess(state, beginsClosed);

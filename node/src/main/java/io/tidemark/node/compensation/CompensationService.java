@@ -47,7 +47,7 @@ public final class CompensationService {
   public CompensationService(ClientCommands commands, ClusterState state) {
     this.commands = commands;
     this.state = state;
-    this.scopes = new ScopeCheck(state);
+    this.scopes = new ScopeCheck(state.ungated());
   }
 
   /**
@@ -227,8 +227,9 @@ public final class CompensationService {
 
   private CompensationStatus decided(RequestContext context, CompensationCommand command) {
     var stored = commands.untilDecided(context, command, CompensationStored.class).outcome();
-    return state.readLocal(
-        view -> status(view, stored.key(), stored.compensation(), stored.replayed()));
+    return state
+        .ungated()
+        .readLocal(view -> status(view, stored.key(), stored.compensation(), stored.replayed()));
   }
 
   private static CompensationStatus status(

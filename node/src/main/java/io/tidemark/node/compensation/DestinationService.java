@@ -67,7 +67,7 @@ public final class DestinationService {
     var put =
         commands.untilDecided(context, command, CompensationOutcome.DestinationPut.class).outcome();
     return new Put(
-        state.readLocal(view -> destination(view, name, put.destination())),
+        state.ungated().readLocal(view -> destination(view, name, put.destination())),
         // An earlier attempt of this same request may have stored it.
         Optional.of(secret).filter(put.destination().secret()::equals),
         put.created());

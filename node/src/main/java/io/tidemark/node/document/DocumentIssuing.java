@@ -80,13 +80,16 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
       return result;
     }
     Optional<String> warning =
-        state.readLocal(
-            view ->
-                Optional.ofNullable(StoredNamespaces.find(view, request.tenant(), name))
-                    .filter(
-                        namespace ->
-                            TwinSeries.arePossible(namespace) && beginsLine(namespace, ids))
-                    .flatMap(namespace -> TwinSeries.warning(view, namespace, request.series())));
+        state
+            .ungated()
+            .readLocal(
+                view ->
+                    Optional.ofNullable(StoredNamespaces.find(view, request.tenant(), name))
+                        .filter(
+                            namespace ->
+                                TwinSeries.arePossible(namespace) && beginsLine(namespace, ids))
+                        .flatMap(
+                            namespace -> TwinSeries.warning(view, namespace, request.series())));
     return warning.isEmpty() ? result : Result.of(ids.withWarning(warning.get()));
   }
 

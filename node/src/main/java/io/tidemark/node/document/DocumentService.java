@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Finds, lists and cancels documents in the replicated state. */
@@ -92,10 +93,12 @@ public final class DocumentService {
     var command = new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason);
     RefRecord cancelled =
         commands.untilDecided(context, command, IdempotentOutcome.RefBound.class).outcome().ref();
-    return state.readLocal(
-        view ->
-            new DocumentPrinting(view, namespace, printing, context.caller())
-                .ofRef(ref, cancelled));
+    return afterCommit(
+        () ->
+            state.readLocal(
+                view ->
+                    new DocumentPrinting(view, namespace, printing, context.caller())
+                        .ofRef(ref, cancelled)));
   }
 
   /** Refuses a ref that is also the ID of another document, as order and invoice numbers can be. */
@@ -134,9 +137,17 @@ public final class DocumentService {
                 reason)
             : new RegisterCommand.CancelId(name, found.id(), reason);
     commands.untilDecided(context, command, RegisterOutcome.Amended.class);
+    return afterCommit(
+        () ->
+            read(
+                context,
+                name,
+                (view, namespace) -> byId(view, namespace, context.caller(), found.id())));
+  }
+
+  private static Document afterCommit(Supplier<Document> read) {
     try {
-      return read(
-          context, name, (view, namespace) -> byId(view, namespace, context.caller(), found.id()));
+      return read.get();
     } catch (ProblemException e) {
       // The command is committed, so this must not look like a refusal.
       throw ProblemException.unknown(e.problem().code(), e.problem().detail(), true);
@@ -159,7 +170,9 @@ public final class DocumentService {
     try {
       var _ = find(context, name, ref);
     } catch (ProblemException e) {
-      if (!state.readLocal(view -> isKnown(view, new NamespaceKey(context.tenant(), name), ref))) {
+      if (!state
+          .ungated()
+          .readLocal(view -> isKnown(view, new NamespaceKey(context.tenant(), name), ref))) {
         throw e;
       }
     }

@@ -86,10 +86,10 @@ public final class EventService {
     if (isMalformed(after)) {
       throw notAnId(after.get());
     }
-    Position position = state.readLocal(view -> position(view, after));
+    Position position = state.ungated().readLocal(view -> position(view, after));
     if (position.missing().isPresent()) {
       // This node may just be behind the one that served the event.
-      position = state.read(view -> position(view, after));
+      position = state.ungated().read(view -> position(view, after));
     }
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     long next = position.next();
@@ -99,10 +99,12 @@ public final class EventService {
       long from = next;
       long scannedMax = budget;
       EventSelection.Scan scan =
-          state.readLocal(
-              view ->
-                  new EventSelection(view, context.caller(), filter)
-                      .forwards(from, limit, scannedMax));
+          state
+              .ungated()
+              .readLocal(
+                  view ->
+                      new EventSelection(view, context.caller(), filter)
+                          .forwards(from, limit, scannedMax));
       next = scan.last() + 1;
       budget -= scan.scanned();
       if (!scan.events().isEmpty()
@@ -140,23 +142,29 @@ public final class EventService {
     }
     long number = id.map(EventService::numberOf).orElse(Long.MAX_VALUE);
     EventSelection.Scan scan =
-        state.readLocal(
-            view ->
-                new EventSelection(view, context.caller(), filter)
-                    .backwards(number, limit, SCANNED_MAX));
+        state
+            .ungated()
+            .readLocal(
+                view ->
+                    new EventSelection(view, context.caller(), filter)
+                        .backwards(number, limit, SCANNED_MAX));
     return page(Optional.empty(), scan);
   }
 
   /** Returns whether an event is stored, or older than all that are. */
   private boolean isInHistory(String id) {
     long number = numberOf(id);
-    return state.readLocal(
-        view -> {
-          EventHead head = EventHead.of(view);
-          return number < head.first() || (number < head.next() && idOf(view, number).equals(id));
-        });
+    return state
+        .ungated()
+        .readLocal(
+            view -> {
+              EventHead head = EventHead.of(view);
+              return number < head.first()
+                  || (number < head.next() && idOf(view, number).equals(id));
+            });
   }
 
+  /** Its read is gated, which also covers the earlier reads that found the events. */
   private Page page(Optional<Missing> missing, EventSelection.Scan scan) {
     return new Page(
         missing, scan.events(), state.readLocal(view -> idOf(view, scan.last())), scan.more());

@@ -76,11 +76,13 @@ public final class ImportService {
     Batch batch = state.read(view -> read(view, context, name, rows, update));
     RegisterOutcome.Imported counts = run(context, batch, dryRun);
     List<Line> lines =
-        state.readLocal(
-            view ->
-                batch.moves().stream()
-                    .map(move -> move.report(view, batch.namespace(), printing))
-                    .toList());
+        state
+            .ungated()
+            .readLocal(
+                view ->
+                    batch.moves().stream()
+                        .map(move -> move.report(view, batch.namespace(), printing))
+                        .toList());
     return new Imported(
         counts.imported(),
         counts.updated(),

@@ -82,7 +82,7 @@ public final class LeaseService {
                   .formatted(context.tenant()),
               RETRY_AFTER_SECONDS));
     }
-    if (state.readLocal(view -> isAboutToExpire(view, key, holder))) {
+    if (state.ungated().readLocal(view -> isAboutToExpire(view, key, holder))) {
       clocks.refresh().join();
     }
     var command = new LeaseCommand.Acquire(lease, holder, life.toMillis());
@@ -101,9 +101,9 @@ public final class LeaseService {
   /** Returns the holder of a lease, or empty if it is free. */
   public Optional<Held> holder(RequestContext context, NamespaceName lease) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
-    if (state.read(view -> held(view, key) != null)) {
+    if (state.ungated().read(view -> held(view, key) != null)) {
       clocks.refresh().join();
-      if (state.readLocal(view -> isOverdue(view, key))) {
+      if (state.ungated().readLocal(view -> isOverdue(view, key))) {
         advanceTime();
       }
     }
@@ -138,7 +138,11 @@ public final class LeaseService {
       LockSupport.parkNanos(Math.min(POLL_NANOS, untilNanos - nanos.getAsLong()));
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
-        && state.readLocal(view -> shown(view, key)).filter(h -> h.token() == token).isPresent());
+        && state
+            .ungated()
+            .readLocal(view -> shown(view, key))
+            .filter(h -> h.token() == token)
+            .isPresent());
   }
 
   /** Puts the clocks into the log and waits until this node has applied them. */
@@ -226,7 +230,7 @@ public final class LeaseService {
           "tenant %s has used up its share of the cluster's capacity for worker pools or their numbers; share a pool among more generators"
               .formatted(context.tenant()));
     }
-    if (state.readLocal(view -> needsEndedWindow(view, key, holder, bits, range))) {
+    if (state.ungated().readLocal(view -> needsEndedWindow(view, key, holder, bits, range))) {
       clocks.refresh().join();
     }
     var command = new LeaseCommand.ClaimNumber(pool, holder, bits, life.toMillis(), workers);
@@ -243,7 +247,7 @@ public final class LeaseService {
         throw e;
       }
       Problem problem = e.problem();
-      int seconds = state.readLocal(view -> secondsUntilFree(view, key, range));
+      int seconds = state.ungated().readLocal(view -> secondsUntilFree(view, key, range));
       throw new ProblemException(
           new Problem(
               problem.code(), problem.detail(), problem.effect(), true, seconds, problem.faults()));
@@ -285,8 +289,9 @@ public final class LeaseService {
   private boolean exceedsShare(NamespaceKey pool, String holder, WorkerRange range) {
     return !shares.hasRoom(TenantShares.POOLS, pool)
         || (shares.isUsedUp(TenantShares.POOL_NUMBERS, pool.tenant())
-            && state.readLocal(
-                view -> !isFull(view, pool, range) && !hasNumber(view, pool, holder)));
+            && state
+                .ungated()
+                .readLocal(view -> !isFull(view, pool, range) && !hasNumber(view, pool, holder)));
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,10 +119,16 @@ public final class SlicedRead {
   }
 
   private void run() {
-    boolean done = state.readLocal(this::slice);
-    while (!done) {
-      done = scans.run(caller, () -> state.readLocal(this::slice));
-    }
+    Supplier<Boolean> next = () -> state.ungated().readLocal(this::slice);
+    var _ =
+        state.gated(
+            () -> {
+              boolean done = next.get();
+              while (!done) {
+                done = scans.run(caller, next);
+              }
+              return done;
+            });
   }
 
   private boolean slice(View view) {

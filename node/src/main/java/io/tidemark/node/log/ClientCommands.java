@@ -107,7 +107,10 @@ public final class ClientCommands {
     return execute(context, command, expected, () -> decided(context, command, false));
   }
 
-  /** Returns the outcome that a command would have on this node's state, without proposing it. */
+  /**
+   * Returns the outcome that a command would have on this node's state, without proposing it. That
+   * is a read, so call it inside {@link ClusterState#gated}.
+   */
   public <O extends Outcome> O dryRun(RequestContext context, Command command, Class<O> expected) {
     requireReady();
     Outcome outcome = tryLocally(context, command).getFirst().outcome();

@@ -7,6 +7,7 @@ import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * How services read the replicated state. Thread-safe.
@@ -14,16 +15,57 @@ import java.util.function.IntFunction;
  * <p>A linearizable read blocks until the request deadline at most, and fails with {@code
  * NO_QUORUM} if no majority confirms it. A query may refuse its request by throwing a {@link
  * ProblemException}.
+ *
+ * <p>While the archive is in sync mode, a read also waits at the {@link ReadGate}, whether its
+ * query returns or refuses. That includes local reads. {@link #ungated} makes an exception.
  */
 public final class ClusterState {
   private final StateReader applied;
   private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
+  private final Runnable awaitArchived;
 
+  /** Creates an instance without a gate. */
   public ClusterState(StateReader applied, ReplicatedLog log, LeaderTracker leaderTracker) {
+    this(applied, leaderTracker, new QuorumRead(log, leaderTracker), () -> {});
+  }
+
+  private ClusterState(
+      StateReader applied,
+      LeaderTracker leaderTracker,
+      QuorumRead quorumRead,
+      Runnable awaitArchived) {
     this.applied = applied;
     this.leaderTracker = leaderTracker;
-    this.quorumRead = new QuorumRead(log, leaderTracker);
+    this.quorumRead = quorumRead;
+    this.awaitArchived = awaitArchived;
+  }
+
+  /** Returns the same state, whose reads wait at the gate. */
+  public ClusterState behind(ReadGate gate, Proposer proposer) {
+    return new ClusterState(
+        applied, leaderTracker, quorumRead, () -> gate.await(proposer, leaderTracker));
+  }
+
+  /**
+   * Returns the same state, whose reads never wait for the archive. Use it only inside {@link
+   * #gated}, or if no number from the read can reach the caller, not even in an error.
+   */
+  public ClusterState ungated() {
+    return new ClusterState(applied, leaderTracker, quorumRead, () -> {});
+  }
+
+  /** Runs any number of ungated reads, and then waits at the gate once. */
+  public <R> R gated(Supplier<R> reads) {
+    R result;
+    try {
+      result = reads.get();
+    } catch (ProblemException e) {
+      awaitArchived.run();
+      throw e;
+    }
+    awaitArchived.run();
+    return result;
   }
 
   /** Runs a linearizable query: it sees everything that was committed before the call. */
@@ -45,9 +87,9 @@ public final class ClusterState {
     return quorumRead.confirm(leaderTracker.deadlineNanos()) == null;
   }
 
-  /** Runs a query on what this node has applied, which may be stale. Needs no quorum. */
+  /** Runs a query on what this node has applied, which may be stale. */
   public <R> R readLocal(Function<? super View, R> query) {
-    return applied.read(query);
+    return gated(() -> applied.read(query));
   }
 
   /** Looks up a row in what this node has applied. */
@@ -57,12 +99,12 @@ public final class ClusterState {
 
   /** Returns the replicated time that this node has applied. */
   public long replicatedMillis() {
-    return readLocal(view -> view.cluster().replicatedTimeMillis());
+    return applied.read(view -> view.cluster().replicatedTimeMillis());
   }
 
   /** Returns the feature level that this node has applied. */
   public int featureLevel() {
-    return readLocal(view -> view.cluster().featureLevel());
+    return applied.read(view -> view.cluster().featureLevel());
   }
 
   /**
@@ -76,7 +118,8 @@ public final class ClusterState {
     if (featureLevel() >= needed) {
       return;
     }
-    int level = read(view -> view.cluster().featureLevel());
+    catchUp();
+    int level = featureLevel();
     if (level < needed) {
       throw ProblemException.refused(Problem.Code.UNKNOWN_FEATURE, detail.apply(level));
     }

@@ -102,8 +102,7 @@ public final class MarkService {
   /** Returns or throws what {@link #raise} would, and changes nothing. */
   public Raised previewRaise(RequestContext context, NamespaceName name, Raise raise) {
     Raising raising = raising(context, name, raise);
-    return raised(
-        raising, commands.dryRun(context, raising.command(), HighWaterMarkRaised.class), false);
+    return raised(raising, dryRun(context, raising.command()), false);
   }
 
   /**
@@ -119,17 +118,19 @@ public final class MarkService {
 
   private Raised raised(Raising raising, HighWaterMarkRaised outcome, boolean replayed) {
     NamespaceRecord namespace = raising.namespace();
-    return state.readLocal(
-        view ->
-            new Raised(
-                outcome.from(),
-                outcome.to(),
-                replayed,
-                namespace == null || namespace.rule().sequence() == null
-                    ? null
-                    : printing.nextId(
-                        view, namespace, raising.series(), raising.label(), outcome.to()),
-                raising.warnings()));
+    return state
+        .ungated()
+        .readLocal(
+            view ->
+                new Raised(
+                    outcome.from(),
+                    outcome.to(),
+                    replayed,
+                    namespace == null || namespace.rule().sequence() == null
+                        ? null
+                        : printing.nextId(
+                            view, namespace, raising.series(), raising.label(), outcome.to()),
+                    raising.warnings()));
   }
 
   private static boolean isPlain(Raise raise) {
@@ -274,12 +275,11 @@ public final class MarkService {
 
   /** Returns or throws what {@link #continueAfter} would, and changes nothing. */
   public Moved previewContinue(RequestContext context, NamespaceName name, String id) {
-    return continueAfter(
-        context,
-        name,
-        id,
-        "",
-        command -> commands.dryRun(context, command, HighWaterMarkRaised.class));
+    return continueAfter(context, name, id, "", command -> dryRun(context, command));
+  }
+
+  private HighWaterMarkRaised dryRun(RequestContext context, Command command) {
+    return state.gated(() -> commands.dryRun(context, command, HighWaterMarkRaised.class));
   }
 
   /** Returns whether the cluster would acknowledge the ID, and leave {@code start} changeable. */

@@ -79,7 +79,7 @@ public final class NamespaceService {
     this.limits = limits;
     this.wall = wall;
     this.outlook = new SequenceForecast(printing, wall);
-    this.changes = new ConditionalChanges(state);
+    this.changes = new ConditionalChanges(state.ungated());
   }
 
   /**
@@ -96,7 +96,7 @@ public final class NamespaceService {
       boolean neverIssued) {
     SequenceForecast.requireKnownZone(name, rule);
     requireSupported(name, rule);
-    EpochFloor floor = state.readLocal(view -> view.cluster().floor());
+    EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
     // Only a restored cluster needs the flag, and older members would not understand it.
     boolean asserted = neverIssued && floor.values() > 0;
     if (asserted && !floor.exact()) {
@@ -110,7 +110,8 @@ public final class NamespaceService {
         guard -> {
           var command = new NamespaceCommand.PutNamespace(name, rule, guard, asserted);
           var put = commands.untilDecided(context, command, NamespaceOutcome.NamespacePut.class);
-          List<String> warnings = state.readLocal(view -> warnings(view, context, name, rule));
+          List<String> warnings =
+              state.ungated().readLocal(view -> warnings(view, context, name, rule));
           return inForce(
               put.outcome().namespace(), put.outcome().created(), put.position(), warnings);
         });
@@ -150,10 +151,12 @@ public final class NamespaceService {
   public Problem explained(IssueRequest request, Problem problem) {
     return problem.code() == Problem.Code.SEQUENCE_EXHAUSTED
             && request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
-        ? state.readLocal(
-            view ->
-                outlook.explained(
-                    view, StoredNamespaces.find(view, request.tenant(), name), problem))
+        ? state
+            .ungated()
+            .readLocal(
+                view ->
+                    outlook.explained(
+                        view, StoredNamespaces.find(view, request.tenant(), name), problem))
         : problem;
   }
 
@@ -232,10 +235,16 @@ public final class NamespaceService {
     int size = Math.clamp(limit, 1, PAGE_MAX);
     LongFunction<Optional<Page>> read =
         namesMax ->
-            state.readLocal(view -> page(view, context.caller(), size, last, part, namesMax));
-    return read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
-        .orElseGet(
-            () -> scans.run(context.caller(), () -> read.apply(Long.MAX_VALUE).orElseThrow()));
+            state
+                .ungated()
+                .readLocal(view -> page(view, context.caller(), size, last, part, namesMax));
+    return state.gated(
+        () ->
+            read.apply(part.isEmpty() ? Long.MAX_VALUE : QUICK_SEARCH_NAMES_MAX)
+                .orElseGet(
+                    () ->
+                        scans.run(
+                            context.caller(), () -> read.apply(Long.MAX_VALUE).orElseThrow())));
   }
 
   /** Returns a page, or nothing if that takes more than {@code namesMax} names. */

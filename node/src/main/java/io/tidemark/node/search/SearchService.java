@@ -54,9 +54,14 @@ public final class SearchService {
    */
   public Found find(RequestContext context, String text, Optional<NamespaceName> namespace) {
     state.catchUp();
-    return scans.run(
-        context.caller(),
-        () -> state.readLocal(view -> find(view, context.caller(), text, namespace)));
+    return state.gated(
+        () ->
+            scans.run(
+                context.caller(),
+                () ->
+                    state
+                        .ungated()
+                        .readLocal(view -> find(view, context.caller(), text, namespace))));
   }
 
   private Found find(View view, Caller caller, String text, Optional<NamespaceName> namespace) {

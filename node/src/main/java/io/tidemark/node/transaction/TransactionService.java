@@ -76,14 +76,15 @@ public final class TransactionService {
       SequencePrinting printing,
       RandomBits random,
       Function<IssueRequest, IssuedIds> generator) {
-    this.places = new ItemPlaces(state, generator);
+    // A change shows only the numbers in its reply, so its checks need not wait for the archive.
+    this.places = new ItemPlaces(state.ungated(), generator);
     this.corrects = new CorrectsCheck(state, printing);
     this.commands = commands;
     this.state = state;
     this.shares = shares;
     this.disk = disk;
-    this.attempts = new AttemptCheck(state);
-    this.scopes = new ScopeCheck(state);
+    this.attempts = new AttemptCheck(state.ungated());
+    this.scopes = new ScopeCheck(state.ungated());
     this.ids = new TransactionIds(random);
     this.printing = new TransactionPrinting(printing);
   }
@@ -128,7 +129,7 @@ public final class TransactionService {
 
   /** Returns false if the transaction exists already. Refuses a new one if there is no room. */
   private boolean admitAsNew(TransactionKey key) {
-    if (state.readLocal(view -> isKnown(view, key))) {
+    if (state.ungated().readLocal(view -> isKnown(view, key))) {
       return false;
     }
     try {
@@ -326,7 +327,7 @@ public final class TransactionService {
       return Optional.empty();
     }
     TransactionKey key = new TransactionKey(context.tenant(), id);
-    Optional<TransactionRecord> known = state.findLocal(TransactionRecord.TABLE, key);
+    Optional<TransactionRecord> known = state.ungated().findLocal(TransactionRecord.TABLE, key);
     if (known
         .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
         .isPresent()) {
@@ -334,7 +335,7 @@ public final class TransactionService {
     }
     // An id that is expired or only voided here may have been opened through another node.
     state.catchUp();
-    return state.findLocal(TransactionRecord.TABLE, key);
+    return state.ungated().findLocal(TransactionRecord.TABLE, key);
   }
 
   private TransactionRecord require(RequestContext context, String id) {
@@ -367,16 +368,18 @@ public final class TransactionService {
   private TransactionStatus statusOf(
       RequestContext context, TransactionRecord now, boolean replayed) {
     Optional<TransactionStatus> status =
-        state.readLocal(
-            view ->
-                TransactionPrinting.isKnownTo(view, context.tenant(), now)
-                    ? Optional.of(printing.status(view, context.caller(), now, replayed))
-                    : Optional.empty());
+        state
+            .ungated()
+            .readLocal(
+                view ->
+                    TransactionPrinting.isKnownTo(view, context.tenant(), now)
+                        ? Optional.of(printing.status(view, context.caller(), now, replayed))
+                        : Optional.empty());
     if (status.isPresent()) {
       return status.get();
     }
     try {
-      return state.read(view -> printing.status(view, context.caller(), now, replayed));
+      return state.ungated().read(view -> printing.status(view, context.caller(), now, replayed));
     } catch (ProblemException e) {
       // The command is committed, so this must not look like a refusal.
       throw ProblemException.unknown(e.problem().code(), e.problem().detail(), true);
