@@ -5,6 +5,7 @@ import io.tidemark.node.access.TokenIssuerService;
 import io.tidemark.node.access.TokenService;
 import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.compensation.DestinationService;
 import io.tidemark.node.decode.DecodingService;
@@ -47,6 +48,7 @@ public record ServiceSet(
     UpgradeService upgrades,
     MembershipService membership,
     LimitService limits,
+    ArchiveService archive,
     EncryptionService encryption,
     BackupService backups,
     AccessControlService access,

@@ -15,6 +15,7 @@ import io.tidemark.node.access.Authorizer;
 import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedIssuing;
 import io.tidemark.node.access.guard.GuardedTransactions;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.backup.BackupService;
 import io.tidemark.node.backup.ScheduledBackup;
 import io.tidemark.node.compensation.CompensationComponents;
@@ -48,6 +49,7 @@ import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.mark.MarkService;
 import io.tidemark.node.member.LocalMember;
+import io.tidemark.node.meter.ArchiveMeters;
 import io.tidemark.node.meter.SequenceMeters;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.SequenceForecast;
@@ -231,6 +233,7 @@ public final class Serving implements IdIssuing {
     ClusterState cluster = new ClusterState(state, log, leaderTracker).behind(readGate, proposer);
     this.services = createServices(config, commands, cluster, clocks, random);
     this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
+    ArchiveMeters.register(registry, state, member.archive(), wall);
     applied.setAuthorizer(access.authorizer());
     IdIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
     this.guarded = issuance.metered(new GuardedIssuing(documents, access.authorizer()));
@@ -253,6 +256,7 @@ public final class Serving implements IdIssuing {
             commands, cluster, shares, disk, printing, random::nextLong, this::issueUnguarded);
     // Operators need these services while the archive is down, and they hand out no IDs.
     ClusterState ungated = cluster.ungated();
+    ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), nanos);
     return new ServiceSet(
         new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
         new MarkService(commands, peers, cluster, wall, printing),
@@ -270,7 +274,8 @@ public final class Serving implements IdIssuing {
         new UpgradeService(commands, ungated, peers),
         new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
         new LimitService(commands, ungated),
-        encryption.service(commands, ungated, peers, disk::reserveBytes),
+        archive,
+        encryption.service(commands, ungated, peers, disk::reserveBytes, archive::appliedStatus),
         new BackupService(
             ungated,
             member::openBackup,

@@ -2,11 +2,23 @@ package io.tidemark.tools.archive;
 
 import picocli.CommandLine.Command;
 
-/** Groups the archive's commands. */
+/** Groups the commands for the continuous archive. */
 @Command(
     name = "archive",
-    description = "Manage, verify and restore the continuous archive.",
+    description = "Archive the cluster continuously, and restore it from the archive.",
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {ArchiveVerifyCommand.class, ArchiveRestoreCommand.class},
-    footer = {"", "Example:", "  tidemark archive verify s3://backups/tidemark"})
+    footer = {
+      "",
+      "Examples:",
+      "  tidemark archive enable --mode sync",
+      "  tidemark archive status"
+    },
+    subcommands = {
+      ArchiveEnableCommand.class,
+      ArchiveStatusCommand.class,
+      ArchiveSetModeCommand.class,
+      ArchiveDisableCommand.class,
+      ArchiveVerifyCommand.class,
+      ArchiveRestoreCommand.class
+    })
 public final class ArchiveCommand {}

@@ -1,5 +1,6 @@
 package io.tidemark.tools.encryption;
 
+import io.tidemark.http.api.cluster.ArchiveEncryption;
 import io.tidemark.http.api.cluster.EncryptionNode;
 import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.server.command.ExitCode;
@@ -106,12 +107,28 @@ final class StatusOutput {
         status.complete()
             ? "Every member's files use these keys."
             : "Keep all master keys until every member is done.");
+    ArchiveEncryption archive = status.archive();
+    if (archive != null) {
+      lines.add(describe(archive));
+    }
     for (String id : status.destroyableMasterKeys()) {
       lines.add(
           "No member needs master key %s. You can destroy it once you keep no backup made under it."
               .formatted(id));
     }
     return lines;
+  }
+
+  private static String describe(ArchiveEncryption archive) {
+    Boolean clear = archive.clearData();
+    if (clear == null) {
+      return "It is not known which keys the archive needs, so keep them all. See: tidemark archive"
+          + " status";
+    }
+    return "Master keys that the archive needs: %s.%s"
+        .formatted(
+            ids(archive.masterKeysInUse()),
+            clear ? " It has unencrypted objects until their retention ends." : "");
   }
 
   private static String names(EncryptionStatus status, Predicate<EncryptionNode> which) {

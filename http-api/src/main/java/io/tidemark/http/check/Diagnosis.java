@@ -1,6 +1,7 @@
 package io.tidemark.http.check;
 
 import io.tidemark.access.AccessMode;
+import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.Findings;
@@ -80,6 +81,11 @@ public final class Diagnosis {
         "Encryption is " + result.summary(),
         "Follow the progress: tidemark encryption status");
     found.otherwiseOk(result.check(), capitalized(result.summary()));
+  }
+
+  /** Checks the archive, if it is enabled. */
+  public void checkArchive(ArchiveReport report) {
+    ArchiveFindings.add(found, report);
   }
 
   /** Returns what the checks have found. */

@@ -2,6 +2,7 @@ package io.tidemark.node.encryption;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.ClientCommands;
@@ -66,8 +67,12 @@ public final class EncryptionComponents {
    * @param reserveBytes returns the disk reserve for the size of a disk
    */
   public EncryptionService service(
-      ClientCommands commands, ClusterState state, Peers peers, LongUnaryOperator reserveBytes) {
-    return new EncryptionService(commands, state, peers, keys, reserveBytes);
+      ClientCommands commands,
+      ClusterState state,
+      Peers peers,
+      LongUnaryOperator reserveBytes,
+      Supplier<ArchiveService.Status> archive) {
+    return new EncryptionService(commands, state, peers, keys, reserveBytes, archive);
   }
 
   /** Starts following key changes. Call it once the node has caught up. */

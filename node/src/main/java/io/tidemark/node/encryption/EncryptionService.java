@@ -1,5 +1,6 @@
 package io.tidemark.node.encryption;
 
+import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.encryption.EncryptionRecord;
@@ -9,6 +10,8 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
+import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.peer.EncryptionKeyReport;
@@ -21,6 +24,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +48,7 @@ public final class EncryptionService {
   private final Peers peers;
   private final MasterKeys keys;
   private final LongUnaryOperator reserveBytes;
+  private final Supplier<ArchiveService.Status> archive;
 
   /**
    * @param keys this node's keys, which its own report reloads
@@ -54,12 +59,14 @@ public final class EncryptionService {
       ClusterState state,
       Peers peers,
       MasterKeys keys,
-      LongUnaryOperator reserveBytes) {
+      LongUnaryOperator reserveBytes,
+      Supplier<ArchiveService.Status> archive) {
     this.commands = commands;
     this.state = state;
     this.peers = peers;
     this.keys = keys;
     this.reserveBytes = reserveBytes;
+    this.archive = archive;
   }
 
   /** Returns the cluster's key, and how far each member's files use it. */
@@ -169,7 +176,7 @@ public final class EncryptionService {
         wrapped.masterKeyId());
     var command = new EncryptionCommand.ChangeKey(replacedGeneration, wrapped);
     commands.untilDecided(context, command, EncryptionOutcome.EncryptionKeyChanged.class);
-    return new Status(wrapped, members(false));
+    return new Status(wrapped, members(false), archive.get());
   }
 
   /** Reads the key last, so that a change in the meantime can't make a former state look done. */
@@ -177,7 +184,7 @@ public final class EncryptionService {
     peers.reconnect().join();
     List<MemberKeys> members = members(reload);
     EncryptionRecord record = record();
-    return new Status(record == null ? null : record.key(), members);
+    return new Status(record == null ? null : record.key(), members, archive.get());
   }
 
   private List<MemberKeys> members(boolean reload) {
@@ -218,7 +225,8 @@ public final class EncryptionService {
    * @param key the committed key; null if the cluster is not encrypted
    * @param members voters, listeners, and a node that is being added
    */
-  public record Status(@Nullable WrappedKey key, List<MemberKeys> members) {
+  public record Status(
+      @Nullable WrappedKey key, List<MemberKeys> members, ArchiveService.Status archive) {
 
     public Status {
       members = List.copyOf(members);
@@ -252,11 +260,11 @@ public final class EncryptionService {
     }
 
     /**
-     * Returns the ids of the master keys that members have but no member's files need. A primary
-     * key is never among them, because it is the target of the next rotation.
+     * Returns the ids of the master keys that members have but neither their files nor the archive
+     * need. A primary key is never among them, because it is the target of the next rotation.
      */
     public List<String> destroyableMasterKeys() {
-      if (!isComplete()) {
+      if (!isComplete() || (archive.mode() != ArchiveMode.OFF && !archive.isRestorable())) {
         return List.of();
       }
       List<String> kept =
@@ -266,10 +274,16 @@ public final class EncryptionService {
               .toList();
       return reports()
           .flatMap(report -> report.masterKeys().stream())
-          .filter(id -> !kept.contains(id))
+          .filter(id -> !kept.contains(id) && !archiveMasterKeys().contains(id))
           .distinct()
           .sorted()
           .toList();
+    }
+
+    /** Returns the ids of the master keys that the archive's objects are known to need. */
+    public List<String> archiveMasterKeys() {
+      ArchiveStatus writer = archive.writer();
+      return writer == null ? List.of() : writer.masterKeys();
     }
 
     private Stream<EncryptionKeyReport> reports() {

@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.encryption.EncryptionCommand.ChangeKey;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.encryption.EncryptionService.KeyKind;
@@ -37,6 +39,8 @@ import org.junit.jupiter.api.function.Executable;
 
 /** The service runs on n1. Members follow a change only when the test says so. */
 final class EncryptionServiceTest {
+  private ArchiveService.Status archive =
+      new ArchiveService.Status(ArchiveMode.OFF, null, false, 0, null);
 
   private static final RequestContext CONTEXT = RequestContext.ofNode();
   private static final MasterKey OLD = MasterKey.generate();
@@ -278,6 +282,7 @@ final class EncryptionServiceTest {
         new ClusterState(node, node.log(), node.tracker()),
         peers,
         () -> n1.loaded,
-        diskBytes -> diskBytes / 10);
+        diskBytes -> diskBytes / 10,
+        () -> archive);
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.http.api.cluster;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.node.encryption.EncryptionService;
 import java.util.List;
@@ -14,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  *     unencrypted files
  * @param masterKeyId the current master key; null if the cluster is not encrypted
  * @param dataKeyId the current data key; null if the cluster is not encrypted
- * @param destroyableMasterKeys the master keys that members have but no longer need; empty until
- *     the change is complete. Backups that were made under them still need them
+ * @param destroyableMasterKeys the master keys that members have, but neither they nor the archive
+ *     need; empty until the change is complete. Backups that were made under them still need them
  * @param nodes every voter and listener, and a node that is being added
+ * @param archive absent if the archive is off
  */
 public record EncryptionStatus(
     boolean enabled,
@@ -25,7 +27,8 @@ public record EncryptionStatus(
     @Nullable String masterKeyId,
     @Nullable String dataKeyId,
     List<String> destroyableMasterKeys,
-    List<EncryptionNode> nodes) {
+    List<EncryptionNode> nodes,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ArchiveEncryption archive) {
 
   /** Converts the node's result. */
   public static EncryptionStatus of(EncryptionService.Status status) {
@@ -37,6 +40,7 @@ public record EncryptionStatus(
         key == null ? null : key.masterKeyId(),
         key == null ? null : key.dataKeyId(),
         status.destroyableMasterKeys(),
-        status.members().stream().map(member -> EncryptionNode.of(status, member)).toList());
+        status.members().stream().map(member -> EncryptionNode.of(status, member)).toList(),
+        ArchiveEncryption.of(status));
   }
 }

@@ -6,6 +6,7 @@ import io.micronaut.http.annotation.Get;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.Findings;
@@ -51,9 +52,12 @@ final class ClusterResource {
         new Diagnosis(Cluster.of(node.overview()), https.end().orElse(null), wall.instant());
     Optional<StateReport> state = node.stateReport();
     state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
-    if (state.filter(StateReport::encrypted).isPresent() && diagnosis.hasQuorum()) {
+    if (diagnosis.hasQuorum()) {
       try {
-        diagnosis.checkEncryption(EncryptionStatus.of(node.serving().encryption().status()));
+        diagnosis.checkArchive(ArchiveReport.of(node.serving().archive().appliedStatus()));
+        if (state.filter(StateReport::encrypted).isPresent()) {
+          diagnosis.checkEncryption(EncryptionStatus.of(node.serving().encryption().status()));
+        }
       } catch (ProblemException _) {
         // The quorum was just lost, or the node is stopping. The other findings still hold.
       }

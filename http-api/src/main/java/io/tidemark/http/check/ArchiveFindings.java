@@ -1,0 +1,65 @@
+package io.tidemark.http.check;
+
+import io.tidemark.core.archive.ArchiveMode;
+import io.tidemark.http.api.archive.ArchiveProgress;
+import io.tidemark.http.api.archive.ArchiveProgress.ArchiveBase;
+import io.tidemark.http.api.archive.ArchiveReport;
+import io.tidemark.http.api.cluster.Findings.Severity;
+import java.time.temporal.ChronoUnit;
+
+/** Describes an archive that is behind, or can't be restored from. */
+final class ArchiveFindings {
+  private static final String CHECK = "archive";
+  private static final String FOLLOW = "Follow the progress: tidemark archive status";
+
+  private static final long LAG_WARNING_MILLIS = 30_000;
+  private static final long LAG_CRITICAL_MILLIS = 300_000;
+
+  /** In sync mode, requests fail at this lag. */
+  private static final long SYNC_LAG_CRITICAL_MILLIS = 2_000;
+
+  private ArchiveFindings() {}
+
+  static void add(FindingList found, ArchiveReport report) {
+    if (report.mode().equals(ArchiveMode.OFF.word())) {
+      return;
+    }
+    ArchiveProgress writer = report.writer();
+    if (writer == null) {
+      found.add(Severity.WARNING, CHECK, null, "No leader reports on the archive", FOLLOW);
+      return;
+    }
+    long lag = writer.lagMillis();
+    ArchiveBase base = writer.lastBase();
+    String summary =
+        "The archive is %s s behind in %s mode, %s%s"
+            .formatted(
+                Tenths.plain(lag / 1_000.0),
+                report.mode(),
+                base == null
+                    ? "with no known base backup to restore from"
+                    : "with a base backup of " + base.time().truncatedTo(ChronoUnit.SECONDS),
+                writer.error() == null
+                    ? ""
+                    : "; %s can't write it: %s".formatted(writer.node(), writer.error()));
+    if (report.mode().equals(ArchiveMode.SYNC.word()) && lag > SYNC_LAG_CRITICAL_MILLIS) {
+      found.add(
+          Severity.CRITICAL,
+          CHECK,
+          null,
+          summary,
+          "Requests fail until it catches up. Repair the store, or give up exact restores: tidemark"
+              + " archive set-mode async --force");
+    } else if (writer.error() != null || lag > LAG_WARNING_MILLIS || !report.restorable()) {
+      found.add(
+          lag > LAG_CRITICAL_MILLIS ? Severity.CRITICAL : Severity.WARNING,
+          CHECK,
+          null,
+          summary,
+          writer.error() == null
+              ? FOLLOW
+              : "Check the store, and the archive settings and credentials of " + writer.node());
+    }
+    found.otherwiseOk(CHECK, summary);
+  }
+}
