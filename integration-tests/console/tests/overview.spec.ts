@@ -1,5 +1,5 @@
 import { nodes } from './support/cluster';
-import { card, expect, link, menu, open, rows, screenshot, test } from './support/console';
+import { card, expect, fact, link, menu, open, rows, screenshot, test } from './support/console';
 
 test('the overview shows findings with advice, the members, and charts of the live traffic', async ({ page }) => {
   await open(page, '/overview');
@@ -28,6 +28,32 @@ test('the overview shows findings with advice, the members, and charts of the li
     await page.mouse.move(0, 0);
     await screenshot(page, 'console', { fullPage: false });
   }
+});
+
+test('an enabled archive shows its mode, lag and last base, and then its failure', async ({ page }) => {
+  // The demo has no archive.
+  const writer = {
+    node: 'n1',
+    location: 's3://backups/tidemark',
+    lag_entries: 12,
+    lag_millis: 40,
+    last_base: { index: 5, time: new Date(Date.now() - 7_200_000).toISOString(), size_bytes: 8 << 20 },
+    error: '',
+  };
+  await page.route('/v1/cluster/archive', (route) =>
+    route.fulfill({ json: { mode: 'sync', restorable: true, writer } }),
+  );
+  await open(page, '/overview');
+  const archive = card(page, 'Archive');
+  await expect(archive).toContainText('Restorable');
+  await expect(fact(archive, 'Mode')).toHaveText('sync');
+  await expect(fact(archive, 'Lag')).toHaveText('40 ms, 12 entries');
+  await expect(fact(archive, 'Last base')).toHaveText(/2 hours ago, 8(\.0)? MiB/);
+
+  writer.error = 'the store refused the connection';
+  await expect(archive).toContainText('Failing');
+  await expect(fact(archive, 'Error')).toHaveText(writer.error);
+  await screenshot(page, 'overview-archive');
 });
 
 test('refunds that keep failing show on the overview and above the transactions', async ({ page }) => {

@@ -9,6 +9,7 @@ import { can } from '../core/session.js';
 import { bytes, code, count, millis, NONE, relativeTime } from '../ui/format.js';
 import { badge, card, loaded, notice } from '../ui/parts.js';
 import { table } from '../ui/table.js';
+import { archiveCard } from './archive.js';
 import { trafficCharts } from './traffic.js';
 
 const CLUSTER_MILLIS = 3000;
@@ -24,6 +25,7 @@ export function overviewPage(view) {
   /** @type {Resource<Cluster>} */
   const cluster = view.load({ path: '/v1/cluster' }, { every: CLUSTER_MILLIS });
   const traffic = trafficCharts(view);
+  const archive = archiveCard(view);
   /** @param {Cluster} value */
   const members = (value) => nodes(value, Boolean(cluster.error));
   return {
@@ -31,6 +33,7 @@ export function overviewPage(view) {
     content: () => html`
       <section aria-label="Health" class="stack">${loaded(findings, (report) => health(report, Boolean(findings.error)))}${cluster.error?.status === 0 && cluster.value ? otherConsoles(cluster.value) : nothing}</section>
       ${traffic()}
+      ${archive()}
       ${findings.error && cluster.value ? members(cluster.value) : loaded(cluster, members)}`,
   };
 }

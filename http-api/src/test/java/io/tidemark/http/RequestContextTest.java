@@ -13,6 +13,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.InMemoryNode;
+import io.tidemark.node.archive.admin.FakeArchiveControl;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
@@ -126,6 +127,15 @@ final class RequestContextTest extends SharedServer {
             "{\"key\":\"data\",\"replaces\":%s}".formatted(enabled.path("data_key_id")));
     assertEquals(enabled.required("master_key_id"), rotated.path("master_key_id"));
     assertNotEquals(enabled.path("data_key_id"), rotated.path("data_key_id"));
+  }
+
+  @Test
+  void theArchiveIsChangedOnBehalfOfTheCaller() throws Exception {
+    server.node.member().archive = new FakeArchiveControl();
+    enforceAccess();
+    change("POST", "/v1/cluster/archive/enable", "");
+    change("POST", "/v1/cluster/archive/mode", "{\"mode\":\"sync\"}");
+    change("POST", "/v1/cluster/archive/disable", "");
   }
 
   @Test

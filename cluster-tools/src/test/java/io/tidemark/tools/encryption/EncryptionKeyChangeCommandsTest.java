@@ -58,6 +58,15 @@ final class EncryptionKeyChangeCommandsTest {
   }
 
   @Test
+  void theStatusCountsTheArchive() {
+    String archive = "\"archive\":{\"clear_data\":true,\"master_keys_in_use\":[\"m2\"]},";
+    try (FakeNode node = FakeNode.answering(200, "{" + archive + DONE.substring(1))) {
+      String out = run(node, "encryption status").out();
+      assertTrue(out.contains("the archive needs: m2. It has unencrypted objects"), out);
+    }
+  }
+
+  @Test
   void theWaitOutlastsAnElectionAndPrintsOnlyTheFinalStatus() {
     try (FakeNode node = FakeNode.answering(200, DONE).first(HALFWAY).first(503, "{}")) {
       assertEquals(

@@ -10,14 +10,18 @@ import io.tidemark.access.Grants;
 import io.tidemark.access.NamePattern;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
+import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Findings.Finding;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.node.archive.admin.ArchiveService;
+import io.tidemark.node.archive.admin.FakeArchiveControl;
 import io.tidemark.node.compensation.FailingCalls.FailingCall;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
@@ -34,6 +38,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class DiagnosisTest {
 
@@ -111,6 +117,35 @@ final class DiagnosisTest {
     assertEquals(
         List.of("warning peers n2"),
         summary(of("enforce", UP + ",'forms_alone':true", UP + ",'forms_alone':false")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OFF, true, 0,, ''",
+    "ASYNC, true, 5000,, ok",
+    "ASYNC, false, 0,, warning",
+    "ASYNC, true, 0, denied, warning",
+    "ASYNC, true, 31000,, warning",
+    "ASYNC, true, 301000,, critical",
+    "SYNC, true, 20,, ok",
+    "SYNC, true, 3000,, critical"
+  })
+  void theArchiveIsJudgedByItsModeBaseAndLag(
+      ArchiveMode mode, boolean hasBase, long lagMillis, @Nullable String error, String severity)
+      throws IOException {
+    FakeArchiveControl writer = new FakeArchiveControl();
+    writer.hasBase = hasBase;
+    writer.lagMillis = lagMillis;
+    writer.error = error;
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkArchive(
+        ArchiveReport.of(new ArchiveService.Status(mode, null, false, 0, writer.status())));
+    assertEquals(
+        severity,
+        diagnosis.findings().findings().stream()
+            .filter(each -> each.check().equals("archive"))
+            .map(Finding::severity)
+            .collect(Collectors.joining()));
   }
 
   @Test

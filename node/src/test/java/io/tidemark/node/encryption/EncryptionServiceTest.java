@@ -15,7 +15,9 @@ import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.archive.ArchiveStatus;
 import io.tidemark.node.archive.admin.ArchiveService;
+import io.tidemark.node.archive.admin.FakeArchiveControl;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.encryption.EncryptionService.KeyKind;
@@ -172,6 +174,26 @@ final class EncryptionServiceTest {
     assertEquals(List.of(OLD.id()), status().destroyableMasterKeys());
     n2.down = true;
     assertEquals(List.of(), status().destroyableMasterKeys());
+  }
+
+  @Test
+  void aFormerMasterKeyIsKeptWhileTheArchiveMayNeedIt() {
+    encrypted();
+    giveNewKey();
+    rotate(KeyKind.MASTER);
+    n1.follow(key());
+    n2.follow(key());
+    assertEquals(List.of(), destroyableWith(null));
+    FakeArchiveControl writer = new FakeArchiveControl();
+    writer.masterKeys = List.of(OLD.id(), NEW.id());
+    assertEquals(List.of(), destroyableWith(writer.status()));
+    writer.masterKeys = List.of(NEW.id());
+    assertEquals(List.of(OLD.id()), destroyableWith(writer.status()));
+  }
+
+  private List<String> destroyableWith(@Nullable ArchiveStatus writer) {
+    archive = new ArchiveService.Status(ArchiveMode.ASYNC, null, false, 0, writer);
+    return status().destroyableMasterKeys();
   }
 
   @Test

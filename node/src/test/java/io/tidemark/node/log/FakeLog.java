@@ -1,6 +1,9 @@
 package io.tidemark.node.log;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.archive.ArchiveMode;
+import io.tidemark.core.archive.ArchiveRecord;
+import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -92,6 +95,7 @@ public final class FakeLog implements ReplicatedLog {
   private final AtomicInteger reads = new AtomicInteger();
   private volatile Supplier<Fate> fates = () -> Fate.COMMIT;
   private volatile boolean reachable = true;
+  private volatile boolean archiveLost;
   private volatile long leaderlessSinceNanos = Long.MAX_VALUE;
   private volatile Supplier<ReadPoint> read;
 
@@ -215,6 +219,11 @@ public final class FakeLog implements ReplicatedLog {
     leaderlessSinceNanos = nanos.getAsLong();
   }
 
+  /** Refuses entries like a leader in sync mode whose store is down. */
+  public void loseArchive() {
+    archiveLost = true;
+  }
+
   /** Restores contact with the leader. */
   public void findLeader() {
     leaderlessSinceNanos = Long.MAX_VALUE;
@@ -237,6 +246,12 @@ public final class FakeLog implements ReplicatedLog {
 
   @Override
   public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
+    if (archiveLost
+        && store().read(ArchiveRecord::modeOf) == ArchiveMode.SYNC
+        && !entry.envelopes().stream().map(Envelope::command).allMatch(ArchiveRules::isExempt)) {
+      return CompletableFuture.completedFuture(
+          new Submission.Refused(ArchiveOutage.detail("the store is down")));
+    }
     CompletableFuture<Submission> result = new CompletableFuture<>();
     Fate fate;
     synchronized (this) {

@@ -1,0 +1,57 @@
+package io.tidemark.node.archive.admin;
+
+import io.tidemark.node.archive.ArchiveControl;
+import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A writer whose progress a test sets. By default, it has archived everything. */
+public final class FakeArchiveControl implements ArchiveControl {
+  public volatile boolean writing = true;
+  public volatile boolean hasBase = true;
+  public volatile long lagMillis;
+  public volatile @Nullable String error;
+  public volatile List<String> masterKeys = List.of();
+
+  /** Fails every request that needs other nodes. */
+  public volatile @Nullable Problem problem;
+
+  @Override
+  public ArchiveStatus localStatus() {
+    return new ArchiveStatus(
+        "n1",
+        "file:///archive",
+        writing,
+        hasBase ? 1_000 : -1,
+        2,
+        lagMillis,
+        hasBase ? 7 : 0,
+        hasBase ? new ArchiveStatus.Base(5, 60_000, 900) : null,
+        hasBase ? null : new ArchiveStatus.Upload(100, 900),
+        error,
+        3,
+        masterKeys,
+        masterKeys.isEmpty());
+  }
+
+  @Override
+  public ArchiveStatus status() {
+    failIfTold();
+    return localStatus();
+  }
+
+  @Override
+  public String prepare() {
+    failIfTold();
+    return "archive-1";
+  }
+
+  private void failIfTold() {
+    Problem told = problem;
+    if (told != null) {
+      throw new ProblemException(told);
+    }
+  }
+}

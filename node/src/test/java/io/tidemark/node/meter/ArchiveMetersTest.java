@@ -1,0 +1,40 @@
+package io.tidemark.node.meter;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.tidemark.node.archive.admin.FakeArchiveControl;
+import io.tidemark.node.log.FakeLog;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class ArchiveMetersTest {
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final FakeArchiveControl writer = new FakeArchiveControl();
+
+  private List<Double> progress() {
+    return Stream.of("lag.seconds", "lag.entries", "base.age.seconds")
+        .map(name -> registry.get("tidemark.archive." + name).gauge().value())
+        .toList();
+  }
+
+  @Test
+  void everyNodeReportsTheModeAndItsFailuresButOnlyTheWriterItsProgress() {
+    ArchiveMeters.register(
+        registry,
+        FakeLog.newState()::read,
+        writer,
+        InstantSource.fixed(Instant.ofEpochSecond(100)));
+    writer.lagMillis = 1_500;
+    assertEquals(List.of(1.5, 2.0, 40.0), progress());
+
+    writer.writing = false;
+    assertEquals(List.of(Double.NaN, Double.NaN, Double.NaN), progress());
+    assertEquals(1, registry.get("tidemark.archive.mode").tag("mode", "off").gauge().value());
+    assertEquals(0, registry.get("tidemark.archive.mode").tag("mode", "sync").gauge().value());
+    assertEquals(3, registry.get("tidemark.archive.put.failures").functionCounter().count());
+  }
+}
