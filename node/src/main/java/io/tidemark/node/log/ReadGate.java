@@ -9,9 +9,11 @@ import io.tidemark.core.state.View;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back reads until the archive has everything that they may have seen. Otherwise a caller
@@ -32,14 +34,24 @@ public final class ReadGate {
 
   /** Returns a writer that shows the log's replies to this gate. */
   public LogWriter watching(LogWriter log) {
-    return (entry, timeoutMillis) ->
-        log.submit(entry, timeoutMillis)
-            .whenComplete(
-                (submission, _) -> {
-                  if (submission instanceof Submission.Committed committed && !isExempt(entry)) {
-                    repliedIndex.accumulateAndGet(committed.position().index(), Math::max);
-                  }
-                });
+    return new LogWriter() {
+      @Override
+      public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
+        return log.submit(entry, timeoutMillis)
+            .whenComplete((submission, _) -> observe(entry, submission));
+      }
+
+      @Override
+      public boolean holdsReplies() {
+        return log.holdsReplies();
+      }
+    };
+  }
+
+  private void observe(Entry entry, @Nullable Submission submission) {
+    if (submission instanceof Submission.Committed committed && !isExempt(entry)) {
+      repliedIndex.accumulateAndGet(committed.position().index(), Math::max);
+    }
   }
 
   private static boolean isExempt(Entry entry) {
