@@ -44,13 +44,7 @@ final class ArchiveResource {
    */
   @Post("/enable")
   @RequiresPermission(Permission.OPERATE)
-  @Errors({
-    Code.UNKNOWN_FEATURE,
-    Code.MEMBER_NOT_READY,
-    Code.MEMBER_UNFIT,
-    Code.ARCHIVE_CONFLICT,
-    Code.PRECONDITION_FAILED
-  })
+  @Errors({Code.UNKNOWN_FEATURE, Code.ARCHIVE_CONFLICT, Code.PRECONDITION_FAILED})
   ArchiveReport enableArchive(Exchange exchange, @Body EnableArchiveRequest request) {
     ArchiveMode mode = ApiNames.find(ArchiveMode.class, request.mode()).orElse(null);
     return ArchiveReport.of(archive().enable(exchange.context(), mode));
