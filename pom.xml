@@ -83,6 +83,9 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <postgresql.version>42.7.8</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
+    <aws-sdk.version>2.61.4</aws-sdk.version>
+    <!-- The version that the SDK is built with. The platform would downgrade it. -->
+    <httpclient.version>5.6.4</httpclient.version>
     <jakarta-validation.version>3.1.1</jakarta-validation.version>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- Served to browsers. integration-tests/console/package.json has the first two in the same versions. -->
@@ -123,6 +126,14 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- Before the platform, which has an older version. -->
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>bom</artifactId>
+        <version>${aws-sdk.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.micronaut.platform</groupId>
         <artifactId>micronaut-platform</artifactId>
@@ -206,6 +217,33 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

@@ -37,6 +37,17 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
+    <!-- For lib/archive. STS exchanges the token of a workload identity for credentials. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Only for 'tidemark ship', which loads them from a separate directory. -->
     <dependency>
       <groupId>org.postgresql</groupId>

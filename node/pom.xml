@@ -55,6 +55,17 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
     </dependency>
+    <!-- Only for an archive in S3, which loads them from a separate directory. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The library that webhook receivers use to verify a node's signatures. -->
     <dependency>
       <groupId>com.standardwebhooks</groupId>

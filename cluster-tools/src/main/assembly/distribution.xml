@@ -27,6 +27,16 @@
         <include>org.xerial.snappy:snappy-java</include>
       </includes>
     </dependencySet>
+    <dependencySet>
+      <outputDirectory>lib/archive</outputDirectory>
+      <useProjectArtifact>false</useProjectArtifact>
+      <scope>provided</scope>
+      <includes>
+        <include>software.amazon.awssdk:*</include>
+        <include>org.apache.httpcomponents.client5:*</include>
+        <include>org.apache.httpcomponents.core5:*</include>
+      </includes>
+    </dependencySet>
   </dependencySets>
   <fileSets>
     <fileSet>

@@ -1,6 +1,7 @@
 package io.tidemark.node.config;
 
 import io.tidemark.access.Redaction;
+import java.util.regex.Pattern;
 
 /**
  * The effective value of a setting.
@@ -14,6 +15,7 @@ public record EffectiveSetting(String key, String value, Source source, String o
 
   private static final String DEFAULT = "default";
   private static final String HIDDEN = "(hidden)";
+  private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("(s3|https?)://.*[@?]");
 
   /** Where a setting comes from. */
   public enum Source {
@@ -35,6 +37,7 @@ public record EffectiveSetting(String key, String value, Source source, String o
   static String shown(Setting<?> setting, String value) {
     boolean secret =
         setting.isSecret()
+            || URL_WITH_CREDENTIALS.matcher(value).lookingAt()
             || (setting.equals(Settings.ENCRYPTION_KEY_FILE)
                 && MasterKeyConfig.looksLikeKey(value));
     return secret && !value.isEmpty() ? HIDDEN : Redaction.apply(value);

@@ -49,13 +49,13 @@ public final class DirectoryStore implements ObjectStore {
   private final TimedIo io;
 
   public DirectoryStore(Path root) {
-    this(root, Files::createLink, TIMEOUT);
+    this(root, Files::createLink);
   }
 
-  DirectoryStore(Path root, Linker linker, Duration timeout) {
+  DirectoryStore(Path root, Linker linker) {
     this.root = root.toAbsolutePath();
     this.linker = linker;
-    this.io = new TimedIo("the directory " + root, timeout);
+    this.io = new TimedIo("the directory " + root, TIMEOUT);
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Immutable objects under ASCII keys of the form {@code folder/name}. Thread-safe. Calls block, and
- * fail if the store stops responding or the thread is interrupted.
+ * fail if the store stops responding. An interrupt may only take effect after that timeout.
  *
  * <ol>
  *   <li>Of all writes to a key, from any machine, at most one creates the object.
