@@ -42,6 +42,7 @@ public final class FirstStart {
   private final SecondClusterGuard guard;
   private final StartProgress progress;
   private final Supplier<String> uuids;
+  private final EmptyArchiveCheck archive;
 
   /**
    * The cluster of a peer, or one that has removed or called this node. It then never forms one.
@@ -64,6 +65,8 @@ public final class FirstStart {
     this.guard = guard;
     this.progress = progress;
     this.uuids = uuids;
+    this.archive =
+        new EmptyArchiveCheck(config.name(), config.archive(), config.joinsAutomatically());
   }
 
   /**
@@ -136,6 +139,14 @@ public final class FirstStart {
       if (found != null) {
         return;
       }
+      // Beside a peer with a cluster, formation refuses with a more exact reason.
+      if (responses.values().stream().noneMatch(FirstStart::hasCluster)) {
+        Optional<String> reason = archive.reasonToWait();
+        if (reason.isPresent()) {
+          pause(reason.get(), JOIN_PAUSES);
+          return;
+        }
+      }
       rootKey = rootKey();
       exchange.offerToFound(rootKey);
     }
@@ -167,6 +178,11 @@ public final class FirstStart {
       throw guard.refusalWhileEmpty(calling);
     }
     return calling;
+  }
+
+  private static boolean hasCluster(ProbeRounds.ProbeResult response) {
+    return response instanceof ProbeRounds.ProbeResult.Responded(Probe.Response probe)
+        && (probe.phase() == Probe.Phase.FORMED || probe.phase() == Probe.Phase.RESTORED);
   }
 
   private static boolean hasNoCluster(ProbeRounds.ProbeResult response) {

@@ -1,0 +1,70 @@
+package io.tidemark.node.member.start;
+
+import io.tidemark.archive.ArchiveKeys;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.store.ArchiveLocation;
+import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.identity.StartRefusedException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an empty node from forming a cluster if its archive holds the history of an earlier one.
+ * When all disks are lost, nothing else shows that IDs were issued. Not thread-safe.
+ */
+final class EmptyArchiveCheck {
+
+  private final NodeName self;
+  private final @Nullable ArchiveLocation location;
+  private final boolean joinsAutomatically;
+
+  /** Null until the store has responded. A node may wait for days, and requests cost money. */
+  private @Nullable Boolean hasHistory;
+
+  EmptyArchiveCheck(NodeName self, @Nullable ArchiveLocation location, boolean joinsAutomatically) {
+    this.self = self;
+    this.location = location;
+    this.joinsAutomatically = joinsAutomatically;
+  }
+
+  /**
+   * Returns why the node must wait instead of forming a cluster.
+   *
+   * @throws StartRefusedException if there is a history, unless the node would join its members by
+   *     itself when they return
+   */
+  Optional<String> reasonToWait() throws StartRefusedException {
+    if (hasHistory == null) {
+      try {
+        hasHistory = location != null && hasSegments(location);
+      } catch (IOException e) {
+        return Optional.of(
+            "node %s forms no cluster until it has seen that the archive %s is empty: %s; correct the archive's settings and credentials, or leave them out if this cluster never ran"
+                .formatted(self, location, e.getMessage()));
+      }
+    }
+    if (!hasHistory) {
+      return Optional.empty();
+    }
+    String refusal =
+        "node %1$s is empty, but the archive %2$s holds the history of a cluster, whose IDs a new cluster would issue again. If that cluster is lost, run: tidemark archive restore %2$s --to FILE. If a majority of its members have their data, start them%3$s. Give an unrelated cluster an empty archive location"
+            .formatted(
+                self, location, joinsAutomatically ? "" : ", and this node with --join existing");
+    if (joinsAutomatically) {
+      return Optional.of(refusal);
+    }
+    throw new StartRefusedException(StartRefusedException.Kind.CONFLICT, refusal);
+  }
+
+  private static boolean hasSegments(ArchiveLocation location) throws IOException {
+    if (location instanceof ArchiveLocation.Directory(Path path) && Files.notExists(path)) {
+      return false; // Enabling the archive creates it.
+    }
+    try (ObjectStore store = location.open()) {
+      return !store.list(ArchiveKeys.SEGMENTS, "", 1).isEmpty();
+    }
+  }
+}
