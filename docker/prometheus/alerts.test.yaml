@@ -581,3 +581,29 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 5m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkIssuersNearLimit", alertstate="firing", severity="warning"}', value: 1}]
+
+  - name: an archive that stays behind under two leaders
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_mode{job="tidemark", node="n1", mode="sync"}', values: '0x200'}
+      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n1"}', values: '1x8 15+15x11 NaN'}
+      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n2"}', values: '_x20 NaN 0+15x40'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 9m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBehind", alertstate="firing", severity="warning"}', value: 1}]
+
+  - name: a synchronous archive that is slow once, and then down
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_mode{job="tidemark", node="n1", mode="sync"}', values: '1x200'}
+      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n1"}', values: '0x3 5 0x7 15+15x40'}
+      - {series: 'tidemark_archive_lag_seconds{job="tidemark", node="n2"}', values: 'NaN'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 6m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBlocksRequests", alertstate="firing", severity="critical"}', value: 1}]

@@ -124,6 +124,25 @@ groups:
           summary: "the newest backup is {{ $value | humanizeDuration }} old"
           action: "Look for 'backup' in the logs, and at the disk of backup.dir."
 
+      - alert: TidemarkArchiveBehind
+        # Only the leader reports a lag. Leaders that can't write hand over, so the rule looks back and names no node.
+        expr: max(max_over_time(tidemark_archive_lag_seconds{job="tidemark"}[1m])) > 10
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the archive is behind, so a restore would lose the latest changes"
+          action: "tidemark archive status shows the store's error; docs/operations/archive.md, When the store is down."
+
+      - alert: TidemarkArchiveBlocksRequests
+        expr: >-
+          max(max_over_time(tidemark_archive_lag_seconds{job="tidemark"}[30s])) > 2
+          and max(tidemark_archive_mode{job="tidemark", mode="sync"}) == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "the archive is behind in the mode sync, so requests fail"
+          action: "Repair the store, or force the mode async: docs/operations/archive.md, When the store is down."
+
       - alert: TidemarkCertificateEndsSoon
         # Never fires without peer TLS.
         expr: tidemark_peer_certificate_seconds{job="tidemark"} < 30 * 86400
