@@ -239,14 +239,18 @@ scenario_restore() {
   run_cron_job tidemark-backup # It needs a new API key.
 }
 
+lose_volumes() {
+  uninstall
+  kubectl delete pvc -l "$voter" >/dev/null
+  kubectl delete configmap tidemark-cluster >/dev/null
+}
+
 # A mistyped file fails the first attempt. Helm retries it as an upgrade.
 restore() { # FILE
   local values=(-f "$state/home/values.yaml")
   local order=(--set "restore.enabled=true,restore.raiseBy=10000000,restore.oldClusterStopped=true"
     --set "restore.notAfter=$(date -u -d '1 hour' +%FT%TZ)")
-  uninstall
-  kubectl delete pvc -l "$voter" >/dev/null
-  kubectl delete configmap tidemark-cluster >/dev/null
+  lose_volumes
   kubectl delete secret tidemark-root-key >/dev/null
   expect_failed_hook prepare "${values[@]}"
   expect_failed_hook restore "${values[@]}" "${order[@]}" --set restore.file=mistyped
@@ -254,5 +258,46 @@ restore() { # FILE
   retry_release "${values[@]}" "${order[@]}" --set "restore.file=$1"
   read_key
   tell_load key "$key"
+  await_voters 3
+}
+
+# The cluster archives to an S3 server, and loses all volumes. Every ref must keep its number, and the load its API key.
+scenario_archive() {
+  local id
+  id=$(cluster_field .cluster_id)
+  start_object_store
+  change_release --set "archive.url=s3://tidemark/ids,archive.endpoint=http://$hub:9000,archive.existingSecret=s3"
+  kubectl rollout status statefulset/tidemark --timeout 8m >/dev/null
+  await_voters 3
+  kubectl exec tidemark-0 -- tidemark archive enable --mode sync
+  tell_load progress
+  kubectl exec tidemark-0 -- tidemark archive verify s3://tidemark/ids --encryption-key-file /secrets/master/master.key
+  as_outage restore_exactly
+  [ "$(cluster_field .cluster_id)" != "$id" ] || fail "the restored cluster has the old id"
+  expect "the archive's mode" sync "$(api /v1/cluster/archive | jq -r .mode)"
+  change_release --set restore.enabled=false,restore.fromArchive=false,restore.neverForced=false
+  kubectl exec tidemark-0 -- tidemark archive disable
+}
+
+# It ends with the cluster.
+start_object_store() {
+  start minio "$checkout/packaging/minio" serve "$state/minio" "$hub:9000" tidemark
+  await "the object store" 60 curl -fsS "http://$hub:9000/minio/health/cluster"
+  kubectl create secret generic s3 --from-literal AWS_ACCESS_KEY_ID=tidemark \
+    --from-literal AWS_SECRET_ACCESS_KEY=tidemark-secret --from-literal AWS_EC2_METADATA_DISABLED=true >/dev/null
+}
+
+refuses_to_form() { kubectl logs tidemark-0 | grep 'tidemark archive restore'; }
+
+# As if the namespace was lost, only the archive shows that a cluster ran. The first install forgets the restore.
+restore_exactly() {
+  local values=(-f "$state/home/values.yaml")
+  lose_volumes
+  kubectl delete secret tidemark-{identity,authority,voter-tls,issuer-tls} >/dev/null
+  helm install tidemark "$chart" "${values[@]}" >/dev/null
+  await "the voters to refuse an empty cluster" 120 refuses_to_form
+  lose_volumes
+  retry_release "${values[@]}" --set restore.enabled=true,restore.fromArchive=true,restore.neverForced=true \
+    --set "restore.file=,restore.raiseBy=null,restore.notAfter=$(date -u -d '1 hour' +%FT%TZ)"
   await_voters 3
 }

@@ -163,6 +163,9 @@ networkPolicy:
   clients: []
   # More rules, as in a policy's "ingress", such as for the port of a service mesh.
   extraIngress: []
+  # Rules as in a policy's "egress". With any, voters and the restore Job can reach only these, DNS and this release's
+  # pods. List the archive's store, the API server, and any webhooks and token issuers. Default: no restriction.
+  egress: []
 
 # Both objects need the Prometheus operator.
 metrics:
@@ -176,6 +179,20 @@ metrics:
     enabled: false
     labels: {}
 
+# Where the voters archive, once you have run "tidemark archive enable". See docs/operations/archive.md.
+archive:
+  # s3://BUCKET/PREFIX, or file:///archive with a volume.
+  url: ""
+  # For a store other than AWS, such as https://minio.example.com:9000.
+  endpoint: ""
+  region: ""
+  # A Secret whose keys become variables: AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.
+  existingSecret: ""
+  # For workload identity: annotations of the ServiceAccounts NAME-archive and NAME-restore.
+  serviceAccountAnnotations: {}
+  # A volume that all voters share, as in a pod's "volumes", without a name. It is mounted at /archive.
+  volume: {}
+
 backup:
   enabled: false
   schedule: "0 */6 * * *"
@@ -188,12 +205,20 @@ backup:
     size: 20Gi
     className: ""
 
-# Creates a new cluster from a backup. Read docs/operations/restore.md first.
+# Creates a new cluster from the archive or a backup. Read docs/operations/restore.md first.
 restore:
   enabled: false
+  # Restores from archive.url instead of a file.
+  fromArchive: false
+  # Makes that restore exact, so it needs no bound and no oldClusterStopped. You promise that the cluster was not
+  # forced out of the mode sync, and that no plain backup of it was restored.
+  neverForced: false
+  # Restores even if the old cluster still writes to the archive, and halts it for good.
+  fenceLive: false
   # The backup's path in the volume.
   file: ""
   # The volume with the backup, as in a pod's "volumes", without a name. Default: the claim of the backups.
+  # With fromArchive, it holds temporary files instead. Default: an emptyDir.
   volume: {}
   # Give one bound: values per second since the backup, or values in total.
   reservedAtMost: null

@@ -13,7 +13,6 @@ annotations:
 {{- end }}
 
 {{- define "tidemark.nodePod" -}}
-serviceAccountName: {{ include "tidemark.name" . }}
 automountServiceAccountToken: false
 # A drain takes 9 s at most.
 terminationGracePeriodSeconds: {{ add .Values.preStopSeconds 25 }}

@@ -76,7 +76,7 @@ command: [/opt/tidemark/tidemark]
       {{- end }}
 {{- end }}
 
-{{/* A ServiceAccount with a Role. Takes (dict "root" $ "name" COMPONENT "rules" YAML "hook" BOOLEAN). */}}
+{{/* A ServiceAccount with a Role. Takes (dict "root" $ "name" COMPONENT "rules" YAML "hook" BOOLEAN). A hook may add "annotations". */}}
 {{- define "tidemark.account" -}}
 {{- $metadata := include "tidemark.metadata" (list .root (printf "-%s" .name) .name) -}}
 {{- if .hook }}{{ $metadata = printf "%s\n%s" $metadata (include "tidemark.hook" -10) }}{{ end -}}
@@ -84,6 +84,7 @@ command: [/opt/tidemark/tidemark]
 apiVersion: v1
 kind: ServiceAccount
 metadata: {{- $metadata | nindent 2 }}
+  {{- with .annotations }}{{ toYaml . | nindent 4 }}{{ end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
@@ -95,4 +96,14 @@ kind: RoleBinding
 metadata: {{- $metadata | nindent 2 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }}}
 subjects: [{kind: ServiceAccount, name: {{ $name }}, namespace: {{ .root.Release.Namespace | quote }}}]
+{{- end }}
+
+{{/* The spec of the NetworkPolicy for networkPolicy.egress. Takes (list $ COMPONENT). */}}
+{{- define "tidemark.egress" -}}
+podSelector: {matchLabels: {{ include "tidemark.selector" . | fromYaml | toJson }}}
+policyTypes: [Egress]
+egress:
+  - to: [{podSelector: {matchLabels: {{ include "tidemark.instance" (first .) | fromYaml | toJson }}}}]
+  - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
+  {{- toYaml (first .).Values.networkPolicy.egress | nindent 2 }}
 {{- end }}

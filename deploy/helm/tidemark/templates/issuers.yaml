@@ -22,6 +22,7 @@ spec:
     spec:
       {{- include "tidemark.pod" (list . .Values.issuers) | nindent 6 }}
       {{- include "tidemark.spread" (list . "issuer" "ScheduleAnyway") | nindent 6 }}
+      serviceAccountName: {{ $name }}
       {{- include "tidemark.nodePod" . | nindent 6 }}
       containers:
         - name: tidemark

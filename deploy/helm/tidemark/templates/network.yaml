@@ -56,6 +56,13 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     {{- with .Values.networkPolicy.extraIngress }}{{ toYaml . | nindent 4 }}{{ end }}
+{{- if .Values.networkPolicy.egress }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {{- include "tidemark.metadata" (list . "-egress" "voter") | nindent 2 }}
+spec: {{- include "tidemark.egress" (list . "voter") | nindent 2 }}
+{{- end }}
 {{- end }}
 {{- if .Values.ingress.enabled }}
 {{- $host := required "ingress.enabled needs ingress.host" .Values.ingress.host }}

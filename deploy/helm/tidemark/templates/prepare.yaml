@@ -50,7 +50,7 @@ spec:
             - --voters={{ .Values.voters.replicas }}
             - --timeout={{ int .Values.tools.timeoutSeconds }}
             {{- if not .Values.rootKey.existingSecret }}
-            - --root-key
+            - {{ and .Values.restore.enabled .Values.restore.neverForced | ternary "--old-root-key" "--root-key" }}
             {{- end }}
             {{- if and .Values.encryption.enabled (not .Values.encryption.existingSecret) }}
             - --master-key
@@ -65,6 +65,6 @@ spec:
             - {{ include "tidemark.claimArgument" (list . (include "tidemark.backupClaim" .) "backup" .Values.backup.storage) }}
             {{- end }}
             {{- if .Values.restore.enabled }}
-            - {{ printf "--restore=%s" .Values.restore.file | quote }}
+            - {{ printf "--restore=%s" (.Values.restore.file | default .Values.archive.url) | quote }}
             - {{ include "tidemark.claimArgument" (list . (printf "data-%s-0" $name) "voter" .Values.voters.storage) }}
             {{- end }}

@@ -16,6 +16,7 @@ spec:
     spec:
       {{- include "tidemark.pod" (list . .Values.voters) | nindent 6 }}
       {{- include "tidemark.spread" (list . "voter" (ternary "DoNotSchedule" "ScheduleAnyway" .Values.zones.required)) | nindent 6 }}
+      serviceAccountName: {{ $name }}{{ if .Values.archive.url }}-archive{{ end }}
       {{- include "tidemark.nodePod" . | nindent 6 }}
       containers:
         - name: tidemark
@@ -41,12 +42,15 @@ spec:
             {{- with .Values.preferredLeaderZone }}
             - {name: TIDEMARK_PREFERRED_LEADER_ZONE, value: {{ . | quote }}}
             {{- end }}
+            {{- include "tidemark.archiveEnv" . | indent 12 }}
             # For commands that are run with "kubectl exec".
             {{- include "tidemark.clientEnv" (list . (include "tidemark.endpoints" .)) | nindent 12 }}
             {{- with .Values.voters.env }}{{ toYaml . | nindent 12 }}{{ end }}
+          {{- include "tidemark.archiveCredentials" . | indent 10 }}
           {{- include "tidemark.nodeProbes" . | nindent 10 }}
           volumeMounts:
             {{- include "tidemark.nodeMounts" . | nindent 12 }}
+            {{- include "tidemark.archiveMount" . | indent 12 }}
             - {name: data, mountPath: /var/lib/tidemark}
             - {name: cluster, mountPath: /run/cluster, readOnly: true}
             - {name: client, mountPath: /secrets/client, readOnly: true}
@@ -56,6 +60,7 @@ spec:
       volumes:
         {{- include "tidemark.nodeVolumes" . | nindent 8 }}
         {{- include "tidemark.clientVolume" (list . "root") | nindent 8 }}
+        {{- include "tidemark.archiveVolume" . | indent 8 }}
         - {name: cluster, configMap: {name: {{ $name }}-cluster}}
         {{- if .Values.encryption.enabled }}
         - {name: master, secret: {secretName: {{ include "tidemark.masterKeySecret" . | quote }}, defaultMode: 0440}}

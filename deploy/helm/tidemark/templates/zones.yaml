@@ -19,5 +19,9 @@ metadata:
   name: {{ $role | quote }}
   labels: {{- include "tidemark.instance" . | nindent 4 }}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ $role | quote }}}
-subjects: [{kind: ServiceAccount, name: {{ include "tidemark.name" . }}, namespace: {{ .Release.Namespace | quote }}}]
+subjects:
+  - {kind: ServiceAccount, name: {{ include "tidemark.name" . }}, namespace: {{ .Release.Namespace | quote }}}
+  {{- if .Values.archive.url }}
+  - {kind: ServiceAccount, name: {{ include "tidemark.name" . }}-archive, namespace: {{ .Release.Namespace | quote }}}
+  {{- end }}
 {{- end }}

@@ -27,7 +27,7 @@ record ClusterRecord(Release release, ObjectNode object) {
   static final String VOTERS = "voters";
   static final String MEMBERS_MAX = "members-max";
 
-  /** The backup that the cluster is restored from. */
+  /** The backup or archive that the cluster is restored from. */
   static final String RESTORED_FROM = "restored-from";
 
   /** What becomes {@link #PEERS} when the restore is finished. */

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  * is no trace of another. Helm's own idea of an install doesn't count: it retries a failed one as
  * an upgrade.
  *
- * @param backup the backup to restore, or an empty string
+ * @param backup the backup or archive to restore, or an empty string
  */
 record Installation(Release release, int voters, String domain, String backup) {
 

@@ -178,7 +178,7 @@ final class Operator {
     return true;
   }
 
-  /** Creates a key, unless its Secret has one of this cluster. A restore revokes all keys. */
+  /** Creates a key, unless its Secret has one of this cluster. A restore may revoke all keys. */
   private void supplyKey(String role, Member member) throws IOException, InterruptedException {
     String clusterId = member.clusterId();
     Release.Secret secret =

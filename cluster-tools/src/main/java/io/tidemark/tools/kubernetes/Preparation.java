@@ -29,7 +29,7 @@ final class Preparation {
   /**
    * Creates or corrects the cluster's record.
    *
-   * @param backup the backup to restore, or an empty string
+   * @param backup the backup or archive to restore, or an empty string
    */
   void record(int voters, String domain, String backup)
       throws IOException, InterruptedException, RefusedException {
@@ -38,6 +38,14 @@ final class Preparation {
 
   void rootKey() throws IOException, InterruptedException, RefusedException {
     key("root", () -> ApiKeyGenerator.forNewCluster(new SecureRandom()).reveal());
+  }
+
+  void requireOldRootKey() throws IOException, InterruptedException, RefusedException {
+    if (release.secret("root-key").isEmpty()) {
+      throw new RefusedException(
+          "Secret %1$s-root-key is missing, and an exact restore keeps the old cluster's API keys; create it from your copy: kubectl create secret generic %1$s-root-key --from-file=root.key. Without a copy, restore with a bound instead of restore.neverForced"
+              .formatted(release.name()));
+    }
   }
 
   void masterKey() throws IOException, InterruptedException, RefusedException {

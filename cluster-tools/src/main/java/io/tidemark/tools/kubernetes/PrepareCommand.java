@@ -44,6 +44,11 @@ final class PrepareCommand extends PodCommand {
   @Option(names = "--root-key", description = "Create the root key if it is missing.")
   private boolean rootKey;
 
+  @Option(
+      names = "--old-root-key",
+      description = "Refuse if the root key is missing, because an exact restore keeps it.")
+  private boolean oldRootKey;
+
   @Option(names = "--master-key", description = "Create the master key if it is missing.")
   private boolean masterKey;
 
@@ -64,8 +69,8 @@ final class PrepareCommand extends PodCommand {
 
   @Option(
       names = "--restore",
-      paramLabel = "FILE",
-      description = "The cluster is to be restored from this backup.")
+      paramLabel = "SOURCE",
+      description = "The cluster is to be restored from this backup or archive.")
   private String backup = "";
 
   @Option(
@@ -86,6 +91,9 @@ final class PrepareCommand extends PodCommand {
     Preparation preparation =
         new Preparation(release, Duration.ofSeconds(timeoutSeconds), this::print);
     preparation.record(voters, domain, backup);
+    if (oldRootKey) {
+      preparation.requireOldRootKey();
+    }
     if (masterKey) {
       preparation.masterKey();
     }

@@ -1,7 +1,9 @@
 package io.tidemark.tools.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.config.ApiKeyFile;
+import io.tidemark.tools.archive.ArchiveCommand;
 import io.tidemark.tools.snapshot.SnapshotCommand;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Restore the first voter from a backup, and record the new cluster's id.",
+      "Restore the first voter from a backup or an archive, and record the new cluster's id.",
       "Does nothing once an id is recorded, because a second restore could issue IDs again."
     },
     footer = {
@@ -58,10 +60,29 @@ final class RestoreCommand extends PodCommand {
       description = "Refuse after this time, at most a day from now, such as 2027-01-01T18:00:00Z.")
   private Instant notAfter = Instant.EPOCH;
 
+  @Option(
+      names = "--from-archive",
+      paramLabel = "URL",
+      description = "Make the backup from this archive, with 'archive restore'.")
+  private String archive = "";
+
+  @Option(names = "--never-forced", description = "As for 'archive restore'.")
+  private boolean neverForced;
+
+  @Option(names = "--fence-live", description = "As for 'archive restore'.")
+  private boolean fenceLive;
+
+  @Option(
+      names = "--work-dir",
+      paramLabel = "DIR",
+      description = "Where the archive is replayed (default: the current directory).")
+  private Path workDir = Path.of("");
+
   @Parameters(
       paramLabel = "ARGUMENT",
-      arity = "1..*",
-      description = "After --, the backup and the options for 'snapshot restore'.")
+      description =
+          "After --, the backup unless an archive is given, and the options for 'snapshot"
+              + " restore'.")
   private List<String> arguments = List.of();
 
   @Override
@@ -86,7 +107,11 @@ final class RestoreCommand extends PodCommand {
         return;
       }
       requireOrder(record, now);
-      write(begin(record));
+      if (archive.isEmpty()) {
+        write(begin(record), arguments);
+      } else {
+        writeFromArchive(begin(record));
+      }
     }
   }
 
@@ -127,13 +152,45 @@ final class RestoreCommand extends PodCommand {
     return ClusterRecord.read(release);
   }
 
-  private void write(ClusterRecord record) throws IOException, InterruptedException {
+  private void writeFromArchive(ClusterRecord record) throws IOException, InterruptedException {
+    Path work = workDir.resolve("archive-restore");
+    deleteTree(work);
+    String backup = Files.createDirectory(work).resolve("tidemark.snapshot").toString();
+    List<String> words =
+        new ArrayList<>(List.of("restore", archive, "--output=json", "--to=" + backup));
+    if (neverForced) {
+      words.add("--never-forced");
+    }
+    if (fenceLive) {
+      words.add("--fence-live");
+    }
+    arguments.stream()
+        .filter(word -> word.startsWith("--encryption-key-file="))
+        .forEach(words::add);
+    try {
+      JsonNode report = ApiJson.MAPPER.readTree(capture(new ArchiveCommand(), words));
+      print(report.toString());
+      if (neverForced && !report.path("exact").asBoolean()) {
+        throw new IOException(
+            "the restore can't be exact: %s; repeat it with a bound and restore.oldClusterStopped instead of restore.neverForced"
+                .formatted(report.path("reason").asText()));
+      }
+      write(record, Stream.concat(Stream.of(backup), arguments.stream()).toList());
+    } finally {
+      deleteTree(work);
+    }
+  }
+
+  private void write(ClusterRecord record, List<String> backupAndOptions)
+      throws IOException, InterruptedException {
     List<String> words = new ArrayList<>(List.of("restore", "--output=json"));
     words.add("--data-dir=" + staging());
     words.add("--name=" + record.release().voter(0));
     words.add("--peers=" + record.get(ClusterRecord.PEERS_AFTER_RESTORE));
-    words.add("--root-key-hash=" + ApiKeyFile.readRoot(rootKey).text());
-    words.addAll(arguments);
+    if (!neverForced) { // An exact restore keeps the API keys.
+      words.add("--root-key-hash=" + ApiKeyFile.readRoot(rootKey).text());
+    }
+    words.addAll(backupAndOptions);
     String report = capture(new SnapshotCommand(), words);
     Files.move(staging(), dataDir, StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel volume =

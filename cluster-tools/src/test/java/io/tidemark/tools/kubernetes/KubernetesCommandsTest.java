@@ -295,6 +295,14 @@ final class KubernetesCommandsTest {
   }
 
   @Test
+  void anExactRestoreNeedsTheOldRootKey() throws Exception {
+    assertFails(RefusedException.class, "from your copy", preparation::requireOldRootKey);
+    release.createSecret("root-key", Map.of("root.key", "old"));
+    preparation.requireOldRootKey();
+    assertEquals("old", secret("root-key").get("root.key"));
+  }
+
+  @Test
   void aClusterThatFormedDuringARestoreIsNotRecorded() throws Exception {
     preparation.record(3, DOMAIN, "a");
     assertFails(IOException.class, "has not finished", this::settle);
