@@ -108,6 +108,11 @@ public final class ArchiveRestore {
       Tail tail = list();
       long listedMillis = clock.millis();
       replay.advanceTo(chain.lastSegment(tail));
+      if (live && !tail.isFence()) {
+        // The first pass may have taken long.
+        tail = chain.tail(tail);
+        replay.advanceTo(chain.lastSegment(tail));
+      }
       requireWritable(replay, directory);
       if (!tail.isFence() && !live) {
         awaitSilence(tail, replay.last().segment(), listedMillis);

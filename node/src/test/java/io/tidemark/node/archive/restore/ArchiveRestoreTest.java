@@ -137,6 +137,19 @@ final class ArchiveRestoreTest {
   }
 
   @Test
+  void whatALiveClusterArchivesDuringTheReplayIsCheckedBeforeTheFence() {
+    store.after(
+        (_, key) -> {
+          if (key.equals(firstBase.key())) {
+            archive.changeKey(MasterKey.generate());
+            archive.grow();
+          }
+        });
+    assertThrows(MissingKeyException.class, () -> restore.restore(file, Set.of(Flag.FENCE_LIVE)));
+    assertFalse(restore.mayHaveFenced());
+  }
+
+  @Test
   void aBreakDuringTheRestoreStartsOverAtItsBase() throws IOException {
     archive.bindRef();
     archive.unwritten.clear();
