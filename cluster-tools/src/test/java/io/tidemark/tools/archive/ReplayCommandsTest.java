@@ -1,0 +1,130 @@
+package io.tidemark.tools.archive;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.archive.ArchiveKeys;
+import io.tidemark.files.PrivateFiles;
+import io.tidemark.server.command.ExitCode;
+import io.tidemark.snapshot.encrypted.EncryptedBackup;
+import io.tidemark.tools.CommandRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Runs the commands on a golden archive, which an encrypted node wrote in sync mode across a
+ * restart. Every later version must restore it.
+ */
+final class ReplayCommandsTest {
+
+  private static final Path GOLDEN = Path.of("src/test/resources/golden-archive");
+
+  private final Path directory;
+  private final Path archive;
+  private final String file;
+  private final String keyFile;
+
+  ReplayCommandsTest(@TempDir Path directory) throws IOException {
+    this.directory = directory;
+    archive = directory.resolve("archive");
+    file = directory.resolve("restored.snapshot").toString();
+    keyFile =
+        Files.writeString(
+                PrivateFiles.recreate(directory.resolve("key")), "0123456789abcdef".repeat(4))
+            .toString();
+    try (Stream<Path> paths = Files.walk(GOLDEN)) {
+      for (Path path : paths.toList()) {
+        Files.copy(path, archive.resolve(GOLDEN.relativize(path)));
+      }
+    }
+  }
+
+  @Test
+  void verifyPrintsTheCommandOfAnExactRestore() {
+    CommandRun run = run("verify");
+    assertEquals(0, run.exit(), run.err());
+    String command =
+        "tidemark archive restore file://%s --encryption-key-file %s --to FILE --never-forced"
+            .formatted(archive, keyFile);
+    assertTrue(run.out().contains(command), run.out());
+  }
+
+  @Test
+  void theCommandAfterAnExactRestoreWorksWithoutABound() throws IOException {
+    JsonNode result =
+        json(run("restore", "--to", file, "--fence-live", "--never-forced", "-o", "json"));
+    assertTrue(result.get("exact").asBoolean());
+    assertEquals(result.get("last_segment").asLong() + 1, result.get("fence").asLong());
+    assertTrue(EncryptedBackup.isEncrypted(Path.of(file)));
+    assertNextCommandWorks(result);
+  }
+
+  @Test
+  void aRestoreWithoutThePromiseSaysWhyItNeedsABound() throws IOException {
+    JsonNode result = json(run("restore", "--to", file, "--fence-live", "-o", "json"));
+    assertFalse(result.get("exact").asBoolean());
+    assertTrue(result.get("reason").asText().contains("--never-forced"));
+    assertTrue(
+        result.get("next_command").asText().endsWith("--reserved-at-most N --old-cluster-stopped"));
+  }
+
+  @Test
+  void aMissingSegmentIsNamed() throws IOException {
+    Files.delete(archive.resolve(ArchiveKeys.segment(5)));
+    assertFails(ExitCode.FAILED, ArchiveKeys.segment(5) + " is missing", run("verify"));
+    assertFails(ExitCode.FAILED, "Nothing was changed", run("restore", "--to", file));
+  }
+
+  @Test
+  void wrongArgumentsHaveTheirExitCodes() {
+    assertFails(
+        ExitCode.KEY_MISSING,
+        "--encryption-key-file",
+        CommandRun.run("archive", "verify", "file://" + archive));
+    assertFails(
+        ExitCode.USAGE,
+        "file:///DIRECTORY",
+        CommandRun.run("archive", "verify", archive.toString()));
+    assertFails(
+        ExitCode.FAILED,
+        "there is no archive",
+        CommandRun.run("archive", "verify", "file://" + directory));
+  }
+
+  private CommandRun run(String command, String... flags) {
+    Stream<String> common =
+        Stream.of("archive", command, "file://" + archive, "--encryption-key-file", keyFile);
+    return CommandRun.run(Stream.concat(common, Stream.of(flags)).toArray(String[]::new));
+  }
+
+  private void assertNextCommandWorks(JsonNode result) {
+    Map<String, String> values = new HashMap<>();
+    values.put("DIR", directory.resolve("n1").toString());
+    values.put("NAME", "n1");
+    values.put("NAME=HOST:PORT,...", "n1=127.0.0.1:7400");
+    Stream<String> words = Stream.of(result.get("next_command").asText().split(" ")).skip(1);
+    CommandRun run =
+        CommandRun.run(words.map(word -> values.getOrDefault(word, word)).toArray(String[]::new));
+    assertEquals(0, run.exit(), run.err());
+  }
+
+  private static JsonNode json(CommandRun run) throws IOException {
+    assertEquals(0, run.exit(), run.err());
+    return new JsonMapper().readTree(run.out());
+  }
+
+  private static void assertFails(ExitCode code, String expected, CommandRun run) {
+    assertEquals(code.code(), run.exit(), run.err());
+    assertTrue(run.err().contains(expected), run.err());
+    assertEquals("", run.out());
+  }
+}
