@@ -174,7 +174,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
         () -> {
           try {
             return race == null
-                ? StoreProbe.check(store.get(), record().orElseThrow())
+                ? StoreProbe.check(store.get(), record().orElseThrow(), feed::elapsedMillis)
                 : StoreProbe.race(store.get(), race);
           } catch (IOException | InterruptedException e) {
             return StoreProbe.Result.failed(describe(e));

@@ -25,6 +25,8 @@ public final class ReplyGate {
   /** Entries are refused once a reply has been held, or a put has taken, this long. */
   static final long BEHIND_MILLIS = 1_000;
 
+  static final String SLOW = "a write to the store takes over a second";
+
   private record Held(
       Submission.Committed reply,
       long sinceMillis,
@@ -75,9 +77,7 @@ public final class ReplyGate {
       return new Submission.Refused(
           ArchiveOutage.detail("it is %d s behind".formatted(behind / 1_000)));
     }
-    return gated && slow
-        ? new Submission.Refused(ArchiveOutage.detail("a write to it takes over a second"))
-        : null;
+    return gated && slow ? new Submission.Refused(ArchiveOutage.detail(SLOW)) : null;
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tests what one node can do in its store. The methods block. */
@@ -36,13 +37,16 @@ public final class StoreProbe {
 
   private StoreProbe() {}
 
-  /** Checks that the store holds the cluster's archive and accepts a write. */
-  static Result check(ObjectStore store, ArchiveRecord record) throws IOException {
+  /** Checks that the store holds the cluster's archive and accepts a write in time. */
+  static Result check(ObjectStore store, ArchiveRecord record, LongSupplier millis)
+      throws IOException {
     Tail.require(store, record, 0);
     String key = keyOf(UUID.randomUUID());
+    long began = millis.getAsLong();
     put(store, key);
+    boolean slow = millis.getAsLong() - began > ReplyGate.BEHIND_MILLIS;
     store.delete(key);
-    return new Result(1, "", null);
+    return slow ? Result.failed(ReplyGate.SLOW) : new Result(1, "", null);
   }
 
   /**

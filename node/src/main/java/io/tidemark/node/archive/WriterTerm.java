@@ -242,9 +242,7 @@ final class WriterTerm implements ArchiveWriter.Leader {
       return "the store has not responded for %d s".formatted(silentMillis / 1_000);
     }
     ArchiveWriter current = writer;
-    return current != null && current.isSlow()
-        ? "a write to the store takes over a second"
-        : baseError;
+    return current != null && current.isSlow() ? ReplyGate.SLOW : baseError;
   }
 
   /**
@@ -259,7 +257,8 @@ final class WriterTerm implements ArchiveWriter.Leader {
   }
 
   ArchiveStatus status(NodeName self) {
-    Tail tail = tail();
+    // Progress is reported only together with the keys of older objects, lest one be destroyed.
+    Tail tail = retained.isEmpty() ? Tail.EMPTY : tail();
     Tail.Header last = tail.segment();
     BaseUpload running = upload;
     List<BaseRef> bases =

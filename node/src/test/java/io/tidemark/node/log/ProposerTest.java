@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.archive.ArchiveCommand;
+import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -33,12 +35,15 @@ import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -56,7 +61,7 @@ final class ProposerTest {
   private final RecordedFaults faults = new RecordedFaults();
   private final Proposer proposer = proposer(log, 100);
 
-  private Proposer proposer(ReplicatedLog over, long firstNonce) {
+  private Proposer proposer(LogWriter over, long firstNonce) {
     return new Proposer(over, new NodeName("n1"), clock, LIMITS, faults, firstNonce);
   }
 
@@ -98,6 +103,44 @@ final class ProposerTest {
     assertEquals(
         RequestContext.ofNode(),
         new RequestContext(envelope.tenant(), envelope.principal(), envelope.requestId()));
+  }
+
+  @Test
+  void aCommandThatIsExemptFromTheArchivesGateTravelsAlone() {
+    register("p");
+    log.always(FakeLog.Fate.HOLD);
+    Command force = new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true);
+    for (Command command : List.of(CLOCK, CLOCK, CLOCK, force, CLOCK)) {
+      var _ = proposer.propose(command, RequestContext.ofNode());
+    }
+    log.always(FakeLog.Fate.COMMIT);
+    log.releaseAll();
+    assertEquals(List.of(1, 1, 1, 1, 1, 1), entrySizes());
+  }
+
+  @Test
+  void commandsDoNotQueueBehindEntriesThatWaitForTheArchive() throws InterruptedException {
+    Semaphore submitted = new Semaphore(0);
+    Proposer pipelining =
+        proposer(
+            new LogWriter() {
+              @Override
+              public CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
+                submitted.release();
+                return new CompletableFuture<>();
+              }
+
+              @Override
+              public boolean holdsReplies() {
+                return true;
+              }
+            },
+            1);
+    pipelining.register(new IncarnationNumber(1));
+    for (int i = 0; i < 10; i++) {
+      var _ = pipelining.propose(CLOCK, RequestContext.ofNode());
+      assertTrue(submitted.tryAcquire(30, TimeUnit.SECONDS));
+    }
   }
 
   @Test
