@@ -32,7 +32,19 @@ enum BrokenModel {
   ACKNOWLEDGED_BEFORE_APPLIED("Issuers", "Issuers.cfg", "InForceIsTrue"),
   ONE_STEP_COVERED("Issuers", "Issuers.cfg", "UnlistedHasStopped"),
   HOLD_COUNTED_FROM_THE_RESPONSE("Issuers", "Issuers.cfg", "UnlistedHasStopped"),
-  TIME_CATCHES_UP_IN_MANY_STEPS("Issuers", "Issuers.cfg", "UnlistedHasStopped");
+  TIME_CATCHES_UP_IN_MANY_STEPS("Issuers", "Issuers.cfg", "UnlistedHasStopped"),
+  REPLY_BEFORE_ARCHIVING("Archive", "ArchiveModes.cfg", "NothingLost"),
+  FENCE_IGNORED("Archive", "ArchiveModes.cfg", "NothingLost"),
+  EXACT_WHILE_LEAVING("Archive", "ArchiveModes.cfg", "NothingLost"),
+  SECOND_ENTRY_NAMES_NO_FIRST("Archive", "ArchiveModes.cfg", "NothingLost"),
+  FORCED_DESPITE_THE_PROMISE("Archive", "ArchiveModes.cfg", "NothingLost"),
+  CLUSTER_ID_TRUSTED("Archive", "ArchiveCopies.cfg", "NoDuplicate"),
+  TOKEN_OUTLASTS_ITS_TERM("Archive", "ArchiveCopies.cfg", "NoDuplicate"),
+  DEPOSED_LEADER_HALTS("Archive", "ArchiveLeaders.cfg", "HaltsForAReason"),
+  LATE_SEGMENT_NOT_EXPECTED("Archive", "ArchiveLeaders.cfg", "HaltsForAReason"),
+  BASE_NAMED_EARLY("Archive", "ArchiveRetention.cfg", "Restorable"),
+  NO_LISTING_AFTER_THE_FENCE("Archive", "ArchiveRetention.cfg", "NothingLost"),
+  NO_LISTING_AFTER_A_PAUSE("Archive", "ArchiveCopies.cfg", "NoDuplicate");
 
   private final String module;
   private final String configuration;
@@ -48,7 +60,7 @@ enum BrokenModel {
     return module;
   }
 
-  /** The name of TLC's configuration file, in {@code broken}. */
+  /** The name of TLC's configuration file. One in {@code broken} takes precedence. */
   String configuration() {
     return configuration;
   }

@@ -19,7 +19,17 @@ enum Model {
   /** Numbers that belong to transactions, and the gaps that they leave. */
   TRANSACTIONS("Transactions", "Transactions.cfg", 1_000),
   /** Issuers' leases and polls, and when a changed rule is in force on them. */
-  ISSUERS("Issuers", "Issuers.cfg", 10_000);
+  ISSUERS("Issuers", "Issuers.cfg", 10_000),
+  /** Three leaders of one cluster that compete for segment numbers. */
+  ARCHIVE_LEADERS("Archive", "ArchiveLeaders.cfg", 1_000),
+  /** A cluster and a copy of its disks, which share an archive. */
+  ARCHIVE_COPIES("Archive", "ArchiveCopies.cfg", 1_000),
+  /** A restore while the cluster leaves and enters the mode sync. */
+  ARCHIVE_MODES("Archive", "ArchiveModes.cfg", 1_000),
+  /** New bases, and segment numbers that retention frees during a restore. */
+  ARCHIVE_RETENTION("Archive", "ArchiveRetention.cfg", 1_000),
+  /** Two successors, while the old cluster still runs. */
+  ARCHIVE_SUCCESSORS("Archive", "ArchiveSuccessors.cfg", 1_000);
 
   private final String module;
   private final String configuration;

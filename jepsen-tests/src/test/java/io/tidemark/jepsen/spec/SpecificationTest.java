@@ -90,7 +90,8 @@ class SpecificationTest {
   /** The module's small configuration, with this fault enabled and only this property checked. */
   private static String broken(BrokenModel model) throws IOException {
     String holds = model.refutes().equals("MarkRises") ? "PROPERTY " : "INVARIANT ";
-    String configuration = Files.readString(BROKEN.resolve(model.configuration()));
+    Path directory = Files.exists(BROKEN.resolve(model.configuration())) ? BROKEN : SPECIFICATIONS;
+    String configuration = Files.readString(directory.resolve(model.configuration()));
     String faulty = only(FAULT, configuration, "Fault = \"%s\"".formatted(model.fault()));
     return only(WHAT_HOLDS, faulty, holds + model.refutes());
   }
