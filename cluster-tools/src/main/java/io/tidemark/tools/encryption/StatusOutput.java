@@ -113,7 +113,7 @@ final class StatusOutput {
     }
     for (String id : status.destroyableMasterKeys()) {
       lines.add(
-          "No member needs master key %s. You can destroy it once you keep no backup made under it."
+          "No member needs master key %s. You can destroy it once you keep no backup or disabled archive made under it."
               .formatted(id));
     }
     return lines;
