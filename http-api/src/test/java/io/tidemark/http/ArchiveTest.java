@@ -7,13 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.access.Grants;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.node.archive.admin.FakeArchiveControl;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,11 +21,6 @@ final class ArchiveTest extends SharedServer {
   private static final String SYNC = "{\"mode\":\"sync\"}";
   private static final String FORCE = "{\"mode\":\"async\",\"force\":true}";
   private static final String RESERVE = "{\"reserve\":[{\"namespace\":\"a\"}]}";
-
-  @BeforeEach
-  void addWriter() {
-    server.node.member().archive = new FakeArchiveControl();
-  }
 
   /** Applies an entry for which this node gets no reply. */
   private static void commitElsewhere() {
@@ -53,7 +46,7 @@ final class ArchiveTest extends SharedServer {
 """
 {"node":"n1","location":"file:///archive","archived_index":1000,"lag_entries":2,\
 "lag_millis":0,"last_segment":7,\
-"last_base":{"index":5,"time":"1970-01-01T00:01:00.000Z","size_bytes":900},\
+"last_base":{"index":5,"time":"1970-01-01T00:01:00Z","size_bytes":900},\
 "base_upload":null,"error":null}\
 """,
         ok(server.get(PATH)).path("writer").toString());
@@ -77,7 +70,6 @@ final class ArchiveTest extends SharedServer {
         "200 | /v1/namespaces/a?consistency=local |",
         "200 | /v1/namespaces/a/refs/r |",
         "200 | /v1/namespaces/a/documents |",
-        "200 | /v1/namespaces/a/documents?format=csv |",
         "200 | /v1/namespaces/a/gaps |",
         "200 | /v1/namespaces/a/series |",
         "200 | /v1/ids/1?namespace=a |",
@@ -88,10 +80,10 @@ final class ArchiveTest extends SharedServer {
         "200 | /v1/leases/l |",
         "200 | /v1/events |",
         "200 | /v1/namespaces/a/preview | {}",
-        "200 | /v1/namespaces/a/raise?dry_run=true | {\"to\":7}",
-        "409 | /v1/namespaces/a/continue?dry_run=true | {\"after\":\"1\"}",
-        "409 | /v1/namespaces/a/documents/import?dry_run=true |"
-            + " {\"documents\":[{\"id\":\"5\",\"ref\":\"r\"}]}",
+        "200 | /v1/namespaces/a/raise | {\"dry_run\":true,\"to\":7}",
+        "409 | /v1/namespaces/a/continue | {\"dry_run\":true,\"after\":\"1\"}",
+        "409 | /v1/namespaces/a/documents/import |"
+            + " {\"dry_run\":true,\"documents\":[{\"id\":\"5\",\"ref\":\"r\"}]}",
         "404 | /v1/namespaces/a/refs/unknown |",
       })
   void noReadShowsWhatIsNotArchived(int status, String path, @Nullable String body)
@@ -103,6 +95,13 @@ final class ArchiveTest extends SharedServer {
     ok(server.post(PATH + "/mode", FORCE));
     RunningServer.Reply reply = read.call();
     assertEquals(status, reply.status(), reply::body);
+  }
+
+  @Test
+  void anExportFailsBeforeItsFirstRow() throws Exception {
+    beginOutage();
+    assertProblem(
+        server.get("/v1/namespaces/a/documents", "Accept", "text/csv"), 503, "archive_unavailable");
   }
 
   @Test

@@ -13,7 +13,6 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.RunningServer.Reply;
 import io.tidemark.node.InMemoryNode;
-import io.tidemark.node.archive.admin.FakeArchiveControl;
 import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
@@ -131,7 +130,7 @@ final class RequestContextTest extends SharedServer {
 
   @Test
   void theArchiveIsChangedOnBehalfOfTheCaller() throws Exception {
-    server.node.member().archive = new FakeArchiveControl();
+
     enforceAccess();
     change("POST", "/v1/cluster/archive/enable", "");
     change("POST", "/v1/cluster/archive/mode", "{\"mode\":\"sync\"}");

@@ -20,6 +20,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.admin.FakeArchiveControl;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.MasterKeyConfig;
@@ -106,6 +107,7 @@ public final class InMemoryNode implements NodeServices, AutoCloseable {
     this.masterKeys = masterKeys;
     advancedMillis.set(millisSinceStart);
     member = new InMemoryMember(state, this::nanos);
+    member.archive = new FakeArchiveControl();
     directory = createDirectory();
     try {
       serving = start(featureLevel);
