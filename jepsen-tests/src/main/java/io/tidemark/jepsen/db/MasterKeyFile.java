@@ -11,30 +11,29 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The file of master keys that all nodes of a run read. An archive beside it also keeps the keys
- * that were dropped, as an operator must for older backups. Neither exists until a key is added.
- * Thread-safe.
+ * The file of master keys that all nodes of a run read. A second file also keeps the keys that were
+ * dropped, as an operator must for older backups. Neither exists until a key is added. Thread-safe.
  */
 public final class MasterKeyFile implements MasterKeys {
   private static final String FLAG = "--encryption-key-file";
 
   private final Path file;
-  private final Path archive;
+  private final Path fileOfAll;
   private final List<MasterKey> current = new ArrayList<>();
-  private final List<MasterKey> archived = new ArrayList<>();
+  private final List<MasterKey> all = new ArrayList<>();
   private int joins;
 
   MasterKeyFile(Path directory) {
     this.file = directory.resolve("master.keys");
-    this.archive = directory.resolve("archived.keys");
+    this.fileOfAll = directory.resolve("all.keys");
   }
 
   /** Generates a key and puts it first. */
   public synchronized void addPrimary() {
     MasterKey key = MasterKey.generate();
-    archived.addFirst(key);
+    all.addFirst(key);
     current.addFirst(key);
-    write(archive, archived);
+    write(fileOfAll, all);
     write(file, current);
   }
 
@@ -80,7 +79,7 @@ public final class MasterKeyFile implements MasterKeys {
   /** Returns every key of the run, the primary first. */
   @Override
   public synchronized List<MasterKey> all() {
-    return List.copyOf(archived);
+    return List.copyOf(all);
   }
 
   synchronized List<String> serverFlags() {
@@ -88,8 +87,8 @@ public final class MasterKeyFile implements MasterKeys {
   }
 
   /** Returns the flags that give an offline command every key of the run. */
-  public synchronized List<String> archiveFlags() {
-    return archived.isEmpty() ? List.of() : List.of(FLAG, archive.toString());
+  public synchronized List<String> offlineFlags() {
+    return all.isEmpty() ? List.of() : List.of(FLAG, fileOfAll.toString());
   }
 
   /** Replaces the file atomically, because nodes read it at any time. Only its owner has access. */

@@ -109,7 +109,7 @@ final class BackupFaults {
                   stopped,
                   "--old-cluster-stopped"));
       arguments.addAll(List.of(flags));
-      arguments.addAll(db.masterKeys().archiveFlags());
+      arguments.addAll(db.masterKeys().offlineFlags());
       OperatorCommand.offline(db, arguments.toArray(String[]::new)).requireSuccess();
       node.assumeFsynced();
     }

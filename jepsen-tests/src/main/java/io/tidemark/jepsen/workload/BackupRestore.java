@@ -100,7 +100,7 @@ final class BackupRestore implements Workload {
                     "--restored-at",
                     stopped,
                     "--old-cluster-stopped"));
-        arguments.addAll(db.masterKeys().archiveFlags());
+        arguments.addAll(db.masterKeys().offlineFlags());
         OperatorCommand.offline(db, arguments.toArray(String[]::new)).requireSuccess();
         to.withArray("restored")
             .add(StateFile.describe(snapshotIn(directory), db.masterKeys(), Calls.object()));
