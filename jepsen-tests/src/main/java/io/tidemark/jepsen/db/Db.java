@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster under test. Each node is a process of the packaged distribution on its own host. The
@@ -60,6 +61,7 @@ public final class Db implements AutoCloseable {
   private final List<Node> spares = new ArrayList<>();
   private final List<Node> issuers = new ArrayList<>();
   private final Thread atExit = new Thread(this::end);
+  private volatile @Nullable Archive archive;
 
   private Db(Network network, HttpClient http, List<String> command, MasterKeyFile masterKeys) {
     this.network = network;
@@ -104,7 +106,7 @@ public final class Db implements AutoCloseable {
               logs.resolve(name + ".log"),
               db.http,
               db.key,
-              () -> Stream.concat(tls.stream(), db.masterKeys.serverFlags().stream()).toList());
+              () -> Stream.concat(tls.stream(), db.memberFlags()).toList());
       (db.voters.size() < plan.voters() ? db.voters : db.spares).add(node);
     }
     for (int i = 1; i <= plan.issuers(); i++) {
@@ -129,6 +131,29 @@ public final class Db implements AutoCloseable {
       }
     }
     return db;
+  }
+
+  private Stream<String> memberFlags() {
+    List<String> archiveFlags = archive == null ? List.of() : archive.serverFlags();
+    return Stream.concat(masterKeys.serverFlags().stream(), archiveFlags.stream());
+  }
+
+  /** Starts an object store in the run's directory. Members get its location at every start. */
+  public void setUpArchive(Path directory) throws IOException {
+    Path objects = directory.resolve(DATA).resolve("minio");
+    archive = new Archive(this, Bucket.start(objects, directory.resolve("logs/minio.log")));
+  }
+
+  /**
+   * Returns the archive.
+   *
+   * @throws IllegalStateException if none was set up
+   */
+  public Archive archive() {
+    if (archive == null) {
+      throw new IllegalStateException("this run has no archive");
+    }
+    return archive;
   }
 
   /** Returns the address at which nodes reach services on the clients' host. */
@@ -272,6 +297,17 @@ public final class Db implements AutoCloseable {
     return true;
   }
 
+  /**
+   * Waits for a condition that should hold within seconds.
+   *
+   * @throws IllegalStateException with the given message, on timeout
+   */
+  public static void require(String otherwise, BooleanSupplier condition) {
+    if (!await(PATIENCE, condition)) {
+      throw new IllegalStateException(otherwise);
+    }
+  }
+
   /** Sleeps. The duration of a fault is part of the test plan. */
   public static void pause(Duration duration) {
     try {
@@ -310,6 +346,9 @@ public final class Db implements AutoCloseable {
       } catch (IllegalStateException e) {
         System.err.println("%s was not cleaned up: %s".formatted(node, e.getMessage()));
       }
+    }
+    if (archive != null) {
+      archive.close();
     }
     network.close();
   }

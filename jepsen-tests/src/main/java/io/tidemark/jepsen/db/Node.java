@@ -273,6 +273,7 @@ public final class Node {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(output.toFile()));
     builder.environment().keySet().removeIf(variable -> variable.startsWith("TIDEMARK_"));
+    Bucket.setCredentials(builder.environment());
     if (hostNames != null) {
       builder.environment().putAll(hostNames.variables());
     }
@@ -313,8 +314,12 @@ public final class Node {
    * memory.
    */
   public boolean serves() {
-    return isReady()
-        && client.post("/generate", "{\"namespace\":\"%s\"}".formatted(PROBE)).isOk()
+    return isReady() && issues(client);
+  }
+
+  /** Sends the requests of {@link #serves} to any process. */
+  public static boolean issues(NodeClient client) {
+    return client.post("/generate", "{\"namespace\":\"%s\"}".formatted(PROBE)).isOk()
         && client.post("/generate", "{\"format\":\"uuid7\"}").isOk()
         && client.post("/generate", "{\"format\":\"snowflake\"}").isOk();
   }

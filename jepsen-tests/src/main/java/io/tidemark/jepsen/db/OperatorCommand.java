@@ -45,6 +45,7 @@ public final class OperatorCommand {
       ProcessBuilder builder =
           new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile());
       builder.environment().put("TIDEMARK_API_KEY", db.apiKey());
+      Bucket.setCredentials(builder.environment());
       Process process = builder.start();
       return new OperatorCommand(String.join(" ", arguments), process, output);
     } catch (IOException e) {
@@ -58,16 +59,45 @@ public final class OperatorCommand {
    * @throws IllegalStateException with the command's output, if it fails
    */
   public void requireSuccess() {
+    String printed = awaitOutput();
+    if (process.exitValue() != 0) {
+      throw failure(printed);
+    }
+  }
+
+  /**
+   * Waits for the command to exit. Returns false if it succeeds.
+   *
+   * @throws IllegalStateException if it fails without mentioning the reason
+   */
+  public boolean isRefused(String reason) {
+    String printed = awaitOutput();
+    if (process.exitValue() != 0 && !printed.contains(reason)) {
+      throw failure(printed);
+    }
+    return process.exitValue() != 0;
+  }
+
+  /** Sends SIGKILL and waits for the command to exit. */
+  public void kill() {
+    process.destroyForcibly();
+    awaitOutput();
+  }
+
+  private IllegalStateException failure(String printed) {
+    return new IllegalStateException("tidemark %s failed: %s".formatted(what, printed));
+  }
+
+  private String awaitOutput() {
     try {
       boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
       String printed = Files.readString(output, StandardCharsets.UTF_8);
       Files.delete(output);
       if (!ended) {
         process.destroyForcibly();
+        throw failure(printed);
       }
-      if (!ended || process.exitValue() != 0) {
-        throw new IllegalStateException("tidemark %s failed: %s".formatted(what, printed));
-      }
+      return printed;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

@@ -13,7 +13,12 @@ final class Mutants {
   private Mutants() {}
 
   static List<Mutant> all() {
-    return Stream.of(general(), HistoryMutants.all(), RegisterMutants.all(), IssuerMutants.all())
+    return Stream.of(
+            general(),
+            HistoryMutants.all(),
+            RegisterMutants.all(),
+            IssuerMutants.all(),
+            ArchiveMutants.all())
         .flatMap(List::stream)
         .toList();
   }

@@ -54,6 +54,8 @@ public record Fault(String name, Need need, Injector injector) {
 
     /** Five nodes that form the cluster. */
     FIVE,
+    /** An archive, and a workload that checks its promises. */
+    ARCHIVE,
     /** A workload that tolerates a restore which loses no acknowledged change. */
     RESTORE,
     /** A workload that tolerates namespace rules being rolled back to a backup. */
@@ -66,7 +68,7 @@ public record Fault(String name, Need need, Injector injector) {
       return this == ISSUERS || this == ISSUER_CLOCKS;
     }
 
-    /** Returns whether the cluster is restored, which skips values and revokes all keys. */
+    /** Returns whether a plain backup is restored, which skips values and revokes all keys. */
     public boolean restores() {
       return this == RESTORE || this == REWIND || this == HOLD;
     }

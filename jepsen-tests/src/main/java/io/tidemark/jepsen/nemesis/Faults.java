@@ -20,7 +20,9 @@ public final class Faults {
               EncryptionFaults.all(),
               IssuerFaults.all(),
               MembershipFaults.all(),
-              BackupFaults.all())
+              BackupFaults.all(),
+              StoreFaults.all(),
+              ArchiveFaults.all())
           .flatMap(List::stream)
           .toList();
 

@@ -14,11 +14,18 @@ public final class Machine {
   private static final Map<String, String> PACKAGES =
       new TreeMap<>(
           Map.of(
-              "ip", "iproute2",
-              "tc", "iproute2",
-              "nft", "nftables",
-              "faketime", "faketime",
-              "gnuplot", "gnuplot-nox"));
+              "curl",
+              "curl",
+              "ip",
+              "iproute2",
+              "tc",
+              "iproute2",
+              "nft",
+              "nftables",
+              "faketime",
+              "faketime",
+              "gnuplot",
+              "gnuplot-nox"));
 
   private Machine() {}
 

@@ -5,6 +5,7 @@ import static io.tidemark.jepsen.run.ReleaseRequirement.atMost;
 import static io.tidemark.jepsen.run.ReleaseRequirement.reported;
 
 import io.tidemark.jepsen.checker.Verdict;
+import io.tidemark.jepsen.nemesis.Fault;
 import io.tidemark.jepsen.nemesis.Faults;
 import io.tidemark.jepsen.workload.Workloads;
 import java.time.Duration;
@@ -186,6 +187,8 @@ record ReleaseRun(
         history(),
         usual("survivor", 3, List.of("restore-survivor")).of("documents", NODES),
         usual("holds", 2, List.of("restore-held")).of("holds", NODES),
+        archive(),
+        archive().encrypted("archive-encrypted", Encryption.FOUNDED, 4),
         withIssuers(),
         usual(
                 "issuer-changes",
@@ -208,7 +211,9 @@ record ReleaseRun(
       String name, int count, List<String> faults, ReleaseRequirement... demands) {
     List<ReleaseRequirement> all = new ArrayList<>();
     int each = count / faults.size();
-    faults.forEach(fault -> all.add(atLeast("recovery", "faults." + fault, each)));
+    faults.stream()
+        .distinct()
+        .forEach(fault -> all.add(atLeast("recovery", "faults." + fault, each)));
     Collections.addAll(all, demands);
     return new ReleaseRun(
         name,
@@ -289,6 +294,20 @@ record ReleaseRun(
         clients,
         rate,
         all);
+  }
+
+  /** Every fault of the archive, each followed by one that changes its writer. */
+  private static ReleaseRun archive() {
+    List<String> between = List.of("kill-leader", "isolate-leader", "pause-leader-2s", "kill-all");
+    List<String> faults = new ArrayList<>();
+    for (Fault fault : Faults.all()) {
+      if (fault.need() == Fault.Need.ARCHIVE) {
+        Collections.addAll(faults, fault.name(), between.get(faults.size() / 2 % between.size()));
+      }
+    }
+    return usual(
+            "archive", faults.size(), faults, atLeast("archive", "requests_in_async_faults", 1_000))
+        .of("archive", NODES);
   }
 
   /** Faults of issuers, and of the voters that they depend on. */

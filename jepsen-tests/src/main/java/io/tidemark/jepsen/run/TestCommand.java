@@ -41,8 +41,8 @@ public final class TestCommand implements Callable<Integer> {
       paramLabel = "NAME",
       description =
           "unique-ids, monotonic, namespaces, ranges, keys, documents, leases, all (of these),"
-              + " refs, holds, changes, membership, backup-restore or orders (default:"
-              + " ${DEFAULT-VALUE}).")
+              + " refs, holds, changes, membership, backup-restore, orders, receipts or archive"
+              + " (default: ${DEFAULT-VALUE}).")
   private String workload = "all";
 
   @Option(
@@ -221,7 +221,14 @@ public final class TestCommand implements Callable<Integer> {
     if (fault.need().hitsIssuers() && issuers == 0) {
       return Optional.of("requires an issuer: --issuers 1");
     }
-    if (fault.need().restores() && issuers > 0) {
+    boolean archives = Workloads.of(workload).archives();
+    if (fault.need() == Fault.Need.ARCHIVE && !archives) {
+      return Optional.of("requires the workload archive or receipts");
+    }
+    if (fault.need() == Fault.Need.CLOCKS && archives) {
+      return Optional.of("would make the object store refuse the node's signatures");
+    }
+    if ((fault.need().restores() || fault.need() == Fault.Need.ARCHIVE) && issuers > 0) {
       return Optional.of("is incompatible with --issuers");
     }
     if (nodes == 1

@@ -134,6 +134,9 @@ public final class TestRun {
   private void execute(History history) throws IOException {
     Workload workload = Workloads.of(plan.workload());
     try (Db db = Db.setUp(dbPlan(), directory)) {
+      if (workload.archives()) {
+        db.setUpArchive(directory);
+      }
       form(db);
       db.issuers().forEach(db::start);
       put(db, new Workload.Rule(Node.PROBE, "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}"));
@@ -141,6 +144,9 @@ public final class TestRun {
       if (workload.keepsKeys()
           && plan.faults().stream().noneMatch(fault -> fault.need().restores())) {
         db.enforceAccess();
+      }
+      if (workload.archives()) {
+        db.archive().enable();
       }
       workload.prepare(db.nodes().getFirst().client());
       require(db.awaitAllServing(Db.PATIENCE), "the cluster does not serve");

@@ -40,6 +40,11 @@ public interface Workload {
     return true;
   }
 
+  /** Returns whether the cluster archives. It starts in {@code sync}. */
+  default boolean archives() {
+    return false;
+  }
+
   /** Returns the number of nodes that the workload adds and removes. */
   default int spares() {
     return 0;

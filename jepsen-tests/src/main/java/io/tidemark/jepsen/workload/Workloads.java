@@ -31,9 +31,23 @@ public final class Workloads {
           Changes::new,
           Membership::new,
           BackupRestore::new,
-          Orders::new);
+          Orders::new,
+          Receipts::new,
+          Workloads::archive);
 
   private Workloads() {}
+
+  /** Combines the workloads whose checkers can follow a cluster to its successor. */
+  private static Workload archive() {
+    return new Mixed(
+        "archive",
+        List.of(
+            new UniqueIds(),
+            new Monotonic(),
+            Documents.ofAllKinds(),
+            new Leases(),
+            new Receipts()));
+  }
 
   public static List<String> names() {
     List<String> names =
@@ -50,7 +64,7 @@ public final class Workloads {
    */
   public static Workload of(String name) {
     if (name.equals(ALL)) {
-      return new Mixed(SINGLE.stream().map(Supplier::get).toList());
+      return new Mixed(ALL, SINGLE.stream().map(Supplier::get).toList());
     }
     return Stream.concat(SINGLE.stream(), SEPARATE.stream())
         .map(Supplier::get)
@@ -64,11 +78,11 @@ public final class Workloads {
   }
 
   /** Several workloads in turn, each checked by its own checkers. */
-  private record Mixed(List<Workload> workloads) implements Workload {
+  private record Mixed(String name, List<Workload> workloads) implements Workload {
 
     @Override
-    public String name() {
-      return ALL;
+    public boolean archives() {
+      return workloads.stream().anyMatch(Workload::archives);
     }
 
     @Override

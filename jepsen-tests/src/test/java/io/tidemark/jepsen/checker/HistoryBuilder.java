@@ -28,6 +28,10 @@ final class HistoryBuilder {
     return add(process, Operation.Type.FAIL, f, node, value, "503 no_quorum");
   }
 
+  HistoryBuilder notFound(int process, String node, String f, String value) {
+    return add(process, Operation.Type.FAIL, f, node, value, "404 not_found");
+  }
+
   HistoryBuilder info(int process, String node, String f, String value) {
     return add(process, Operation.Type.INFO, f, node, value, "timed out");
   }

@@ -1,0 +1,57 @@
+package io.tidemark.jepsen.mutant;
+
+import io.tidemark.jepsen.mutant.Mutant.Edit;
+import java.util.List;
+
+/** Broken builds of the archive's gates, writer and restore. */
+final class ArchiveMutants {
+
+  private static final String NODE = "node/src/main/java/io/tidemark/node/";
+  private static final String REPLAY = NODE + "archive/restore/Replay.java";
+
+  private ArchiveMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        of(
+            "reply-before-archiving",
+            "restore-archive-outage",
+            "durable",
+            new Edit(
+                NODE + "archive/ReplyGate.java",
+                "held.add(waiting);",
+                "held.add(waiting); complete(waiting, reply);")),
+        of(
+            "read-shows-unarchived",
+            "restore-archive-outage",
+            "durable",
+            new Edit(NODE + "log/ReadGate.java", "!archive.isGated()", "true")),
+        of(
+            "appends-during-outage",
+            "store-down-sync",
+            "archive",
+            new Edit(NODE + "archive/ReplyGate.java", "behind > BEHIND_MILLIS", "false")),
+        of(
+            "fence-ignored",
+            "restore-archive-cut-off",
+            "archive",
+            new Edit(NODE + "archive/Tail.java", "number == record.chain().fence()", "true")),
+        of(
+            "restore-across-a-hole",
+            "delete-segment",
+            "archive",
+            new Edit(
+                NODE + "archive/restore/Chain.java",
+                "long number = next++;",
+                "long number = next++; if (store.get(ArchiveKeys.segment(number)).isEmpty())"
+                    + " continue;"),
+            // Each of these would notice the hole too.
+            new Edit(REPLAY, "!segment.previousHash().equals(last.hash())", "false"),
+            new Edit(REPLAY, "segment.firstIndex() > appliedIndex + 1", "false"),
+            new Edit(REPLAY, "GrantDigest.of(replies) != entry.grantDigest()", "false")));
+  }
+
+  private static Mutant of(String name, String fault, String caughtBy, Edit... edits) {
+    return new Mutant(name, "receipts", List.of(fault), caughtBy, false, List.of(edits));
+  }
+}

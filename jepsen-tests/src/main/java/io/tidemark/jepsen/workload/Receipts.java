@@ -1,0 +1,140 @@
+package io.tidemark.jepsen.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.jepsen.checker.Archived;
+import io.tidemark.jepsen.checker.Checker;
+import io.tidemark.jepsen.checker.Durable;
+import io.tidemark.jepsen.client.CallResult;
+import io.tidemark.jepsen.client.NodeClient;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * Clients create refs, open transactions, idempotency keys and API keys. They look each one up at
+ * once, also if its creation timed out. At the end, everything that they saw is looked up again.
+ */
+final class Receipts implements Workload {
+
+  private static final String LINE = "receipts";
+  private static final String GENERATE = "/generate";
+  private static final String UUID = "{\"format\":\"uuid4\"}";
+  private static final String RESERVE =
+      """
+      {"ttl":"24h","reserve":[{"namespace":"receipts","count":1,"number_at":"reserve"}]}\
+      """;
+  private static final int FINAL_TRIES = 3;
+
+  private final AtomicInteger created = new AtomicInteger();
+  private final Queue<Lookup> seen = new ConcurrentLinkedQueue<>();
+
+  /** A request that shows a receipt, and the JSON pointer to what must never change. */
+  private record Lookup(String name, String pointer, Function<NodeClient, CallResult> request) {}
+
+  @Override
+  public String name() {
+    return "receipts";
+  }
+
+  @Override
+  public boolean archives() {
+    return true;
+  }
+
+  @Override
+  public List<Rule> namespaces() {
+    return List.of(new Rule(LINE, "{\"kind\":\"sequence\",\"mode\":\"gapless\"}"));
+  }
+
+  @Override
+  public void step(Session session) {
+    int number = created.getAndIncrement();
+    switch (number % 10) {
+      case 0 -> apiKey(session, "api-key-" + number);
+      case 1, 6 -> idempotencyKey(session, "idempotency-key-" + number);
+      case 2, 7 -> transaction(session, "transaction-" + number);
+      case 3 -> Calls.generateFormat(session, "uuid7", 1);
+      default -> ref(session, "ref-" + number);
+    }
+  }
+
+  private void ref(Session session, String name) {
+    String body = Calls.object().put("namespace", LINE).put("ref", name).toString();
+    String path = "/v1/namespaces/%s/refs/%s".formatted(LINE, name);
+    create(
+        session,
+        client -> client.post(GENERATE, body),
+        new Lookup(name, "/id", client -> client.get(path)));
+  }
+
+  private void transaction(Session session, String name) {
+    String path = "/v1/transactions/" + name;
+    create(
+        session,
+        client -> client.put(path, RESERVE, null),
+        new Lookup(name, "/reserved/0/ids/0", client -> client.get(path)));
+  }
+
+  private void idempotencyKey(Session session, String name) {
+    Lookup replay = new Lookup(name, "/id", client -> client.postIdempotent(GENERATE, UUID, name));
+    create(session, replay.request(), replay);
+  }
+
+  private void apiKey(Session session, String name) {
+    CallResult made =
+        send(
+            session,
+            Durable.SEE,
+            new Lookup(
+                name,
+                "/id",
+                client -> client.post("/v1/keys", "{\"grants\":[{\"role\":\"admin\"}]}")));
+    if (made.isOk()) {
+      String secret = made.body().path("key").asText();
+      String path = "/v1/keys/" + made.body().path("id").asText();
+      seen.add(new Lookup(name, "/id", client -> client.withKey(secret).get(path)));
+    }
+  }
+
+  private void create(Session session, Function<NodeClient, CallResult> request, Lookup lookup) {
+    CallResult made =
+        send(session, Durable.SEE, new Lookup(lookup.name(), lookup.pointer(), request));
+    CallResult found = send(session, Durable.SEE, lookup);
+    if (made.isOk() || found.isOk()) {
+      seen.add(lookup);
+    }
+  }
+
+  private static CallResult send(Session session, String f, Lookup lookup) {
+    ObjectNode receipt = Calls.object().put("receipt", lookup.name());
+    return session.call(
+        f,
+        receipt,
+        lookup.request(),
+        reply ->
+            reply.isOk()
+                ? receipt.deepCopy().put("id", reply.body().at(lookup.pointer()).asText())
+                : null);
+  }
+
+  @Override
+  public void finish(Session session) {
+    int failuresInARow = 0;
+    while (!seen.isEmpty() && failuresInARow < FINAL_TRIES) {
+      CallResult result = send(session, Durable.RECALL, seen.element());
+      if (result.isOk() || result.status() / 100 == 4) {
+        seen.remove();
+        failuresInARow = 0;
+      } else {
+        failuresInARow++;
+      }
+    }
+  }
+
+  @Override
+  public List<Checker> checkers() {
+    return List.of(new Durable(), new Archived());
+  }
+}
