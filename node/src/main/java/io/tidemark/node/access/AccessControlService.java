@@ -13,6 +13,7 @@ import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.LogPosition;
@@ -320,8 +321,16 @@ public final class AccessControlService {
               .findLocal(ApiKeyRecord.TABLE, key.id())
               .filter(found -> found.secrets().current().isSame(key.hash()))
               .orElseThrow(() -> e);
+      if (state.readLocal(AccessControlService::needsArchiving)) {
+        throw e; // Only the reply would show that an exact restore keeps the key.
+      }
       return new Issued(key, stored, inForce(state.readLocal(view -> view.cluster().applied())));
     }
+  }
+
+  private static boolean needsArchiving(View view) {
+    ArchiveRecord archive = ArchiveRecord.of(view);
+    return archive != null && archive.isGated();
   }
 
   private ApiKeyGenerator keyGenerator() {

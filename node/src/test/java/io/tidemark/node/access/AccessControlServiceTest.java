@@ -18,6 +18,8 @@ import io.tidemark.access.Role;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.archive.ArchiveCommand;
+import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -142,6 +144,17 @@ final class AccessControlServiceTest {
     assertFalse(by(made).caller().fault().isEmpty());
     assertEquals(1, node.log.submitted(AccessCommand.CreateKey.class).size());
     assertEquals(1, node.log.submitted(AccessCommand.RotateKey.class).size());
+  }
+
+  /** An exact restore would lose the key if its entry never reached the archive. */
+  @Test
+  void inSyncModeOnlyAReplyConfirmsAKey() {
+    node.proposer.propose(new ArchiveCommand.Enable("a"), RequestContext.ofNode()).join();
+    node.proposer
+        .propose(new ArchiveCommand.SetMode(ArchiveMode.SYNC, false), RequestContext.ofNode())
+        .join();
+    node.log.next(FakeLog.Fate.LOSE_REPLY);
+    assertEquals(Problem.Effect.UNKNOWN, problemOf(() -> create(root, ISSUER)).effect());
   }
 
   /** A retry could restore a key that was revoked between the two attempts. */
