@@ -1,6 +1,7 @@
 package io.tidemark.jepsen.mutant;
 
 import io.tidemark.jepsen.mutant.Mutant.Edit;
+import java.util.Collections;
 import java.util.List;
 
 /** Broken builds of the archive's gates, writer and restore. */
@@ -9,13 +10,16 @@ final class ArchiveMutants {
   private static final String NODE = "node/src/main/java/io/tidemark/node/";
   private static final String REPLAY = NODE + "archive/restore/Replay.java";
 
+  /** Two, because only a few entries commit before the leader refuses more. */
+  private static final List<String> OUTAGES = Collections.nCopies(2, "restore-archive-outage");
+
   private ArchiveMutants() {}
 
   static List<Mutant> all() {
     return List.of(
         of(
             "reply-before-archiving",
-            "restore-archive-outage",
+            OUTAGES,
             "durable",
             new Edit(
                 NODE + "archive/ReplyGate.java",
@@ -23,22 +27,22 @@ final class ArchiveMutants {
                 "held.add(waiting); complete(waiting, reply);")),
         of(
             "read-shows-unarchived",
-            "restore-archive-outage",
+            OUTAGES,
             "durable",
             new Edit(NODE + "log/ReadGate.java", "!archive.isGated()", "true")),
         of(
             "appends-during-outage",
-            "store-down-sync",
+            List.of("store-down-sync"),
             "archive",
             new Edit(NODE + "archive/ReplyGate.java", "behind > BEHIND_MILLIS", "false")),
         of(
             "fence-ignored",
-            "restore-archive-cut-off",
+            List.of("restore-archive-cut-off"),
             "archive",
             new Edit(NODE + "archive/Tail.java", "number == record.chain().fence()", "true")),
         of(
             "restore-across-a-hole",
-            "delete-segment",
+            List.of("delete-segment"),
             "archive",
             new Edit(
                 NODE + "archive/restore/Chain.java",
@@ -51,7 +55,7 @@ final class ArchiveMutants {
             new Edit(REPLAY, "GrantDigest.of(replies) != entry.grantDigest()", "false")));
   }
 
-  private static Mutant of(String name, String fault, String caughtBy, Edit... edits) {
-    return new Mutant(name, "receipts", List.of(fault), caughtBy, false, List.of(edits));
+  private static Mutant of(String name, List<String> faults, String caughtBy, Edit... edits) {
+    return new Mutant(name, "receipts", faults, caughtBy, false, List.of(edits));
   }
 }

@@ -27,7 +27,7 @@ final class ArchiveFaults {
 
   private static final String FENCE_LIVE = "--fence-live";
 
-  /** Long enough for clients to time out, and then to look up what they had requested. */
+  /** Long enough for a reader to look up what clients are waiting for. */
   private static final Duration CUT_OFF = Duration.ofSeconds(6);
 
   private static final Duration SIDE_BY_SIDE = Duration.ofSeconds(4);
@@ -183,14 +183,10 @@ final class ArchiveFaults {
    * is cut off meanwhile, so that no new base makes the segment unnecessary.
    */
   private Injection damageSegment(Consumer<String> damage) {
-    StoreFaults.strike(archive, db.nodes(), Failure.DOWN);
+    Db.require("no segments follow the last base", this::cutOffAfterTwoSegments);
     Injection injection = Injection.of(db.nodes(), Duration.ZERO, archive.proxy()::heal);
     long number = archive.lastNumber() - 1;
-    if (!(link(number) instanceof Segment victim
-        && link(number + 1) instanceof Segment last
-        && victim.lastIndex() > last.base().index())) {
-      return injection.withDetail(Injection.STRUCK, false);
-    }
+
     String key = Archive.keyOf(number);
     byte[] intact = archive.bucket().get(key);
     damage.accept(key);
@@ -201,6 +197,17 @@ final class ArchiveFaults {
     }
     archive.verify().requireSuccess();
     return injection.withDetail(Archived.REFUSED, !Files.exists(backup));
+  }
+
+  /** Stops the archive from growing. Returns whether a restore needs its last two segments. */
+  private boolean cutOffAfterTwoSegments() {
+    archive.proxy().heal();
+    archive.awaitCaughtUp();
+    StoreFaults.strike(archive, db.nodes(), Failure.DOWN);
+    return link(archive.lastNumber()) instanceof Segment last
+        && last.number() > 1
+        && link(last.number() - 1) instanceof Segment previous
+        && previous.lastIndex() > last.base().index();
   }
 
   private ChainLink link(long number) {

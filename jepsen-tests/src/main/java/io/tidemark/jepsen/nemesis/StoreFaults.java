@@ -81,7 +81,10 @@ final class StoreFaults {
 
   /** Counts all reserved values in a node's own snapshot, because the API withholds the marks. */
   private static long sampleReserved(Db db, Node node) {
-    Db.pause(SAMPLE_EVERY);
+    // The clients may all be waiting for idempotent requests, which burn nothing.
+    if (Db.await(SAMPLE_EVERY, node::serves)) {
+      throw new IllegalStateException(node + " reserves values without the store");
+    }
     String route = "/v1/cluster/members/%s/snapshot".formatted(node.name());
     Db.require(node + " takes no snapshot", () -> node.client().post(route, "").isOk());
     try {

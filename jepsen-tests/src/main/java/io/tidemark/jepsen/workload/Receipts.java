@@ -8,13 +8,15 @@ import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Clients create refs, open transactions, idempotency keys and API keys. They look each one up at
- * once, also if its creation timed out. At the end, everything that they saw is looked up again.
+ * Clients create refs, open transactions, idempotency keys and API keys. A reader looks up those
+ * whose creation has no response yet. At the end, everything that anyone saw is looked up again.
  */
 final class Receipts implements Workload {
 
@@ -28,6 +30,7 @@ final class Receipts implements Workload {
   private static final int FINAL_TRIES = 3;
 
   private final AtomicInteger created = new AtomicInteger();
+  private final Set<Lookup> inFlight = ConcurrentHashMap.newKeySet();
   private final Queue<Lookup> seen = new ConcurrentLinkedQueue<>();
 
   /** A request that shows a receipt, and the JSON pointer to what must never change. */
@@ -78,8 +81,7 @@ final class Receipts implements Workload {
   }
 
   private void idempotencyKey(Session session, String name) {
-    Lookup replay = new Lookup(name, "/id", client -> client.postIdempotent(GENERATE, UUID, name));
-    create(session, replay.request(), replay);
+    see(session, new Lookup(name, "/id", client -> client.postIdempotent(GENERATE, UUID, name)));
   }
 
   private void apiKey(Session session, String name) {
@@ -99,10 +101,20 @@ final class Receipts implements Workload {
   }
 
   private void create(Session session, Function<NodeClient, CallResult> request, Lookup lookup) {
-    CallResult made =
-        send(session, Durable.SEE, new Lookup(lookup.name(), lookup.pointer(), request));
-    CallResult found = send(session, Durable.SEE, lookup);
-    if (made.isOk() || found.isOk()) {
+    inFlight.add(lookup);
+    if (send(session, Durable.SEE, new Lookup(lookup.name(), lookup.pointer(), request)).isOk()) {
+      seen.add(lookup);
+    }
+    inFlight.remove(lookup);
+  }
+
+  @Override
+  public Operator operator() {
+    return (_, session) -> List.copyOf(inFlight).forEach(lookup -> see(session, lookup));
+  }
+
+  private void see(Session session, Lookup lookup) {
+    if (send(session, Durable.SEE, lookup).isOk()) {
       seen.add(lookup);
     }
   }

@@ -96,6 +96,13 @@ public final class Workloads {
     }
 
     @Override
+    public Operator operator() {
+      List<Operator> operators =
+          workloads.stream().flatMap(workload -> Stream.ofNullable(workload.operator())).toList();
+      return (db, session) -> operators.forEach(operator -> operator.operate(db, session));
+    }
+
+    @Override
     public void finish(Session session) {
       workloads.forEach(workload -> workload.finish(session));
     }
