@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +68,13 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new StartRefusedException(
           Kind.FAILED, "data directory %s can't be used: %s".formatted(absolute, reason(e)), e);
+    }
+  }
+
+  /** Returns whether a directory has nothing but the lock file, which a refused start leaves. */
+  public static boolean isUnused(Path root) throws IOException {
+    try (Stream<Path> entries = Files.list(root)) {
+      return entries.allMatch(entry -> entry.endsWith(DirectoryLock.NAME));
     }
   }
 

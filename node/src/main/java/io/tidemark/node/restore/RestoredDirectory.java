@@ -14,7 +14,6 @@ import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the data directory of one node of a restored cluster. */
@@ -56,16 +55,11 @@ public final class RestoredDirectory {
   }
 
   private static void requireEmpty(Path directory) throws StartRefusedException, IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> entries = Files.list(directory)) {
-      if (entries.findAny().isPresent()) {
-        throw new StartRefusedException(
-            Kind.CONFLICT,
-            "data directory %s is not empty; a restore makes a new one: move this one away"
-                .formatted(directory));
-      }
+    if (Files.exists(directory) && !DataDirectory.isUnused(directory)) {
+      throw new StartRefusedException(
+          Kind.CONFLICT,
+          "data directory %s is not empty; a restore makes a new one: move this one away"
+              .formatted(directory));
     }
   }
 }
