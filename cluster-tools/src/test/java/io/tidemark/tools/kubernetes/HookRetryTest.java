@@ -35,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +134,35 @@ final class HookRetryTest {
           assertRestored();
           assertEquals(finished, log.toString().contains("nothing is restored"));
           assertEquals(!finished, log.toString().contains("987654"), "the retry's bound counts");
+        });
+  }
+
+  @Test
+  void anExactRestoreFromTheArchiveContinuesWhereItFailed() throws Throwable {
+    String url = copyOfGoldenArchive().toUri().toString();
+    Path key = PrivateFiles.recreate(directory.resolve("master.key"));
+    Files.writeString(key, "0123456789abcdef".repeat(4));
+    Path work = Files.createDirectory(directory.resolve("work"));
+    Executable restore =
+        () ->
+            restoreWith(
+                "--from-archive=" + url,
+                "--work-dir=" + work,
+                "--never-forced",
+                "--fence-live",
+                "--",
+                "--encryption-key-file=" + key);
+    failAtEachWrite(
+        () -> {
+          lostCluster();
+          prepareRestore(url, 3);
+        },
+        restore,
+        () -> {
+          assertFalse(emptyVotersWouldForm());
+          restore.execute();
+          assertRestored();
+          assertEquals(0, work.toFile().list().length);
         });
   }
 
@@ -266,21 +296,34 @@ final class HookRetryTest {
   }
 
   private void restore(String backup, long raiseBy) throws Exception {
+    restoreWith(
+        "--",
+        directory.resolve(backup).toString(),
+        "--old-cluster-stopped",
+        "--raise-by=" + raiseBy);
+  }
+
+  private void restoreWith(String... options) throws Exception {
     Path key = PrivateFiles.recreate(directory.resolve("root.key"));
     Files.writeString(
         key, new Release.Secret(kubernetes.objects.get("secrets/tm-root-key")).get("root.key"));
     Instant now = Instant.now();
-    parsed(
-            new RestoreCommand(),
-            List.of(
-                "--data-dir=" + dataDir,
-                "--root-key-file=" + key,
-                "--not-after=" + now,
-                "--",
-                directory.resolve(backup).toString(),
-                "--old-cluster-stopped",
-                "--raise-by=" + raiseBy))
-        .restore(release, now);
+    List<String> words =
+        new ArrayList<>(
+            List.of("--data-dir=" + dataDir, "--root-key-file=" + key, "--not-after=" + now));
+    words.addAll(List.of(options));
+    parsed(new RestoreCommand(), words).restore(release, now);
+  }
+
+  private Path copyOfGoldenArchive() throws IOException {
+    Path golden = Path.of("src/test/resources/golden-archive");
+    Path copy = directory.resolve("archive");
+    try (Stream<Path> paths = Files.walk(golden)) {
+      for (Path path : paths.toList()) {
+        Files.copy(path, copy.resolve(golden.relativize(path)));
+      }
+    }
+    return copy;
   }
 
   private <T> T parsed(T command, List<String> options) {
