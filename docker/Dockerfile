@@ -58,6 +58,9 @@ COPY --from=image --chown=65532:65532 /pack/volume /var/lib/tidemark
 # The Compose files store their keys here.
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark
 COPY --from=image --chown=65532:65532 /pack/volume /run/tidemark-master
+# For an archive in a directory, and for the file of a restore.
+COPY --from=image --chown=65532:65532 /pack/volume /archive
+COPY --from=image --chown=65532:65532 /pack/volume /restore
 # The launcher script, which the image doesn't use, explains the locale, MALLOC_ARENA_MAX and ROCKSDB_MUSL_LIBC.
 ENV PATH=/opt/tidemark \
     LANG=C.UTF-8 \

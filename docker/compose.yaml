@@ -120,6 +120,7 @@ volumes:
   n1:
   n2:
   n3:
+  archive:
   keys:
   master-key:
   prometheus:

@@ -50,5 +50,12 @@ services:
       TIDEMARK_API_KEY_FILE: /run/tidemark/root.key
       # More options for the server's JVM: TIDEMARK_JAVA_OPTS='-Xmx300m' docker compose ...
       TIDEMARK_JAVA_OPTS:
+      # Where the cluster archives after "tidemark archive enable": s3://BUCKET/PREFIX or file:///archive.
+      TIDEMARK_ARCHIVE:
+      TIDEMARK_ARCHIVE_ENDPOINT:
+      TIDEMARK_ARCHIVE_REGION:
+      # Under other names outside, so that your shell's own AWS credentials stay out of the containers.
+      AWS_ACCESS_KEY_ID: ${ARCHIVE_ACCESS_KEY_ID:-}
+      AWS_SECRET_ACCESS_KEY: ${ARCHIVE_SECRET_ACCESS_KEY:-}
       # See docs/reference/configuration.md for other TIDEMARK_* variables.
-    volumes: ["keys:/run/tidemark:ro"]
+    volumes: ["keys:/run/tidemark:ro", "${ARCHIVE_DIRECTORY:-archive}:/archive"]
