@@ -30,7 +30,7 @@ backup() {
 save_backup() { # documents
   local node_ticks
   node_ticks=$(cpu_ticks_of "${pid_of[n1]}")
-  observe save "$1" "$work/n1" snapshot save "$work/backup.snapshot" --endpoints "http://$(http_of 1)"
+  observe backup save "$1" snapshot save "$work/backup.snapshot" --endpoints "http://$(http_of 1)"
   fact backup "$1" "save: longest silence, ms" "$silence_ms"
   fact backup "$1" "save: CPU time of the node, s" $((($(cpu_ticks_of "${pid_of[n1]}") - node_ticks) / $(getconf CLK_TCK)))
   fact backup "$1" "save: peak resident memory of the node, MiB" "$(peak_resident_mib n1)"
@@ -38,18 +38,19 @@ save_backup() { # documents
 }
 
 restore_backup() { # documents, key file
-  observe restore "$1" "$work/n1" snapshot restore "$work/backup.snapshot" --encryption-key-file "$2" --data-dir "$work/n1" \
+  observe backup restore "$1" snapshot restore "$work/backup.snapshot" --encryption-key-file "$2" --data-dir "$work/n1" \
     --name n1 --peers "$(cluster_peers)" --raise-by 1000 --old-cluster-stopped
   fact backup "$1" "restore: peak data directory, MiB" $((directory_kib / 1024))
 }
 
 # Runs a command of the CLI with the memory of a node, and samples it every second. Sets silence_ms, the longest wait
-# for a download to grow, and directory_kib, the peak size of the data directory.
-observe() { # step, documents, data directory, arguments...
-  local pid begun grown now bytes last=0 ticks=0 resident=0 sort_kib=0 sample
+# for a download to grow, and directory_kib, the peak size of n1's data directory.
+observe() { # group, step, documents, arguments...
+  local group=$1 pid begun grown now bytes last=0 ticks=0 resident=0 sort_kib=0 sample
+  shift
   begun=$(now_ms)
   grown=$begun silence_ms=0 directory_kib=0
-  start "$1" env "JDK_JAVA_OPTIONS=-XX:MaxRAM=${memory_mib}m" "$root/tidemark" "${@:4}"
+  start "$1" env "JDK_JAVA_OPTIONS=-XX:MaxRAM=${memory_mib}m" "$root/tidemark" "${@:3}"
   pid=${pid_of[$1]}
   while kill -0 "$pid" 2>/dev/null; do
     now=$(now_ms)
@@ -60,18 +61,18 @@ observe() { # step, documents, data directory, arguments...
     # The process can end, and files can go, at any moment.
     sample=$(cpu_ticks_of "$pid" 2>/dev/null) && ticks=${sample:-$ticks}
     sample=$(peak_resident_mib "$1" 2>/dev/null) && resident=${sample:-$resident}
-    sample=$({ find "$3" -name 'sort*.tmp' -printf '%k\n' 2>/dev/null || true; } | awk '{ kib += $1 } END { printf "%d\n", kib }')
+    sample=$({ find "$work/n1" -name 'sort*.tmp' -printf '%k\n' 2>/dev/null || true; } | awk '{ kib += $1 } END { printf "%d\n", kib }')
     sort_kib=$((sample > sort_kib ? sample : sort_kib))
-    sample=$({ du -sk "$3" 2>/dev/null || true; } | cut -f 1)
+    sample=$({ du -sk "$work/n1" 2>/dev/null || true; } | cut -f 1)
     directory_kib=$((${sample:-0} > directory_kib ? sample : directory_kib))
     sleep 1
   done
   wait "$pid" || die "the $1 failed: $(tail -n 5 "$work/$1.log")"
   unset "pid_of[$1]"
-  fact backup "$2" "$1: elapsed, s" $((($(now_ms) - begun) / 1000))
-  fact backup "$2" "$1: CPU time of the command, s" $((ticks / $(getconf CLK_TCK)))
-  fact backup "$2" "$1: peak resident memory of the command, MiB" "$resident"
-  fact backup "$2" "$1: peak sort files, MiB" $((sort_kib / 1024))
+  fact "$group" "$2" "$1: elapsed, s" $((($(now_ms) - begun) / 1000))
+  fact "$group" "$2" "$1: CPU time of the command, s" $((ticks / $(getconf CLK_TCK)))
+  fact "$group" "$2" "$1: peak resident memory of the command, MiB" "$resident"
+  fact "$group" "$2" "$1: peak sort files, MiB" $((sort_kib / 1024))
 }
 
 cpu_ticks_of() { awk '{ print $14 + $15 }' "/proc/$1/stat"; } # process id

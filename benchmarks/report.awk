@@ -87,6 +87,7 @@ function shown(column, unit, name,   m) {
 }
 function durability(name) {
   if (group == "encryption") return name ~ /^uuid7/ ? "windows: fsync of one process, before they are issued from" : "fsync of one process"
+  if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
   if (name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
@@ -181,6 +182,10 @@ END {
   compare("refs for uuid7 to a plain sequence", "registry\tuuid7", "registry\tplain sequence", 3, "0.8 or more")
   compare("refs with one series to a plain sequence", "registry\tone series", "registry\tplain sequence", 3, "0.8 or more")
   compare("refs with a random one of many series to a plain sequence", "registry\ta random one of many series", "registry\tplain sequence", 3, "0.8 or more")
+  compare("uuid7, async to no archive", "archive\tasync, uuid7", "archive\tdisabled, uuid7", 3, "about 1")
+  compare("uuid7, sync to no archive", "archive\tsync, uuid7", "archive\tdisabled, uuid7", 3, "about 1")
+  compare("refs, async to no archive", "archive\tasync, refs, 64 callers", "archive\tdisabled, refs, 64 callers", 3, "0.9 or more")
+  compare("refs, sync to no archive", "archive\tsync, refs, 64 callers", "archive\tdisabled, refs, 64 callers", 3, "")
   compare("uuid7, encrypted to clear", "encryption\tuuid7, encrypted", "encryption\tuuid7, clear", 3, "about 1")
   compare("new refs, encrypted to clear", "encryption\tnew refs, encrypted", "encryption\tnew refs, clear", 3, "0.9 or more")
   compare_encrypted("median time from kill to serving, encrypted to clear", "kill to serving, median, ms", "1.2 or less")
