@@ -149,7 +149,7 @@ final class ChainEncoding {
         firstSegment, index, token, sizeBytes, createdMillis, master.isEmpty() ? null : master);
   }
 
-  private static void writeEntry(DataOutputStream out, ArchivedEntry archived) throws IOException {
+  static void writeEntry(DataOutputStream out, ArchivedEntry archived) throws IOException {
     AppliedEntry entry = archived.entry();
     byte[] bytes = entry.bytes();
     out.writeLong(entry.position().term());
@@ -159,7 +159,7 @@ final class ChainEncoding {
     out.writeLong(archived.grantDigest());
   }
 
-  private static ArchivedEntry readEntry(DataInputStream in, long index) throws IOException {
+  static ArchivedEntry readEntry(DataInputStream in, long index) throws IOException {
     LogPosition position = new LogPosition(in.readLong(), index);
     int kind = in.readUnsignedByte();
     require(kind < KINDS.size(), "an entry's kind is unknown");

@@ -73,7 +73,7 @@ final class Spool implements Closeable {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
     List<ArchivedEntry> entries = new ArrayList<>();
     for (long i = next.firstIndex(); i <= next.lastIndex(); i++) {
-      entries.add(decode(in, i));
+      entries.add(ArchivedEntry.readFrom(in, i));
     }
     entries.removeIf(entry -> entry.index() <= index);
     return entries;
@@ -83,20 +83,9 @@ final class Spool implements Closeable {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     for (ArchivedEntry entry : entries) {
-      out.writeLong(entry.entry().position().term());
-      out.writeUTF(entry.entry().kind().name());
-      out.writeInt(entry.entry().bytes().length);
-      out.write(entry.entry().bytes());
-      out.writeLong(entry.grantDigest());
+      entry.writeTo(out);
     }
     return bytes.toByteArray();
-  }
-
-  private static ArchivedEntry decode(DataInputStream in, long index) throws IOException {
-    LogPosition position = new LogPosition(in.readLong(), index);
-    AppliedEntry.Kind kind = AppliedEntry.Kind.valueOf(in.readUTF());
-    byte[] bytes = in.readNBytes(in.readInt());
-    return new ArchivedEntry(new AppliedEntry(position, kind, bytes), in.readLong());
   }
 
   /** Frees the disk space. The spool can be filled again. */
