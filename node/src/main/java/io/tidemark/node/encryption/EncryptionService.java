@@ -264,7 +264,7 @@ public final class EncryptionService {
      * need. A primary key is never among them, because it is the target of the next rotation.
      */
     public List<String> destroyableMasterKeys() {
-      if (!isComplete() || (archive.mode() != ArchiveMode.OFF && !archive.isRestorable())) {
+      if (!isComplete() || archiveMayNeedFormerKeys()) {
         return List.of();
       }
       List<String> kept =
@@ -274,10 +274,26 @@ public final class EncryptionService {
               .toList();
       return reports()
           .flatMap(report -> report.masterKeys().stream())
-          .filter(id -> !kept.contains(id) && !archiveMasterKeys().contains(id))
+          .filter(id -> !kept.contains(id))
           .distinct()
           .sorted()
           .toList();
+    }
+
+    /**
+     * After a restart, the leader knows only the keys of the bases. So while a base predates the
+     * current key, the entries after it may need any key that was used in between.
+     */
+    private boolean archiveMayNeedFormerKeys() {
+      if (archive.mode() == ArchiveMode.OFF) {
+        return false;
+      }
+      ArchiveStatus writer = archive.writer();
+      return key == null
+          || writer == null
+          || !archive.isRestorable()
+          || writer.plaintext()
+          || !writer.masterKeys().equals(List.of(key.masterKeyId()));
     }
 
     /** Returns the ids of the master keys that the archive's objects are known to need. */

@@ -187,6 +187,9 @@ final class EncryptionServiceTest {
     FakeArchiveControl writer = new FakeArchiveControl();
     writer.masterKeys = List.of(OLD.id(), NEW.id());
     assertEquals(List.of(), destroyableWith(writer.status()));
+    // No base names a key that was replaced quickly, but the entries after an older base need it.
+    writer.masterKeys = List.of(MasterKey.generate().id(), NEW.id());
+    assertEquals(List.of(), destroyableWith(writer.status()));
     writer.masterKeys = List.of(NEW.id());
     assertEquals(List.of(OLD.id()), destroyableWith(writer.status()));
   }
