@@ -52,8 +52,8 @@ record Tail(long number, String hash, @Nullable Header segment) {
     } catch (BrokenArchiveException e) {
       throw new IOException(
           e.getMessage()
-              + "; put an intact copy back, or disable the archive and enable it at an empty"
-              + " location",
+              + "; put an intact copy back, or run 'tidemark archive disable --force', restart"
+              + " the voters with an empty location, and enable the archive again",
           e);
     }
   }

@@ -149,6 +149,19 @@ final class ArchiveWriterTest {
   }
 
   @Test
+  void aCorruptTailDelaysNoReplyInAsyncAndIsContinuedOnceRepaired() throws IOException {
+    leader.gate.setGated(false);
+    inherit(5);
+    leader.store.overwrite(ArchiveKeys.segment(1), new byte[100]);
+    assertFails("tidemark archive disable --force");
+    assertTrue(leader.apply().isDone());
+
+    leader.plant(segment(1, FORMER, 0));
+    leader.runAfter(0);
+    assertEquals(1, leader.last().lastIndex());
+  }
+
+  @Test
   void aRestoredClusterContinuesAfterItsFenceWithItsOwnBase() throws IOException {
     leader.plant(segment(1, FORMER, 100));
     leader.plant(new Fence(2, ChainLink.NO_HASH));
