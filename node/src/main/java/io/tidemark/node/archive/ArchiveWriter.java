@@ -203,6 +203,9 @@ final class ArchiveWriter implements Closeable {
   }
 
   private @Nullable Put nextPut() throws IOException {
+    if (!spool.isEmpty()) {
+      spool.fill(SEGMENT_BYTES); // Draining it can take longer than the backlog lasts.
+    }
     Tail.Header last = tail.segment();
     BaseRef fresh = bases.unnamed(last);
     if (last == null) {

@@ -1,9 +1,7 @@
 package io.tidemark.node.archive;
 
 import io.tidemark.archive.ArchivedEntry;
-import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.backup.BackupWorkspace;
-import io.tidemark.replica.AppliedEntry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -37,7 +35,7 @@ final class Spool implements Closeable {
   /** Moves entries to disk until the backlog has room, or the disk has none. */
   void fill(long batchBytes) throws IOException {
     List<ArchivedEntry> entries = backlog.excess(batchBytes);
-    while (!entries.isEmpty() && workspace.spareBytes() > 2 * batchBytes) {
+    while (!entries.isEmpty() && hasRoom(batchBytes)) {
       if (file == null) {
         file = workspace.createTemporaryFile();
       }
@@ -50,6 +48,11 @@ final class Spool implements Closeable {
       backlog.discardThrough(entries.getLast().index());
       entries = backlog.excess(batchBytes);
     }
+  }
+
+  /** Leaves half of the spare space, because the cluster refuses new documents without any. */
+  private boolean hasRoom(long batchBytes) throws IOException {
+    return workspace.spareBytes() > (file == null ? 0 : file.length()) + 2 * batchBytes;
   }
 
   boolean isEmpty() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.archive.ArchivedEntry;
@@ -17,6 +18,7 @@ import io.tidemark.archive.Segment;
 import io.tidemark.core.archive.ArchiveChain;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveConflict;
+import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.log.Submission;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -203,6 +205,38 @@ final class ArchiveWriterTest {
             .toList(),
         archived);
     assertEquals(2, leader.basesBegun);
+  }
+
+  @Test
+  void theLoadCannotOverflowTheBacklogWhileTheSpoolDrains() throws IOException {
+    leader.upload = new CompletableFuture<>();
+    for (int i = 0; i < 50; i++) {
+      leader.runAfter(0);
+      apply(10);
+    }
+    leader.upload.complete(null);
+    for (int i = 0; i < 30; i++) {
+      leader.writer.step();
+      apply(20);
+    }
+    leader.runAfter(0);
+    assertEquals(leader.index, leader.last().lastIndex());
+    assertEquals(1, leader.basesBegun);
+  }
+
+  @Test
+  void theSpoolTakesNoMoreDiskSpaceThanItLeaves(@TempDir Path work) throws IOException {
+    BackupWorkspace megabyteSpare =
+        new BackupWorkspace(
+            _ -> fail("no base is written"), work, _ -> work.toFile().getUsableSpace() - (1 << 20));
+    try (Spool spool = new Spool(leader.backlog, megabyteSpare)) {
+      for (int i = 0; i < 100; i++) {
+        apply(40);
+        spool.fill(10_000);
+      }
+      assertFalse(spool.isEmpty());
+      assertTrue(leader.backlog.bytes() > ScriptedLeader.BACKLOG_BYTES / 2);
+    }
   }
 
   @Test
