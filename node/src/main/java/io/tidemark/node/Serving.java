@@ -275,7 +275,7 @@ public final class Serving implements IdIssuing {
         new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
         new LimitService(commands, ungated),
         archive,
-        encryption.service(commands, ungated, peers, disk::reserveBytes, archive::appliedStatus),
+        encryption.service(commands, cluster, peers, disk::reserveBytes, archive::appliedStatus),
         new BackupService(
             ungated,
             member::openBackup,

@@ -103,7 +103,8 @@ public final class EncryptionService {
    */
   public Status rotate(RequestContext context, KeyKind kind, @Nullable String replaces) {
     state.catchUp();
-    EncryptionRecord before = record();
+    // Gated, because the refusals below tell a retry that its rotation has happened.
+    EncryptionRecord before = record(state);
     if (before == null) {
       throw ProblemException.refused(
           Problem.Code.ENCRYPTION_CONFLICT,
@@ -183,7 +184,7 @@ public final class EncryptionService {
   private Status survey(boolean reload) {
     peers.reconnect().join();
     List<MemberKeys> members = members(reload);
-    EncryptionRecord record = record();
+    EncryptionRecord record = record(state.ungated());
     return new Status(record == null ? null : record.key(), members, archive.get());
   }
 
@@ -197,7 +198,7 @@ public final class EncryptionService {
         .toList();
   }
 
-  private @Nullable EncryptionRecord record() {
+  private static @Nullable EncryptionRecord record(ClusterState state) {
     return state.readLocal(view -> Optional.ofNullable(EncryptionRecord.of(view))).orElse(null);
   }
 

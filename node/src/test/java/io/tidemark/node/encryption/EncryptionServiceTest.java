@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.encryption.EncryptionCommand.ChangeKey;
 import io.tidemark.core.encryption.EncryptionRecord;
@@ -25,6 +26,7 @@ import io.tidemark.node.encryption.EncryptionService.Status;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog.Fate;
+import io.tidemark.node.log.ReadGate;
 import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.service.request.Problem;
@@ -109,6 +111,19 @@ final class EncryptionServiceTest {
     n2.down = true;
     assertEquals(key, service().enable(CONTEXT).key());
     assertEquals(1, changes());
+  }
+
+  @Test
+  void aRetryIsNotToldOfAKeyChangeThatTheArchiveMayLack() {
+    node.proposer().propose(new ArchiveCommand.Enable("a"), CONTEXT).join();
+    node.proposer().propose(new ArchiveCommand.SetMode(ArchiveMode.SYNC, false), CONTEXT).join();
+    WrappedKey key = encrypted();
+    node.log().loseArchive();
+    assertEquals(Code.ARCHIVE_UNAVAILABLE, problemOf(() -> service().enable(CONTEXT)).code());
+    assertEquals(
+        Code.ARCHIVE_UNAVAILABLE,
+        problemOf(() -> service().rotate(CONTEXT, KeyKind.MASTER, NEW.id())).code());
+    assertEquals(key, status().key());
   }
 
   @Test
@@ -304,7 +319,8 @@ final class EncryptionServiceTest {
         reload -> new TreeMap<>(Map.of(N1, n1.report(reload), N2, n2.report(reload)));
     return new EncryptionService(
         new ClientCommands(node.proposer(), node.tracker()),
-        new ClusterState(node, node.log(), node.tracker()),
+        new ClusterState(node, node.log(), node.tracker())
+            .behind(new ReadGate(node), node.proposer()),
         peers,
         () -> n1.loaded,
         diskBytes -> diskBytes / 10,
