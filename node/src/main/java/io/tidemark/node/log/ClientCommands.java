@@ -184,7 +184,9 @@ public final class ClientCommands {
    */
   private Proposal decided(RequestContext context, Command command, boolean repeatable) {
     long nonce = proposer.nextNonce();
-    long deadline = leaderTracker.changeDeadlineNanos();
+    long changeDeadline = leaderTracker.changeDeadlineNanos();
+    // Long enough for one slow put. The change timeout is meant to outlast an election.
+    long outageDeadline = leaderTracker.deadlineNanos();
     boolean unknown = false;
     while (true) {
       Proposal proposal = proposer.propose(command, nonce, context).join();
@@ -192,14 +194,23 @@ public final class ClientCommands {
         return unknown ? afterUnknown(decided) : decided;
       }
       unknown |= proposal instanceof Proposal.Unknown;
-      boolean ends = unknown && !repeatable;
-      if (ends || leaderTracker.isLost() || leaderTracker.millisUntil(deadline) <= RETRY_MILLIS) {
+      boolean ends =
+          (unknown && !repeatable)
+              || (isRefusedByArchive(proposal) && leaderTracker.millisUntil(outageDeadline) <= 0);
+      if (ends
+          || leaderTracker.isLost()
+          || leaderTracker.millisUntil(changeDeadline) <= RETRY_MILLIS) {
         return unknown && proposal instanceof Proposal.Refused(String detail)
             ? new Proposal.Unknown(detail)
             : proposal;
       }
       LockSupport.parkNanos(RETRY_MILLIS * 1_000_000);
     }
+  }
+
+  private static boolean isRefusedByArchive(Proposal proposal) {
+    return proposal instanceof Proposal.Refused(String detail)
+        && ArchiveOutage.codeOf(detail) == Problem.Code.ARCHIVE_UNAVAILABLE;
   }
 
   private static Proposal afterUnknown(Proposal.Decided decided) {

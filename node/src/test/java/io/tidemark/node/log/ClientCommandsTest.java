@@ -3,9 +3,14 @@ package io.tidemark.node.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.archive.ArchiveCommand;
+import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
@@ -15,11 +20,13 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.replica.Trial;
 import io.tidemark.snapshot.StateHash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 final class ClientCommandsTest {
@@ -50,6 +57,26 @@ final class ClientCommandsTest {
               tables.table(LineRecord.TABLE).scanAll((key, _) -> keys.add(key));
               keys.forEach(tables.table(LineRecord.TABLE)::delete);
             });
+  }
+
+  @Test
+  void anOutageOfTheArchiveFailsACommandAtTheRequestDeadline() {
+    RequestContext context = RequestContext.ofNode();
+    node.proposer.propose(new ArchiveCommand.Enable("a"), context).join();
+    node.proposer.propose(new ArchiveCommand.SetMode(ArchiveMode.SYNC, false), context).join();
+    node.log.loseArchive();
+    AtomicLong millis = new AtomicLong();
+    ClientCommands timed =
+        new ClientCommands(
+            node.proposer,
+            new LeaderTracker(node.log, node.limits, () -> millis.addAndGet(100) * 1_000_000));
+
+    Problem problem =
+        TestingNode.problemOf(
+            () -> timed.untilDecided(context, new IncarnationCommand.ReportClock(), Outcome.class));
+
+    assertEquals(Problem.Code.ARCHIVE_UNAVAILABLE, problem.code());
+    assertTrue(millis.get() >= 2_000 && millis.get() < 3_000, millis::toString);
   }
 
   @Test
