@@ -111,7 +111,7 @@ public final class ArchiveService {
                     && writer().filter(ArchiveService::isCaughtUp).isEmpty())
             ? status.mode()
             : mode;
-    return statusOf(propose(context, new ArchiveCommand.SetMode(next, false)));
+    return change(context, status.mode(), new ArchiveCommand.SetMode(next, false));
   }
 
   /**
@@ -137,7 +137,19 @@ public final class ArchiveService {
           "the archive has not caught up, so sync mode would stop the cluster; see: tidemark"
               + " archive status");
     }
-    return statusOf(propose(context, new ArchiveCommand.SetMode(mode, force)));
+    return change(context, current, new ArchiveCommand.SetMode(mode, force));
+  }
+
+  /**
+   * A request to stay in sync mode gets one attempt. During an outage, a retry would pass as soon
+   * as an operator has forced the gate open, and would close it again.
+   */
+  private Status change(
+      RequestContext context, ArchiveMode current, ArchiveCommand.SetMode command) {
+    return statusOf(
+        current == ArchiveMode.SYNC && command.mode() == ArchiveMode.SYNC
+            ? commands.proposeWithoutRetry(context, command, ArchiveSet.class).outcome()
+            : propose(context, command));
   }
 
   private static boolean isCaughtUp(ArchiveStatus writer) {

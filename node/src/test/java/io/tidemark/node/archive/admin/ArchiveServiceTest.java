@@ -11,6 +11,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,15 @@ final class ArchiveServiceTest {
     assertEquals(ArchiveMode.OFF, service.setMode(CONTEXT, ArchiveMode.OFF, false).pendingMode());
     assertEquals(ArchiveMode.SYNC, service.enable(CONTEXT, null).mode());
     assertNull(service.status().pendingMode());
+  }
+
+  @Test
+  void aRequestToStayInSyncModeIsNotRetried() {
+    service.enable(CONTEXT, ArchiveMode.SYNC);
+    node.log.next(FakeLog.Fate.REFUSE);
+    assertTrue(problemOf(() -> service.enable(CONTEXT, null)).retryable());
+    node.log.next(FakeLog.Fate.REFUSE);
+    assertTrue(problemOf(() -> service.setMode(CONTEXT, ArchiveMode.SYNC, false)).retryable());
   }
 
   @Test
