@@ -58,6 +58,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.SizeInBytes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -375,7 +376,7 @@ class CheckpointTest {
         new Envelope(
             NODE, incarnation, 1_800_000_000_000L, ++index, TenantId.DEFAULT, "", "", 1, command);
     return replica
-        .apply(new LogPosition(0, index), 0, null, () -> new Entry(List.of(envelope)))
+        .apply(new LogPosition(0, index), 0, ByteString.EMPTY, () -> new Entry(List.of(envelope)))
         .getFirst()
         .outcome();
   }
