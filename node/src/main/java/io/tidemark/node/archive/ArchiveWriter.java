@@ -143,7 +143,9 @@ final class ArchiveWriter implements Closeable {
 
   private boolean list() throws IOException {
     long began = leader.elapsedMillis();
-    Tail found = Tail.require(store, leader.record(), tail.number());
+    // A put that has returned leaves its number taken, by this writer or another.
+    long taken = (unfinished == null ? tail : unfinished.tail()).number();
+    Tail found = Tail.require(store, leader.record(), taken);
     if (!isOwnHistory(found)) {
       // A deposed leader gets here too, but can't log anything in its term.
       leader.log(
@@ -156,9 +158,7 @@ final class ArchiveWriter implements Closeable {
     tail = found;
     listed = true;
     confirmedMillis = began;
-    if (unfinished != null && unfinished.tail().number() <= found.number()) {
-      unfinished = null;
-    }
+    unfinished = null;
     return true;
   }
 

@@ -92,6 +92,17 @@ final class ArchiveWriterTest {
   }
 
   @Test
+  void aTakenNumberThatIsNotListedIsAFailure() throws IOException {
+    leader.runAfter(0);
+    var reply = leader.apply();
+    leader.plant(segment(2, FORMER, 1));
+    var other = leader.store.newClient();
+    leader.store.after((_, _) -> other.delete(ArchiveKeys.segment(2)));
+    assertFails("lacks segment 2");
+    assertFalse(reply.isDone());
+  }
+
+  @Test
   void aFormerLeadersLateSegmentIsContinued() throws IOException {
     inherit(5);
     apply(1);
