@@ -90,7 +90,7 @@ record ReplayText(ReplayReport report, @Nullable Path file, String location, Str
     }
     return isExact()
         ? "Wrote %s. Copy it to each new node, and run there:".formatted(file)
-        : "Wrote %s. Stop the old cluster for good, and choose N: the most values per second that\nany sequence can have used since the last entry. Then run on the first new node:"
+        : "Wrote %s. Stop the old cluster for good, and choose N: the most values per second that\nany sequence can have reserved since the last entry. Then run on the first new node:"
             .formatted(file);
   }
 

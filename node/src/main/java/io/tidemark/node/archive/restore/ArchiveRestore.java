@@ -120,6 +120,12 @@ public final class ArchiveRestore {
       Tail fence = fence(tail, replay.last().hash(), live);
       replay.advanceTo(chain.lastSegment(fence));
 
+      if (tail.isFence() && !replay.archive().isGated()) {
+        // In async mode, a successor serves before it has archived anything.
+        replay.warn(
+            "the archive was restored before. If a cluster ran from that restore, it archived"
+                + " nothing, so the bound must also cover its RAISED BY and all that it reserved");
+      }
       ReplayReport report = report(replay, fence, flags);
       Path written = work.path().resolve("backup");
       write(replay, fence, report.exactness() == Exactness.EXACT, written);

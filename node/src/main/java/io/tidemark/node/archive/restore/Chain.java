@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads an archive's objects. It retries, so that one failed request doesn't end a long replay. */
 final class Chain {
 
-  private static final int PAGE_KEYS_MAX = 50_000;
+  private static final int PAGE_KEYS_MAX = 5_000;
   private static final int FETCHES_MAX = 8;
   private static final int ATTEMPTS_MAX = 4;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
@@ -76,13 +76,37 @@ final class Chain {
                   object.modified().toEpochMilli());
         }
       }
-      page = page.size() < PAGE_KEYS_MAX ? List.of() : listAfter(page.getLast().key());
+      page = page.size() < PAGE_KEYS_MAX ? List.of() : listAfter(skipAhead(page.getLast().key()));
     }
     if (tail == null) {
       throw new IOException(
           "there is no archive at this location; give the URL of the nodes' --archive setting");
     }
     return tail;
+  }
+
+  /**
+   * Returns this key, or a later one that an object follows. An archive can have millions of
+   * segments, and a directory reads all their names for each page.
+   */
+  private String skipAhead(String key) throws IOException {
+    String skipped = key;
+    OptionalLong reached = ArchiveKeys.numberOf(key);
+    long step = PAGE_KEYS_MAX;
+    while (reached.isPresent() && step >= PAGE_KEYS_MAX) {
+      String ahead = ArchiveKeys.segment(reached.getAsLong() + step);
+      List<StoredObject> next = retrying(() -> store.list(ArchiveKeys.SEGMENTS, ahead, 1));
+      OptionalLong number =
+          next.isEmpty() ? OptionalLong.empty() : ArchiveKeys.numberOf(next.getFirst().key());
+      if (number.isPresent()) {
+        skipped = ahead;
+        reached = number;
+        step *= 2;
+      } else {
+        step /= 2;
+      }
+    }
+    return skipped;
   }
 
   /** Returns the tail, or the segment that it fences. */

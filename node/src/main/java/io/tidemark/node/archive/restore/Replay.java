@@ -104,7 +104,10 @@ final class Replay implements Closeable {
     return Objects.requireNonNull(last);
   }
 
-  /** Returns the damage that the replay got around. */
+  void warn(String warning) {
+    warnings.add(warning);
+  }
+
   List<String> warnings() {
     return List.copyOf(warnings);
   }
@@ -118,7 +121,7 @@ final class Replay implements Closeable {
       if (earlier == null || target.lastIndex() < newest.index()) {
         throw broken;
       }
-      warnings.add(broken.getMessage() + "; the replay started at the base before it");
+      warn(broken.getMessage() + "; the replay started at the base before it");
       return new Start(earlier, open(earlier));
     }
   }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param base where the replay started
  * @param fence the number of the fence at the archive's end; null if it has none
  * @param masterKeyId null unless the cluster is encrypted
- * @param warnings the damage that the replay got around
+ * @param warnings the damage that the replay got around, and what the bound must allow for
  */
 public record ReplayReport(
     ClusterRecord cluster,

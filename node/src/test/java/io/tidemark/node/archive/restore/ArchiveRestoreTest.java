@@ -90,6 +90,28 @@ final class ArchiveRestoreTest {
   }
 
   @Test
+  void aSecondRestoreOfAnAsyncArchiveWarnsOfTheFirst() throws IOException {
+    archive.setMode(ArchiveMode.ASYNC);
+    archive.finishChange();
+    archive.grow();
+    assertEquals(List.of(), assertRestores(Exactness.ASYNC).warnings());
+    assertTrue(assertRestores(Exactness.ASYNC).warnings().getFirst().contains("RAISED BY"));
+  }
+
+  @Test
+  void theTailOfALongArchiveIsFoundInFewListingsDespiteHolesAndStrayObjects() throws IOException {
+    for (long number = 4; number <= 200_000; number++) {
+      store.overwrite(ArchiveKeys.segment(number), new byte[0]);
+    }
+    store.overwrite(ArchiveKeys.segment(900_000), new byte[0]);
+    store.overwrite(ArchiveKeys.SEGMENTS + "notes", new byte[0]);
+    AtomicInteger listings = new AtomicInteger();
+    store.before((_, _) -> listings.incrementAndGet());
+    assertEquals(900_000, new Chain(store, Progress.NONE, archive).tail(null).number());
+    assertTrue(listings.get() < 20, listings::toString);
+  }
+
+  @Test
   void aChangeOfModeThatArrivesJustBeforeTheFenceIsNotExact() throws IOException {
     archive.setMode(ArchiveMode.ASYNC);
     growBeforePuts(1);
