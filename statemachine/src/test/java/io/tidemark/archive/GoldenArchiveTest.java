@@ -116,7 +116,8 @@ final class GoldenArchiveTest {
     traffic.learn(replies);
     return ArchivedEntry.of(
         new AppliedEntry(position, AppliedEntry.Kind.COMMANDS, EntryEncoding.encode(entry)),
-        replies);
+        replies,
+        null);
   }
 
   private static String put(Path archive, ChainLink link) throws IOException {

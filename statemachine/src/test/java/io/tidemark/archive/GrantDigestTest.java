@@ -8,11 +8,17 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.EncryptedEntry;
+import io.tidemark.crypto.MasterKey;
+import io.tidemark.replica.AppliedEntry;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,6 +57,21 @@ final class GrantDigestTest {
     assertEquals(
         digest(Outcome.Rejected.of(RejectionReason.PRECONDITION_FAILED, "no")),
         digest(Outcome.Rejected.of(RejectionReason.PRECONDITION_FAILED, "not now")));
+  }
+
+  @Test
+  void onlyTheDigestOfAnEncryptedEntryIsHashedWithTheSecret() {
+    byte[] clear = new byte[8];
+    assertEquals(digest(), archivedDigest(clear));
+    assertEquals(
+        0xA851E0A86B2F18ABL,
+        archivedDigest(EncryptedEntry.encrypt(clear, DataKey.generate(MasterKey.generate()))));
+  }
+
+  private static long archivedDigest(byte[] stored) {
+    AppliedEntry entry = AppliedEntry.commands(new LogPosition(1, 7), stored);
+    ClusterSecret secret = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));
+    return ArchivedEntry.of(entry, List.of(), secret).grantDigest();
   }
 
   private static Outcome range(long namespace, String label, long first) {

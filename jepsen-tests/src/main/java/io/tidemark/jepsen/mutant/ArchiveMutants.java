@@ -52,7 +52,7 @@ final class ArchiveMutants {
             // Each of these would notice the hole too.
             new Edit(REPLAY, "!segment.previousHash().equals(last.hash())", "false"),
             new Edit(REPLAY, "segment.firstIndex() > appliedIndex + 1", "false"),
-            new Edit(REPLAY, "GrantDigest.of(replies) != entry.grantDigest()", "false")));
+            new Edit(REPLAY, "!entry.matches(replies, secret)", "false")));
   }
 
   private static Mutant of(String name, List<String> faults, String caughtBy, Edit... edits) {

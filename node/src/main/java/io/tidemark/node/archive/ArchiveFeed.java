@@ -9,6 +9,7 @@ import io.tidemark.core.command.Reply;
 import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.encryption.EncryptionRecord;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.replica.AppliedEntry;
@@ -43,6 +44,7 @@ public final class ArchiveFeed {
   private volatile @Nullable StateReader state;
   private volatile @Nullable ArchiveRecord record;
   private volatile @Nullable String masterKeyId;
+  private volatile @Nullable ClusterSecret secret;
   private volatile @Nullable Thread writer;
 
   /**
@@ -60,7 +62,7 @@ public final class ArchiveFeed {
     state = replica;
   }
 
-  /** Reads the archive's record and the master key from the applied state. */
+  /** Reads the archive's record, the master key and the secret from the applied state. */
   public void refresh() {
     gate.setGated(
         Objects.requireNonNull(state)
@@ -69,6 +71,7 @@ public final class ArchiveFeed {
                   EncryptionRecord encryption = EncryptionRecord.of(view);
                   ArchiveRecord current = ArchiveRecord.of(view);
                   masterKeyId = encryption == null ? null : encryption.key().masterKeyId();
+                  secret = view.cluster().secret();
                   record = current;
                   return current != null && current.isGated();
                 }));
@@ -95,7 +98,7 @@ public final class ArchiveFeed {
       urgent = urgent || gate.isGated() || !isRoutine(outcome);
     }
     if (buffering && enabled() != null) {
-      backlog.add(ArchivedEntry.of(entry.get(), replies), urgent, elapsedMillis());
+      backlog.add(ArchivedEntry.of(entry.get(), replies, secret), urgent, elapsedMillis());
       if (urgent && gate.isGated()) {
         LockSupport.unpark(writer);
       }

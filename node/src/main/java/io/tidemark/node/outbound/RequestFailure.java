@@ -22,6 +22,11 @@ public final class RequestFailure {
 
   /** Returns one line for an operator. */
   public static String describe(Throwable failure) {
+    return describe(failure, "outbound_ca_file on every node");
+  }
+
+  /** Like {@link #describe(Throwable)}, for a client that reads its private CAs from elsewhere. */
+  public static String describe(Throwable failure, String caSource) {
     List<Throwable> causes = new ArrayList<>();
     for (Throwable cause = failure;
         cause != null && causes.size() < CAUSES_MAX;
@@ -36,8 +41,8 @@ public final class RequestFailure {
             case CertificateNotYetValidException _ ->
                 "the server's certificate is not valid yet (%s)".formatted(cause.getMessage());
             case CertPathBuilderException _, CertPathValidatorException _ ->
-                "the server's certificate is not trusted (%s); if a private CA issued it, add that CA to outbound_ca_file on every node"
-                    .formatted(cause.getMessage());
+                "the server's certificate is not trusted (%s); if a private CA issued it, add that CA to %s"
+                    .formatted(cause.getMessage(), caSource);
             case UnresolvedAddressException _ -> "the host name can't be resolved";
             default -> "";
           };

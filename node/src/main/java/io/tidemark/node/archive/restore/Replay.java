@@ -4,7 +4,6 @@ import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.archive.ArchivedEntry;
 import io.tidemark.archive.BaseRef;
 import io.tidemark.archive.BrokenArchiveException;
-import io.tidemark.archive.GrantDigest;
 import io.tidemark.archive.Segment;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.command.Reply;
@@ -12,6 +11,7 @@ import io.tidemark.core.fault.BrokenInvariantException;
 import io.tidemark.core.fault.LaterLevelException;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.crypto.DecryptionException;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.EncodingException;
@@ -49,6 +49,7 @@ final class Replay implements Closeable {
 
   private @Nullable Start start;
   private Chain.@Nullable Stored last;
+  private @Nullable ClusterSecret secret;
   private long appliedIndex;
 
   private record Start(BaseRef base, ScratchReplica replica) {}
@@ -74,6 +75,7 @@ final class Replay implements Closeable {
       close();
       start = load(target);
       appliedIndex = base().index();
+      secret = replica().read(View::cluster).secret();
       requireBaseOf(target);
     }
     long from = last == null ? base().firstSegment() : last.segment().number() + 1;
@@ -185,7 +187,7 @@ final class Replay implements Closeable {
       throw new BrokenArchiveException(
           key, "can't be replayed at entry %d: %s".formatted(entry.index(), e.getMessage()), e);
     }
-    if (GrantDigest.of(replies) != entry.grantDigest()) {
+    if (!entry.matches(replies, secret)) {
       throw new BrokenArchiveException(
           key,
           "replays to other numbers than the cluster granted, at entry %d; use the version of Tidemark that the cluster ran"

@@ -26,6 +26,7 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
@@ -63,6 +64,7 @@ import org.jspecify.annotations.Nullable;
 final class TestArchive implements RestoreClock {
 
   private static final String CLUSTER_ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
+  private static final ClusterSecret SECRET = new ClusterSecret("5e".repeat(ClusterSecret.BYTES));
   private static final NodeName NODE = new NodeName("n1");
   private static final NamespaceName INVOICES = new NamespaceName("invoices");
 
@@ -94,7 +96,7 @@ final class TestArchive implements RestoreClock {
               tables, new LogPosition(1, 0), Membership.ofVoters(Set.of(NODE)));
         });
     Outcome registered =
-        apply(new IncarnationCommand.RegisterIncarnation("p", null, FeatureLevel.LATEST));
+        apply(new IncarnationCommand.RegisterIncarnation("p", SECRET, FeatureLevel.LATEST));
     incarnation = ((IncarnationOutcome.IncarnationRegistered) registered).number();
     apply(
         new NamespaceCommand.PutNamespace(
@@ -191,7 +193,7 @@ final class TestArchive implements RestoreClock {
     List<Reply> replies = state.write(tables -> ReplicatedState.apply(tables, position, entry));
     byte[] bytes = EntryEncoding.encode(entry);
     byte[] stored = key == null ? bytes : EncryptedEntry.encrypt(bytes, key);
-    unwritten.add(ArchivedEntry.of(AppliedEntry.commands(position, stored), replies));
+    unwritten.add(ArchivedEntry.of(AppliedEntry.commands(position, stored), replies, SECRET));
     Outcome outcome = replies.getFirst().outcome();
     assertFalse(outcome instanceof Outcome.Rejected, outcome::toString);
     return outcome;

@@ -67,6 +67,7 @@ final class SdkCalls {
           + " profile or a workload identity";
     }
     return RequestFailure.describe(
-        failure.getCause() instanceof IOException cause ? cause : failure);
+        failure.getCause() instanceof IOException cause ? cause : failure,
+        "the file that AWS_CA_BUNDLE names, or else --outbound-ca-file");
   }
 }
