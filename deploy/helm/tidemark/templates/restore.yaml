@@ -1,6 +1,8 @@
 {{- if .Values.restore.enabled }}
 {{- $name := include "tidemark.name" . }}
 {{- $restore := .Values.restore }}
+{{- /* The Job trusts the same private CA for the store as the voters. */}}
+{{- $caSecret := and $restore.fromArchive .Values.https.existingSecret }}
 {{- $volume := dict "persistentVolumeClaim" (dict "claimName" (include "tidemark.backupClaim" .)) }}
 {{- if $restore.fromArchive }}
 {{- if $restore.file }}{{ fail "give either restore.fromArchive or restore.file" }}{{ end }}
@@ -89,6 +91,9 @@ spec:
             {{- end }}
           {{- if $restore.fromArchive }}
           env: {{- include "tidemark.archiveEnv" . | indent 12 }}
+            {{- if $caSecret }}
+            - {name: TIDEMARK_OUTBOUND_CA_FILE, value: /secrets/https/ca.crt}
+            {{- end }}
           {{- include "tidemark.archiveCredentials" . | indent 10 }}
           {{- end }}
           volumeMounts:
@@ -96,6 +101,9 @@ spec:
             - {name: data, mountPath: /var/lib/tidemark}
             - {name: backups, mountPath: /backups, readOnly: {{ not $restore.fromArchive }}}
             {{- include "tidemark.archiveMount" . | indent 12 }}
+            {{- if $caSecret }}
+            - {name: https, mountPath: /secrets/https, readOnly: true}
+            {{- end }}
             - {name: client, mountPath: /secrets/client, readOnly: true}
             {{- if .Values.encryption.enabled }}
             - {name: master, mountPath: /secrets/master, readOnly: true}
@@ -105,6 +113,9 @@ spec:
         - {name: data, persistentVolumeClaim: {claimName: data-{{ $name }}-0}}
         - {{ $restore.volume | default $volume | merge (dict "name" "backups") | toJson }}
         {{- include "tidemark.archiveVolume" . | indent 8 }}
+        {{- if $caSecret }}
+        - {name: https, secret: {secretName: {{ $caSecret | quote }}, items: [{key: ca.crt, path: ca.crt}]}}
+        {{- end }}
         - {name: client, secret: {secretName: {{ include "tidemark.rootKeySecret" . | quote }}, defaultMode: 0440, items: [{key: root.key, path: api.key}]}}
         {{- if .Values.encryption.enabled }}
         - {name: master, secret: {secretName: {{ include "tidemark.masterKeySecret" . | quote }}, defaultMode: 0440}}
