@@ -42,10 +42,9 @@ public record ArchivedEntry(AppliedEntry entry, long grantDigest) {
     ChainEncoding.writeEntry(out, this);
   }
 
-  /** Returns whether the digest is that of these replies, with or without the secret. */
+  /** Returns whether the digest is that of these replies. */
   public boolean matches(List<Reply> replies, @Nullable ClusterSecret secret) {
-    return grantDigest == of(entry, replies, secret).grantDigest
-        || grantDigest == GrantDigest.of(replies);
+    return grantDigest == of(entry, replies, secret).grantDigest;
   }
 
   public long index() {
