@@ -212,6 +212,7 @@ final class ArchiveWriter implements Closeable {
       return startOver(fresh);
     }
     if (fresh == null && backlog.follows(last.lastIndex()) && spool.isEmpty() && !isDue()) {
+      bases.beginIfDue(last, tail.number() + 1);
       return null;
     }
     List<ArchivedEntry> entries = entriesAfter(last.lastIndex());

@@ -74,6 +74,15 @@ final class ArchiveWriterTest {
   }
 
   @Test
+  void aKeyChangeGetsItsBaseWithoutWaitingForAnotherEntry() throws IOException {
+    leader.runAfter(0);
+    apply(1);
+    leader.keyChangeIndex = 1;
+    leader.runAfter(0);
+    assertEquals(2, leader.basesBegun);
+  }
+
+  @Test
   void aLostResponseIsResolvedByRepeatingThePut() throws IOException {
     leader.runAfter(0);
     var reply = leader.apply();

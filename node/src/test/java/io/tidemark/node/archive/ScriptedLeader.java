@@ -38,6 +38,7 @@ final class ScriptedLeader implements ArchiveWriter.Leader {
   long term = AUTHOR.term();
   long index;
   int basesBegun;
+  long keyChangeIndex = -1;
   CompletableFuture<Void> upload = CompletableFuture.completedFuture(null);
 
   ScriptedLeader(Path work) {
@@ -107,7 +108,7 @@ final class ScriptedLeader implements ArchiveWriter.Leader {
 
   @Override
   public boolean isOutdated(BaseRef base, long archivedIndex) {
-    return false;
+    return base.index() < keyChangeIndex && keyChangeIndex <= archivedIndex;
   }
 
   @Override
