@@ -6,17 +6,19 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Forwards TCP connections from one loopback port to another. */
 final class PortForward implements AutoCloseable {
 
   private final ServerSocket listener;
+  private final CompletableFuture<Void> accepting;
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
   PortForward(HostPort from, HostPort to) throws IOException {
     listener = new ServerSocket(from.port(), 50, InetAddress.getByName(from.host()));
-    Thread.startVirtualThread(() -> accept(to));
+    accepting = CompletableFuture.runAsync(() -> accept(to), Thread::startVirtualThread);
   }
 
   private void accept(HostPort to) {
@@ -53,6 +55,7 @@ final class PortForward implements AutoCloseable {
   @Override
   public void close() throws IOException {
     listener.close();
+    accepting.join(); // The port is free only once the blocked accept has returned.
     for (Socket socket : sockets) {
       socket.close();
     }
