@@ -21,7 +21,7 @@ public final class MasterKeyFile implements MasterKeys {
   private final Path fileOfAll;
   private final List<MasterKey> current = new ArrayList<>();
   private final List<MasterKey> all = new ArrayList<>();
-  private int joins;
+  private int readers;
 
   MasterKeyFile(Path directory) {
     this.file = directory.resolve("master.keys");
@@ -37,29 +37,29 @@ public final class MasterKeyFile implements MasterKeys {
     write(file, current);
   }
 
-  /** Adds a primary key unless a node is joining, and returns whether it did. */
+  /** Adds a primary key unless {@link #withoutNewKeys} is running, and returns whether it did. */
   public synchronized boolean tryAddPrimary() {
-    if (joins == 0) {
+    if (readers == 0) {
       addPrimary();
     }
-    return joins == 0;
+    return readers == 0;
   }
 
   /**
-   * Starts and adds a node while no key is added. Only members read the file again, so the cluster
-   * would rightly refuse a node that started before a rotation.
+   * Runs a step while no key is added. Only members read the file again, so a joining node or a
+   * restore that started before a rotation would rightly be refused.
    */
-  public void whileJoining(Runnable join) {
-    countJoins(1);
+  public void withoutNewKeys(Runnable step) {
+    countReaders(1);
     try {
-      join.run();
+      step.run();
     } finally {
-      countJoins(-1);
+      countReaders(-1);
     }
   }
 
-  private synchronized void countJoins(int change) {
-    joins += change;
+  private synchronized void countReaders(int change) {
+    readers += change;
   }
 
   /** Takes all keys but the primary away from the nodes, and returns how many. */

@@ -116,11 +116,16 @@ final class ArchiveFaults {
 
   /** The fence races with the segments of a healthy cluster. */
   private Injection fenceLive() {
-    boolean refused = archive.restore(backup).isRefused(FENCE_LIVE);
-    if (refused) {
-      archive.restore(backup, FENCE_LIVE).requireSuccess();
-    }
-    return replaceOnceHalted().withDetail(Archived.REFUSED, refused);
+    AtomicBoolean refused = new AtomicBoolean();
+    db.masterKeys()
+        .withoutNewKeys(
+            () -> {
+              refused.set(archive.restore(backup).isRefused(FENCE_LIVE));
+              if (refused.get()) {
+                archive.restore(backup, FENCE_LIVE).requireSuccess();
+              }
+            });
+    return replaceOnceHalted().withDetail(Archived.REFUSED, refused.get());
   }
 
   /** The cluster finds the fence when it reaches the store again, before it has a successor. */
@@ -195,7 +200,7 @@ final class ArchiveFaults {
     if (!refused) {
       return replaceCluster().withDetail(Archived.REFUSED, false);
     }
-    archive.verify().requireSuccess();
+    db.masterKeys().withoutNewKeys(() -> archive.verify().requireSuccess());
     return injection.withDetail(Archived.REFUSED, !Files.exists(backup));
   }
 

@@ -29,7 +29,7 @@ final class MembershipFaults {
         OperatorCommand.start(
             db, "member", "add", spare.name(), spare.raftAddress(), "--wait", "100s");
     db.masterKeys()
-        .whileJoining(
+        .withoutNewKeys(
             () -> {
               db.startJoining(spare);
               if (leaderDies) {

@@ -216,7 +216,7 @@ public final class Nemesis {
     OperatorCommand rejoin =
         OperatorCommand.start(db, "member", "rejoin", node.name(), "--yes", "--wait", "100s");
     db.masterKeys()
-        .whileJoining(
+        .withoutNewKeys(
             () -> {
               db.startJoining(node);
               rejoin.requireSuccess();
