@@ -1,0 +1,137 @@
+// Implements the protocol of clients/conformance/README.md.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+import {
+  Client,
+  type Compensation,
+  type Document,
+  type DocumentState,
+  type Lease,
+  TidemarkError,
+  type Transaction,
+  verifyWebhook,
+  WebhookVerificationError,
+} from "tidemark-client";
+
+/** The fields of all operations. */
+interface Command {
+  op: string;
+  urls: string[];
+  deadline_ms: number;
+  api_key?: string;
+  ca_file?: string;
+  namespace: string;
+  count?: number;
+  idempotency_key?: string;
+  ref: string;
+  series?: string;
+  date?: string;
+  corrects?: string;
+  corrects_namespace?: string;
+  workers: number;
+  id?: string;
+  reserve?: Record<string, number>;
+  ttl_s?: number;
+  compensations?: Compensation[];
+  reason: string;
+  page_size: number;
+  state?: DocumentState;
+  name: string;
+  secret: string;
+  headers: Record<string, string>;
+  body: string;
+}
+
+const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
+const bodyError = new Error("the scenario fails the body");
+const leases = new Map<string, Lease>();
+let client: Client;
+
+const operations: Record<string, (command: Command) => unknown> = {
+  connect({ urls, deadline_ms: deadlineMs, api_key: apiKey, ca_file: caFile }) {
+    const ca = caFile ? readFileSync(caFile) : undefined;
+    client = new Client(urls, { deadlineMs, apiKey, ca });
+  },
+  async generate({ namespace, count, idempotency_key: idempotencyKey }) {
+    if (count === undefined) return [await client.generate(namespace, { idempotencyKey })];
+    return client.generateMany(namespace, count, { idempotencyKey });
+  },
+  async generate_for({ namespace, ref, series, date, corrects, corrects_namespace }) {
+    const fields = { series, date, corrects, correctsNamespace: corrects_namespace };
+    const { id, state } = await client.generateWithState(namespace, ref, fields);
+    return { id, cancelled: state === "cancelled" };
+  },
+  async prefetch({ namespace, workers, count = 1 }) {
+    const source = client.prefetch(namespace);
+    const ids: string[] = [];
+    const work = async () => {
+      for (let taken = 0; taken < count; taken++) ids.push(await source.next());
+    };
+    await Promise.all(Array.from({ length: workers }, work));
+    return ids;
+  },
+  async transaction({ id, reserve, ttl_s: ttlSeconds, compensations = [] }) {
+    const committed = await client.transaction({ id, reserve, ttlSeconds }, async (tx) => {
+      for (const compensation of compensations) await tx.compensate(compensation);
+      write({ body: tx.id });
+      if ((await read())?.op !== "return") throw bodyError;
+    });
+    return summarize(committed);
+  },
+  async get_transaction({ id = "" }) {
+    const found = await client.transactions.find(id);
+    return found && summarize(found);
+  },
+  find_document: ({ namespace, ref }) => client.documents(namespace).find(ref),
+  cancel_document: ({ namespace, ref, reason }) =>
+    client.documents(namespace).cancel(ref, { reason }),
+  async list_documents({ namespace, page_size: pageSize, state }) {
+    const all: Document[] = [];
+    for await (const each of client.documents(namespace).list({ pageSize, state })) all.push(each);
+    return all;
+  },
+  async acquire_lease({ name, ttl_s: ttlSeconds }) {
+    const lease = await client.acquireLease(name, { ttlSeconds });
+    leases.set(name, lease);
+    return { token: lease.token };
+  },
+  lease_held: ({ name }) => leases.get(name)?.held ?? false,
+  release_lease: ({ name }) => leases.get(name)?.release(),
+  verify_webhook({ secret, headers, body }) {
+    try {
+      verifyWebhook(secret, headers, body);
+      return true;
+    } catch (error) {
+      if (error instanceof WebhookVerificationError) return false;
+      throw error;
+    }
+  },
+};
+
+function summarize({ id, state, reserved }: Transaction): object {
+  return { id, state, ids: reserved.flatMap((item) => item.ids ?? []) };
+}
+
+async function read(): Promise<Command | undefined> {
+  const line = await lines.next();
+  return line.done ? undefined : (JSON.parse(line.value) as Command);
+}
+
+function write(message: object): void {
+  console.log(JSON.stringify(message));
+}
+
+async function execute(command: Command): Promise<object> {
+  const operation = operations[command.op];
+  assert.ok(operation, `unknown operation ${command.op}`);
+  try {
+    return { ok: (await operation(command)) ?? null };
+  } catch (error) {
+    if (error === bodyError) return { error: { kind: "body" } };
+    if (!(error instanceof TidemarkError)) throw error;
+    return { error: { kind: error.kind, code: error.code, message: error.message } };
+  }
+}
+
+for (let command = await read(); command; command = await read()) write(await execute(command));

@@ -1,0 +1,27 @@
+export { Client, type Generated, type GenerateOptions, type RefOptions } from "./client.js";
+export type { CallOptions, ClientOptions } from "./cluster.js";
+export type { ErrorCode, ProblemCode } from "./codes.js";
+export type {
+  Document,
+  DocumentFields,
+  Documents,
+  DocumentState,
+  ListOptions,
+  ReasonOptions,
+} from "./documents.js";
+export { OutcomeUnknownError, RefusedError, TidemarkError, UnavailableError } from "./errors.js";
+export type { Lease, LeaseOptions } from "./lease.js";
+export type { IdSource, PrefetchOptions } from "./prefetch.js";
+export type {
+  Compensation,
+  OpenTransaction,
+  Reservation,
+  ReservedIds,
+  Transaction,
+  TransactionAttempt,
+  TransactionBody,
+  TransactionOptions,
+  Transactions,
+  TransactionState,
+} from "./transactions.js";
+export { verifyWebhook, type WebhookHeaders, WebhookVerificationError } from "./webhook.js";

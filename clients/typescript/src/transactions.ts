@@ -1,0 +1,201 @@
+import { randomUUID } from "node:crypto";
+import type { Call, CallOptions, Cluster } from "./cluster.js";
+import { type DocumentFields, type ReasonOptions, writeFields } from "./documents.js";
+import { RefusedError, TidemarkError, unlessMissing } from "./errors.js";
+import { asArray, asRecord, asString, type JsonObject, segment } from "./wire.js";
+
+/** `unknown` means that it was open in a restored backup. A newer server can send other states. */
+export type TransactionState =
+  | "open"
+  | "committed"
+  | "voided"
+  | "expired"
+  | "cancelled"
+  | "unknown";
+
+export interface Reservation extends DocumentFields {
+  namespace: string;
+  count?: number;
+  /** When the IDs are assigned. With `reserve`, a voided transaction leaves a gap. */
+  numberAt?: "commit" | "reserve";
+}
+
+export interface TransactionOptions extends CallOptions {
+  /** Your name for it, such as the order's ID. By default, the cluster generates one. */
+  id?: string;
+  /** Counts by namespace, such as `{ invoices: 1 }`, or a list of reservations. */
+  reserve?: Record<string, number> | Reservation[];
+  /** How long it may stay open, in whole seconds; 15 minutes by default. */
+  ttlSeconds?: number;
+  /** A free-form note. */
+  ref?: string;
+  /** Finds the same transaction again if it has no `id`; random by default. */
+  idempotencyKey?: string;
+}
+
+/** Identifies one opening, so that a stalled worker can't end the transaction of its successor. */
+export interface TransactionAttempt {
+  id: string;
+  /** Null matches any attempt. */
+  attempt: string | null;
+}
+
+export interface ReservedIds {
+  namespace: string;
+  count: number;
+  series: string | null;
+  period: string | null;
+  date: string | null;
+  ids: string[] | null;
+}
+
+/** A snapshot of a transaction. Times are RFC 3339 in UTC. */
+export interface Transaction extends TransactionAttempt {
+  state: TransactionState;
+  ref: string | null;
+  reason: string | null;
+  openedAt: string;
+  expiresAt: string | null;
+  endedAt: string | null;
+  reserved: ReservedIds[];
+  /** What the request to open it probably did not intend. */
+  warnings?: string[];
+  /** Returns its IDs in a namespace; empty until they are assigned. */
+  ids(namespace: string): string[];
+}
+
+/** A webhook that undoes a step if the transaction is voided or expires. */
+export interface Compensation {
+  url: string;
+  /** Any JSON value. A string is sent verbatim. */
+  body?: unknown;
+}
+
+export interface OpenTransaction extends Transaction {
+  /** Registers a compensation, and returns its webhook's ID. Await it before you take the step. */
+  compensate(compensation: Compensation): Promise<string>;
+}
+
+export type TransactionBody = (transaction: OpenTransaction) => unknown;
+
+const PATH = "/v1/transactions";
+
+/** The single steps of a transaction, for when `Client.transaction` doesn't fit. */
+export class Transactions {
+  readonly #cluster: Cluster;
+
+  constructor(cluster: Cluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Opens a transaction or returns the existing one. Check its `state`: it may have ended. */
+  async open(options: TransactionOptions = {}): Promise<Transaction> {
+    const { id, reserve, ttlSeconds, ref, idempotencyKey = randomUUID() } = options;
+    const ttl = ttlSeconds === undefined ? undefined : `${ttlSeconds}s`;
+    const body = { reserve: reserve && writeReservations(reserve), ttl, ref };
+    const call: Call<Transaction> =
+      id === undefined
+        ? { method: "POST", path: PATH, body, idempotencyKey, read }
+        : { method: "PUT", path: pathOf(id), body, read };
+    return this.#cluster.send(call, options);
+  }
+
+  async find(id: string, options?: CallOptions): Promise<Transaction | undefined> {
+    const found = this.#cluster.send({ method: "GET", path: pathOf(id), read }, options);
+    return unlessMissing("transaction_not_found", found);
+  }
+
+  /** Registers a compensation, and returns its webhook's ID. */
+  async compensate(
+    { id, attempt }: TransactionAttempt,
+    { url, body }: Compensation,
+    options?: CallOptions,
+  ): Promise<string> {
+    const call: Call<string> = {
+      method: "POST",
+      path: `${pathOf(id)}/compensations`,
+      body: { attempt, url, body },
+      read: (response) => asString(response.id),
+    };
+    return this.#cluster.send(call, options);
+  }
+
+  /** Commits and assigns the IDs. Repeat this to resolve an unknown outcome. */
+  commit({ id, attempt }: TransactionAttempt, options?: CallOptions): Promise<Transaction> {
+    return this.#end(id, "commit", { attempt }, options);
+  }
+
+  /** Rolls back, and starts the compensations. */
+  void({ id, attempt }: TransactionAttempt, options?: ReasonOptions): Promise<Transaction> {
+    return this.#end(id, "void", { attempt, reason: options?.reason }, options);
+  }
+
+  /** Records that a committed transaction was reversed. This calls no compensation. */
+  cancel(id: string, options?: ReasonOptions): Promise<Transaction> {
+    return this.#end(id, "cancel", { reason: options?.reason }, options);
+  }
+
+  async #end(id: string, verb: string, body: object, options?: CallOptions): Promise<Transaction> {
+    const path = `${pathOf(id)}/${verb}`;
+    return this.#cluster.send({ method: "POST", path, body, read }, options);
+  }
+}
+
+export async function runBlock(
+  transactions: Transactions,
+  options: TransactionOptions,
+  body: TransactionBody,
+): Promise<Transaction> {
+  const transaction = await transactions.open(options);
+  if (transaction.state === "committed") return transaction;
+  if (transaction.state !== "open") {
+    const detail = `transaction ${transaction.id} is ${transaction.state}`;
+    throw new RefusedError({ code: "transaction_ended", detail, transaction });
+  }
+  try {
+    await body({
+      ...transaction,
+      compensate: (compensation) => transactions.compensate(transaction, compensation, options),
+    });
+    options.signal?.throwIfAborted();
+  } catch (error) {
+    // The error's message may hold personal data, and the signal may have been aborted.
+    await transactions
+      .void(transaction, { reason: "the application failed", deadlineMs: options.deadlineMs })
+      .catch((failure: unknown) => {
+        const warning = `transaction ${transaction.id} may stay open until it expires`;
+        process.emitWarning(`${warning}: ${String(failure)}`, "TidemarkWarning");
+      });
+    throw error;
+  }
+  try {
+    return await transactions.commit(transaction, options);
+  } catch (error) {
+    if (error instanceof TidemarkError) error.transaction = transaction;
+    throw error;
+  }
+}
+
+function pathOf(id: string): string {
+  return `${PATH}/${segment(id)}`;
+}
+
+function writeReservations(reserve: Record<string, number> | Reservation[]): object[] {
+  return Array.isArray(reserve)
+    ? reserve.map(({ namespace, count, numberAt, ...fields }) => ({
+        namespace,
+        count,
+        number_at: numberAt,
+        ...writeFields(fields),
+      }))
+    : Object.entries(reserve).map(([namespace, count]) => ({ namespace, count }));
+}
+
+function read(json: JsonObject): Transaction {
+  const reserved = asArray(json.reserved).map((item) => asRecord<ReservedIds>(item, "namespace"));
+  return {
+    ...asRecord<Omit<Transaction, "ids">>(json, "id", "state"),
+    ids: (namespace) =>
+      reserved.filter((item) => item.namespace === namespace).flatMap((item) => item.ids ?? []),
+  };
+}

@@ -1,0 +1,41 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fakeCluster, json, problem, type Reply } from "./fake-cluster.js";
+
+function sequence(max = Infinity): Reply {
+  let last = 0;
+  return (response, request) => {
+    const length = Number(request.body.count);
+    if (last + length > max) problem(507, "sequence_exhausted")(response, request);
+    else json({ ids: Array.from({ length }, () => String(++last)) })(response, request);
+  };
+}
+
+test("concurrent callers get distinct IDs from few requests", async (t) => {
+  const { client, requests } = await fakeCluster(t, sequence());
+  const source = client.prefetch("orders");
+  const ids = await Promise.all(Array.from({ length: 1_000 }, () => source.next()));
+  assert.equal(new Set(ids).size, 1_000);
+  assert.equal(requests.length, 2);
+});
+
+test("buffered IDs are discarded after a minute", async (t) => {
+  t.mock.timers.enable({ apis: ["Date"] });
+  const source = (await fakeCluster(t, sequence())).client.prefetch("orders");
+  assert.deepEqual([await source.next(), await source.next()], ["1", "2"]);
+  t.mock.timers.tick(60_000);
+  assert.equal(await source.next(), "102");
+});
+
+test("the last IDs of a sequence are served", async (t) => {
+  const source = (await fakeCluster(t, sequence(2))).client.prefetch("orders");
+  assert.deepEqual([await source.next(), await source.next()], ["1", "2"]);
+  await assert.rejects(source.next(), { code: "sequence_exhausted" });
+});
+
+test("a gapless sequence's refusal reaches the caller, and the source stays usable", async (t) => {
+  const { client } = await fakeCluster(t, problem(400, "idempotency_key_required"), sequence());
+  const source = client.prefetch("invoices");
+  await assert.rejects(source.next(), { code: "idempotency_key_required" });
+  assert.equal(await source.next(), "1");
+});

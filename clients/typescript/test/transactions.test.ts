@@ -1,0 +1,84 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { test } from "node:test";
+import { drop, errorOf, fakeCluster, json, problem } from "./fake-cluster.js";
+
+const PATH = "/v1/transactions/order-1";
+const order = { id: "order-1", reserve: { invoices: 1 } };
+const succeed = () => undefined;
+const decline = () => Promise.reject(new Error("Ada's card was declined"));
+const mustNotRun = () => assert.fail("the body ran");
+
+function inState(state: string) {
+  const reserved = [{ namespace: "invoices", ids: state === "committed" ? ["INV-1"] : null }];
+  return json({ id: "order-1", state, attempt: "7", reserved });
+}
+
+test("a block compensates and commits with its attempt", async (t) => {
+  const script = [inState("open"), json({ id: "cp_1" }), inState("committed")];
+  const { client, requests } = await fakeCluster(t, ...script);
+  const refund = { url: "https://shop.example/refund", body: { orderId: 1 } };
+  const paid = await client.transaction({ ...order, ttlSeconds: 60 }, async (tx) => {
+    assert.equal(await tx.compensate(refund), "cp_1");
+  });
+  assert.deepEqual(paid.ids("invoices"), ["INV-1"]);
+  const sent = requests.map(({ line, body }) => [line, body]);
+  assert.deepEqual(sent, [
+    [`PUT ${PATH}`, { reserve: [{ namespace: "invoices", count: 1 }], ttl: "60s" }],
+    [`POST ${PATH}/compensations`, { attempt: "7", ...refund }],
+    [`POST ${PATH}/commit`, { attempt: "7" }],
+  ]);
+});
+
+test("a committed order is returned without running the body", async (t) => {
+  const { client } = await fakeCluster(t, inState("committed"));
+  assert.deepEqual((await client.transaction(order, mustNotRun)).ids("invoices"), ["INV-1"]);
+});
+
+for (const state of ["voided", "cancelled", "unknown", "brand_new"]) {
+  test(`an order that is ${state} is refused without running the body`, async (t) => {
+    const { client } = await fakeCluster(t, inState(state));
+    const ended = { kind: "refused", code: "transaction_ended" };
+    await assert.rejects(client.transaction(order, mustNotRun), ended);
+  });
+}
+
+test("a failed body voids without revealing its message", async (t) => {
+  const { client, requests, lines } = await fakeCluster(t, inState("open"), inState("voided"));
+  await assert.rejects(client.transaction(order, decline), /declined/);
+  assert.equal(lines()[1], `POST ${PATH}/void`);
+  assert.deepEqual(requests[1]?.body, { attempt: "7", reason: "the application failed" });
+});
+
+test("an aborted block still voids", async (t) => {
+  const { client, lines } = await fakeCluster(t, inState("open"), inState("voided"));
+  const caller = new AbortController();
+  const block = client.transaction({ ...order, signal: caller.signal }, () => caller.abort());
+  await assert.rejects(block, { name: "AbortError" });
+  assert.equal(lines()[1], `POST ${PATH}/void`);
+});
+
+test("a failed void warns, and doesn't hide the body's error", async (t) => {
+  const { client } = await fakeCluster(t, inState("open"), problem(403, "not_allowed"));
+  const warning = once(process, "warning");
+  await assert.rejects(client.transaction(order, decline), /declined/);
+  assert.match(String(await warning), /order-1 may stay open/);
+});
+
+test("an unknown commit never voids, and can be repeated", async (t) => {
+  const script = [inState("open"), drop, problem(503, "no_quorum", 60), inState("committed")];
+  const { client, lines } = await fakeCluster(t, ...script);
+  const error = await errorOf(client.transaction(order, succeed));
+  assert.equal(error.kind, "unknown");
+  assert.ok(error.transaction);
+  assert.equal((await client.transactions.commit(error.transaction)).state, "committed");
+  assert.ok(!lines().includes(`POST ${PATH}/void`));
+});
+
+test("a transaction without an ID is opened with one key for all attempts", async (t) => {
+  const { client, requests } = await fakeCluster(t, drop, inState("open"));
+  await client.transactions.open();
+  const [first, second] = requests.map((request) => request.headers["idempotency-key"]);
+  assert.ok(first);
+  assert.equal(second, first);
+});
