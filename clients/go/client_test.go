@@ -1,0 +1,46 @@
+package tidemark
+
+import (
+	"encoding/pem"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestInvalidConfigsAreRejectedWithoutQuotingSecrets(t *testing.T) {
+	urls := []string{"http://node.invalid"}
+	for _, config := range []Config{
+		{},
+		{URLs: []string{""}},
+		{URLs: []string{"node.invalid:8080"}},
+		{URLs: []string{"http://user:secret@node.invalid?x"}},
+		{URLs: urls, APIKey: "secret\n"},
+		{URLs: urls, Timeout: -1},
+		{URLs: urls, CAFile: "missing.pem"},
+		{URLs: urls, CAFile: "go.mod"},
+	} {
+		if _, err := NewClient(config); err == nil || strings.Contains(err.Error(), "secret") {
+			t.Errorf("%+v: got error %v", config, err)
+		}
+	}
+}
+
+func TestAPrivateCAIsTrustedOnlyIfConfigured(t *testing.T) {
+	node := httptest.NewTLSServer(ok(`{"id":"1"}`))
+	defer node.Close()
+	client, err := NewClient(Config{URLs: []string{node.URL}, Timeout: 200 * time.Millisecond})
+	wantError(t, err, nil)
+	_, err = client.Generate(t.Context(), "orders")
+	wantFailure(t, err, ErrUnavailable, CodeNoAnswer)
+
+	file := filepath.Join(t.TempDir(), "ca.pem")
+	ca := pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: node.Certificate().Raw})
+	wantError(t, os.WriteFile(file, ca, 0o600), nil)
+	client, err = NewClient(Config{URLs: []string{node.URL}, CAFile: file})
+	wantError(t, err, nil)
+	_, err = client.Generate(t.Context(), "orders")
+	wantError(t, err, nil)
+}

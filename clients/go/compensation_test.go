@@ -1,0 +1,50 @@
+package tidemark
+
+import (
+	"errors"
+	"net/http"
+	"testing"
+	"time"
+)
+
+func TestOnlyASignedAndRecentWebhookIsValid(t *testing.T) {
+	// The test vector of the Standard Webhooks libraries.
+	const (
+		secret    = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw"
+		id        = "msg_p5jXN8AQM9LWM0D4loKWxJek"
+		body      = `{"test": 2432232314}`
+		signature = "g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE="
+	)
+	for _, test := range []struct {
+		name, signatures, body string
+
+		age  time.Duration
+		want error
+	}{
+		{"valid", "v1," + signature, body, 0, nil},
+		{"rotated secret", "v1,b3RoZXI= v1," + signature, body, time.Minute, nil},
+		{"unsigned", "", body, 0, ErrInvalidWebhook},
+		{"other version", "v2," + signature, body, 0, ErrInvalidWebhook},
+		{"altered", "v1," + signature, "{}", 0, ErrInvalidWebhook},
+		{"old", "v1," + signature, body, 6 * time.Minute, ErrInvalidWebhook},
+		{"future", "v1," + signature, body, -6 * time.Minute, ErrInvalidWebhook},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			header := http.Header{}
+			header.Set("webhook-id", id)
+			header.Set("webhook-timestamp", "1614265330")
+			header.Set("webhook-signature", test.signatures)
+			got, err := verifyWebhookAt(time.Unix(1614265330, 0).Add(test.age), secret, header, []byte(test.body))
+			wantError(t, err, test.want)
+			if err == nil {
+				wantEqual(t, got, id)
+			}
+		})
+	}
+}
+
+func TestAnEmptySecretIsAConfigurationError(t *testing.T) {
+	if _, err := VerifyWebhook("", nil, nil); err == nil || errors.Is(err, ErrInvalidWebhook) {
+		t.Errorf("got error %v", err)
+	}
+}

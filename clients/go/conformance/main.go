@@ -1,0 +1,245 @@
+// Conformance is the Go client's driver. clients/conformance/README.md describes the protocol.
+package main
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log"
+	"maps"
+	"net/http"
+	"os"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"tidemark.invalid/tidemark"
+)
+
+var errBody = errors.New("the body failed")
+
+type object = map[string]any
+
+// A command has the fields of all operations.
+type command struct {
+	Op, ID, Name, Reason, Secret, Body string
+
+	Namespace, Ref, Series, Date, Corrects string
+
+	URLs          []string
+	Count         int
+	Workers       int
+	State         tidemark.DocumentState
+	Reserve       map[string]int
+	Headers       map[string]string
+	Compensations []compensation
+
+	APIKey            string `json:"api_key"`
+	CAFile            string `json:"ca_file"`
+	CorrectsNamespace string `json:"corrects_namespace"`
+	DeadlineMillis    int    `json:"deadline_ms"`
+	IdempotencyKey    string `json:"idempotency_key"`
+	PageSize          int    `json:"page_size"`
+	TTLSeconds        int    `json:"ttl_s"`
+}
+
+type compensation struct {
+	URL  string
+	Body any
+}
+
+func (c command) ttl() time.Duration { return time.Duration(c.TTLSeconds) * time.Second }
+
+type driver struct {
+	input  *json.Decoder
+	client *tidemark.Client
+	leases map[string]*tidemark.Lease
+}
+
+func main() {
+	d := driver{input: json.NewDecoder(os.Stdin), leases: map[string]*tidemark.Lease{}}
+	for {
+		result, err := d.execute(context.Background(), d.read())
+		if err != nil {
+			write(object{"error": object{"kind": kind(err), "code": tidemark.CodeOf(err), "message": err.Error()}})
+		} else {
+			write(object{"ok": result})
+		}
+	}
+}
+
+// read exits at the end of the input.
+func (d *driver) read() command {
+	var cmd command
+	if err := d.input.Decode(&cmd); errors.Is(err, io.EOF) {
+		os.Exit(0)
+	} else if err != nil {
+		log.Fatal(err)
+	}
+	return cmd
+}
+
+func write(line object) {
+	if err := json.NewEncoder(os.Stdout).Encode(line); err != nil {
+		log.Fatal(err)
+	}
+}
+
+func kind(err error) string {
+	switch {
+	case errors.Is(err, errBody):
+		return "body"
+	case errors.Is(err, tidemark.ErrRefused):
+		return "refused"
+	case errors.Is(err, tidemark.ErrUnavailable):
+		return "unavailable"
+	case errors.Is(err, tidemark.ErrOutcomeUnknown):
+		return "unknown"
+	default:
+		return "driver"
+	}
+}
+
+func (d *driver) execute(ctx context.Context, cmd command) (any, error) {
+	switch cmd.Op {
+	case "connect":
+		return nil, d.connect(cmd)
+	case "generate":
+		generated, err := d.generate(ctx, cmd)
+		return generated.IDs, err
+	case "generate_for":
+		generated, err := d.generate(ctx, cmd)
+		if err != nil {
+			return nil, err
+		}
+		return object{"id": generated.IDs[0], "cancelled": generated.Cancelled}, nil
+	case "prefetch":
+		return d.prefetch(ctx, cmd)
+	case "transaction":
+		tx, err := d.transact(ctx, cmd)
+		return summarize(tx), err
+	case "get_transaction":
+		tx, found, err := d.client.FindTransaction(ctx, cmd.ID)
+		if !found {
+			return nil, err
+		}
+		return summarize(tx), nil
+	case "find_document":
+		doc, found, err := d.client.FindDocument(ctx, cmd.Namespace, cmd.Ref)
+		if !found {
+			return nil, err
+		}
+		return doc, nil
+	case "cancel_document":
+		return d.client.CancelDocument(ctx, cmd.Namespace, cmd.Ref, cmd.Reason)
+	case "list_documents":
+		return d.listDocuments(ctx, cmd)
+	case "acquire_lease":
+		lease, err := d.client.AcquireLease(ctx, tidemark.LeaseRequest{Name: cmd.Name, TTL: cmd.ttl()})
+		if err != nil {
+			return nil, err
+		}
+		d.leases[cmd.Name] = lease
+		return object{"token": strconv.FormatInt(lease.Token(), 10)}, nil
+	case "lease_held":
+		return d.leases[cmd.Name].Held(), nil
+	case "release_lease":
+		return nil, d.leases[cmd.Name].Release(ctx)
+	case "verify_webhook":
+		header := http.Header{}
+		for name, value := range cmd.Headers {
+			header.Set(name, value)
+		}
+		_, err := tidemark.VerifyWebhook(cmd.Secret, header, []byte(cmd.Body))
+		return err == nil, nil
+	default:
+		return nil, fmt.Errorf("unknown op %q", cmd.Op)
+	}
+}
+
+func (d *driver) connect(cmd command) (err error) {
+	if d.client != nil {
+		d.client.CloseIdleConnections()
+	}
+	d.client, err = tidemark.NewClient(tidemark.Config{
+		URLs:    cmd.URLs,
+		APIKey:  cmd.APIKey,
+		CAFile:  cmd.CAFile,
+		Timeout: time.Duration(cmd.DeadlineMillis) * time.Millisecond,
+	})
+	return err
+}
+
+func (d *driver) generate(ctx context.Context, cmd command) (tidemark.Generated, error) {
+	return d.client.GenerateWith(ctx, tidemark.GenerateRequest{
+		Namespace:         cmd.Namespace,
+		Count:             cmd.Count,
+		Ref:               cmd.Ref,
+		Series:            cmd.Series,
+		Date:              cmd.Date,
+		Corrects:          cmd.Corrects,
+		CorrectsNamespace: cmd.CorrectsNamespace,
+		IdempotencyKey:    cmd.IdempotencyKey,
+	})
+}
+
+func (d *driver) prefetch(ctx context.Context, cmd command) ([]string, error) {
+	source := d.client.Prefetch(cmd.Namespace, 0)
+	ids := make([]string, cmd.Workers*cmd.Count)
+	errs := make([]error, cmd.Workers)
+	var workers sync.WaitGroup
+	for worker := range cmd.Workers {
+		workers.Add(1)
+		go func() {
+			defer workers.Done()
+			for i := 0; i < cmd.Count && errs[worker] == nil; i++ {
+				ids[worker*cmd.Count+i], errs[worker] = source.Next(ctx)
+			}
+		}()
+	}
+	workers.Wait()
+	return ids, cmp.Or(errs...)
+}
+
+func (d *driver) transact(ctx context.Context, cmd command) (tidemark.Transaction, error) {
+	req := tidemark.TransactionRequest{ID: cmd.ID, TTL: cmd.ttl()}
+	for _, name := range slices.Sorted(maps.Keys(cmd.Reserve)) {
+		req.Reserve = append(req.Reserve, tidemark.Reservation{Namespace: name, Count: cmd.Reserve[name]})
+	}
+	return d.client.Transact(ctx, req, func(tx tidemark.Transaction) error {
+		for _, step := range cmd.Compensations {
+			if _, err := d.client.AddCompensation(ctx, tx, step.URL, step.Body); err != nil {
+				return err
+			}
+		}
+		write(object{"body": tx.ID})
+		if d.read().Op == "throw" {
+			return errBody
+		}
+		return nil
+	})
+}
+
+func summarize(tx tidemark.Transaction) object {
+	ids := []string{}
+	for _, item := range tx.Reserved {
+		ids = append(ids, item.IDs...)
+	}
+	return object{"id": tx.ID, "state": tx.State, "ids": ids}
+}
+
+func (d *driver) listDocuments(ctx context.Context, cmd command) ([]tidemark.Document, error) {
+	docs := []tidemark.Document{}
+	filter := tidemark.DocumentFilter{State: cmd.State, PageSize: cmd.PageSize}
+	for doc, err := range d.client.Documents(ctx, cmd.Namespace, filter) {
+		if err != nil {
+			return nil, err
+		}
+		docs = append(docs, doc)
+	}
+	return docs, nil
+}

@@ -1,0 +1,3 @@
+module tidemark.invalid/tidemark
+
+go 1.24

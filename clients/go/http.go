@@ -1,0 +1,147 @@
+package tidemark
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"strconv"
+	"strings"
+	"sync/atomic"
+	"time"
+)
+
+const responseBytesMax = 64 << 20
+
+// A request is safe to retry: it is idempotent, or at worst burns IDs.
+type request struct {
+	method         string
+	path           string
+	body           any
+	idempotencyKey string
+}
+
+func get(path string) request {
+	return request{method: http.MethodGet, path: path}
+}
+
+func post(path string, body any) request {
+	return request{method: http.MethodPost, path: path, body: body}
+}
+
+func put(path string, body any) request {
+	return request{method: http.MethodPut, path: path, body: body}
+}
+
+// A response is the body of a 2xx.
+type response interface {
+	// complete reports whether the required fields are present, which encoding/json doesn't check.
+	complete() bool
+}
+
+// attempt sends a request to one node.
+func attempt[T response](ctx context.Context, c *Client, node string, req request, body []byte) (*T, *Error) {
+	// A dial error doesn't prove that nothing was sent: if a reused connection breaks, net/http may
+	// dial again and report only that failure.
+	var connected atomic.Bool
+	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
+	})
+	resp, content, err := c.roundTrip(ctx, node, req, body)
+	if err != nil {
+		kind := ErrUnavailable
+		if connected.Load() {
+			kind = ErrOutcomeUnknown
+		}
+		return nil, noAnswer(kind, fmt.Errorf("%s: %w", node, err))
+	}
+	if resp.StatusCode/100 != 2 {
+		return nil, parseProblem(resp, content)
+	}
+	var result T
+	if json.Unmarshal(content, &result) != nil || !result.complete() {
+		return nil, noAnswer(ErrOutcomeUnknown, fmt.Errorf("%s: the response is malformed", node))
+	}
+	return &result, nil
+}
+
+func (c *Client) roundTrip(ctx context.Context, node string, req request, body []byte) (*http.Response, []byte, error) {
+	httpReq, err := http.NewRequestWithContext(ctx, req.method, node+req.path, bytes.NewReader(body))
+	if err != nil {
+		return nil, nil, err
+	}
+	httpReq.Header.Set("Accept", "application/json")
+	if body != nil {
+		httpReq.Header.Set("Content-Type", "application/json")
+	}
+	if c.apiKey != "" {
+		httpReq.Header.Set("Authorization", "Bearer "+c.apiKey)
+	}
+	if req.idempotencyKey != "" {
+		httpReq.Header.Set("Idempotency-Key", req.idempotencyKey)
+	}
+	resp, err := c.transport.RoundTrip(httpReq)
+	if err != nil {
+		return nil, nil, err
+	}
+	defer resp.Body.Close()
+	content, err := io.ReadAll(io.LimitReader(resp.Body, responseBytesMax))
+	return resp, content, err
+}
+
+func parseProblem(resp *http.Response, content []byte) *Error {
+	status := resp.StatusCode
+	failure := &Error{Kind: ErrRefused, Status: status, RequestID: resp.Header.Get("X-Request-Id")}
+	if seconds, err := strconv.ParseUint(resp.Header.Get("Retry-After"), 10, 32); err == nil {
+		failure.RetryAfter = time.Duration(seconds) * time.Second
+	}
+
+	var problem struct {
+		Code      Code   `json:"code"`
+		Detail    string `json:"detail"`
+		Outcome   string `json:"outcome"`
+		Retryable bool   `json:"retryable"`
+	}
+	if json.Unmarshal(content, &problem) != nil || problem.Code == "" || problem.Outcome == "" {
+		failure.Code = Code(fmt.Sprintf("http_%d", status))
+		failure.Detail = "the response is not from a Tidemark node"
+		if status >= 500 {
+			// A proxy can fail after it has forwarded the request.
+			failure.Kind, failure.retry = ErrOutcomeUnknown, failOver
+		}
+		return failure
+	}
+
+	failure.Code, failure.Detail = problem.Code, problem.Detail
+	switch {
+	case status == 500, status == 502, status == 503, status == 504:
+		failure.Kind, failure.retry = ErrUnavailable, failOver
+	case problem.Retryable && problem.Code != CodeLeaseHeld:
+		failure.Kind, failure.retry = ErrUnavailable, retryLater
+	}
+	if problem.Outcome != "refused" {
+		failure.Kind = ErrOutcomeUnknown
+	}
+	return failure
+}
+
+// segment encodes a path segment. Unlike url.PathEscape, it escapes every reserved character.
+func segment(text string) string {
+	return strings.ReplaceAll(url.QueryEscape(text), "+", "%20")
+}
+
+// formatTTL rounds up to whole seconds. It returns "" for zero, which selects the node's default.
+func formatTTL(ttl time.Duration) string {
+	if ttl == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%ds", (ttl+time.Second-1)/time.Second)
+}
+
+func isVisibleASCII(text string) bool {
+	return !strings.ContainsFunc(text, func(r rune) bool { return r <= ' ' || r > '~' })
+}

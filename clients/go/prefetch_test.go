@@ -1,0 +1,76 @@
+package tidemark
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"sync"
+	"sync/atomic"
+	"testing"
+	"time"
+)
+
+// batchesOfFour returns 1a to 1d, then 2a to 2d, and so on.
+func batchesOfFour() http.HandlerFunc {
+	var count atomic.Int64
+	return func(w http.ResponseWriter, r *http.Request) {
+		ok(fmt.Sprintf(`{"ids":["%[1]da","%[1]db","%[1]dc","%[1]dd"]}`, count.Add(1)))(w, r)
+	}
+}
+
+func wantNext(t *testing.T, source *Prefetcher, want string) {
+	t.Helper()
+	id, err := source.Next(t.Context())
+	wantError(t, err, nil)
+	wantEqual(t, id, want)
+}
+
+func TestGoroutinesNeverShareAPrefetchedID(t *testing.T) {
+	client, _ := start(t, batchesOfFour())
+	source := client.Prefetch("orders", 4)
+	var seen sync.Map
+	var workers sync.WaitGroup
+	// This count leaves the last batch nearly full, so no fetch outlives the test.
+	for range 201 {
+		workers.Add(1)
+		go func() {
+			defer workers.Done()
+			id, err := source.Next(t.Context())
+			if _, duplicate := seen.LoadOrStore(id, true); duplicate || err != nil {
+				t.Errorf("ID %q: duplicate %t, error %v", id, duplicate, err)
+			}
+		}()
+	}
+	workers.Wait()
+}
+
+func TestOldPrefetchedIDsAreDiscarded(t *testing.T) {
+	client, _ := start(t, batchesOfFour())
+	source := client.Prefetch("orders", 4)
+	wantNext(t, source, "1a")
+	source.now = func() time.Time { return time.Now().Add(2 * prefetchedAgeMax) }
+	wantNext(t, source, "2a")
+}
+
+func TestARefusedFetchIsReportedAndTheNextCallFetchesAgain(t *testing.T) {
+	client, _ := start(t, refusal(400, CodeIdempotencyKeyRequired), batchesOfFour())
+	source := client.Prefetch("invoices", 4)
+	_, err := source.Next(t.Context())
+	wantFailure(t, err, ErrRefused, CodeIdempotencyKeyRequired)
+	wantNext(t, source, "1a")
+}
+
+func TestACancelledCallerLeavesTheFetchToOthers(t *testing.T) {
+	proceed, batches := make(chan struct{}), batchesOfFour()
+	client, _ := start(t, func(w http.ResponseWriter, r *http.Request) {
+		<-proceed
+		batches(w, r)
+	})
+	source := client.Prefetch("orders", 4)
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	_, err := source.Next(ctx)
+	close(proceed)
+	wantError(t, err, context.Canceled)
+	wantNext(t, source, "1a")
+}

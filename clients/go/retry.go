@@ -1,0 +1,130 @@
+package tidemark
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"math/rand/v2"
+	"time"
+)
+
+const (
+	pauseMin = 50 * time.Millisecond
+	pauseMax = time.Second
+
+	// One attempt may use the remaining time divided by this number.
+	attemptTimeDivisor = 3
+)
+
+// A retryAdvice says whether a retry can help. Every request of the client is safe to retry.
+type retryAdvice int
+
+const (
+	giveUp retryAdvice = iota
+	failOver
+	retryLater
+)
+
+// A retryingCall sends one request until it succeeds, fails permanently, or reaches its deadline.
+type retryingCall[T response] struct {
+	client  *Client
+	request request
+	body    []byte
+
+	// failure is the most informative error so far.
+	failure *Error
+	// outcomeUnknown is set once an attempt may have taken effect. A later refusal doesn't clear it.
+	outcomeUnknown bool
+}
+
+// call returns the response to a request, or an *Error.
+func call[T response](ctx context.Context, c *Client, req request) (*T, error) {
+	if !isVisibleASCII(req.idempotencyKey) {
+		return nil, refused(CodeRequestInvalid, "idempotency key %q is not visible ASCII", req.idempotencyKey)
+	}
+	retrying := retryingCall[T]{client: c, request: req}
+	if req.body != nil {
+		var err error
+		if retrying.body, err = json.Marshal(req.body); err != nil {
+			return nil, refused(CodeRequestInvalid, "%v", err)
+		}
+	}
+	ctx, cancel := context.WithTimeout(ctx, c.timeout)
+	defer cancel()
+	return retrying.run(ctx)
+}
+
+func (r *retryingCall[T]) run(ctx context.Context) (*T, error) {
+	for backoff := pauseMin; ctx.Err() == nil; backoff = min(2*backoff, pauseMax) {
+		result, retryAfter := r.round(ctx)
+		if result != nil {
+			return result, nil
+		}
+		pause := max(backoff/2, retryAfter) + rand.N(backoff/2)
+		if r.failure.retry == giveUp || pause >= timeLeft(ctx) {
+			break
+		}
+		sleep(ctx, pause)
+	}
+	return nil, r.report(ctx)
+}
+
+// round tries each node at most once. It returns the result, or else the shortest Retry-After.
+func (r *retryingCall[T]) round(ctx context.Context) (result *T, retryAfter time.Duration) {
+	c := r.client
+	first, count := c.preferred.Load(), int64(len(c.nodes))
+	for i := range count {
+		node := (first + i) % count
+		attemptCtx, cancel := context.WithTimeout(ctx, timeLeft(ctx)/attemptTimeDivisor)
+		value, failure := attempt[T](attemptCtx, c, c.nodes[node], r.request, r.body)
+		cancel()
+		if failure == nil {
+			return value, 0
+		}
+		r.record(failure)
+		if failure.retry != failOver || ctx.Err() != nil {
+			return nil, failure.RetryAfter
+		}
+		c.preferred.CompareAndSwap(node, (node+1)%count)
+		if failure.RetryAfter > 0 && (retryAfter == 0 || failure.RetryAfter < retryAfter) {
+			retryAfter = failure.RetryAfter
+		}
+	}
+	return nil, retryAfter
+}
+
+// record prefers a response to a network error, and that to a timeout. The last attempt has little
+// time left, and its timeout must not hide the real cause.
+func (r *retryingCall[T]) record(failure *Error) {
+	r.outcomeUnknown = r.outcomeUnknown || failure.Kind == ErrOutcomeUnknown
+	if r.failure == nil || failure.Status != 0 ||
+		(r.failure.Status == 0 && !errors.Is(failure, context.DeadlineExceeded)) {
+		r.failure = failure
+	}
+}
+
+func (r *retryingCall[T]) report(ctx context.Context) *Error {
+	failure := r.failure
+	if failure == nil {
+		failure = noAnswer(ErrUnavailable, ctx.Err())
+	}
+	if r.outcomeUnknown {
+		failure.Kind = ErrOutcomeUnknown
+	}
+	failure.IdempotencyKey = r.request.idempotencyKey
+	failure.cause = errors.Join(failure.cause, ctx.Err())
+	return failure
+}
+
+func timeLeft(ctx context.Context) time.Duration {
+	deadline, _ := ctx.Deadline()
+	return time.Until(deadline)
+}
+
+// sleep returns early if ctx is done.
+func sleep(ctx context.Context, duration time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(duration):
+	}
+}

@@ -1,0 +1,89 @@
+package tidemark
+
+import (
+	"context"
+	"net/http"
+	"testing"
+	"time"
+)
+
+func TestErrorsSayWhetherTheCallMayHaveTakenEffect(t *testing.T) {
+	forbidden := refusal(403, CodeNotAllowed)
+	undecided := reply(503, `{"code":"no_quorum","outcome":"unknown"}`)
+	for _, test := range []struct {
+		name        string
+		first, then http.HandlerFunc
+		kind        error
+		code        Code
+	}{
+		{"refusal", forbidden, drop, ErrRefused, CodeNotAllowed},
+		{"new code", refusal(409, "novel"), drop, ErrRefused, "novel"},
+		{"exhaustion", refusal(507, CodeSequenceExhausted), drop, ErrRefused, CodeSequenceExhausted},
+		{"redirect", withHeader("Location", "/other", reply(307, "")), drop, ErrRefused, "http_307"},
+		{"outage", outage, outage, ErrUnavailable, CodeNoQuorum},
+		{"outage and lost response", outage, drop, ErrOutcomeUnknown, CodeNoQuorum},
+		{"lost response", drop, forbidden, ErrOutcomeUnknown, CodeNotAllowed},
+		{"incomplete response", ok(`{}`), forbidden, ErrOutcomeUnknown, CodeNotAllowed},
+		{"proxy failure", reply(502, "<html>"), forbidden, ErrOutcomeUnknown, CodeNotAllowed},
+		{"undecided write", undecided, forbidden, ErrOutcomeUnknown, CodeNotAllowed},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			client, _ := start(t, test.first, test.then)
+			_, err := client.Generate(t.Context(), "orders")
+			wantFailure(t, err, test.kind, test.code)
+		})
+	}
+}
+
+func TestAStalledNodeIsLeftAndThenAvoided(t *testing.T) {
+	client, cluster := start(t, stall, ok(`{"id":"1"}`))
+	client.timeout = 3 * time.Second
+	for range 2 {
+		_, err := client.Generate(t.Context(), "orders")
+		wantError(t, err, nil)
+	}
+	got := cluster.requests()
+	if got[0].host == got[1].host || got[1].host != got[2].host {
+		t.Errorf("the requests were %v", got)
+	}
+}
+
+func TestRetryAfterDelaysTheNextAttempt(t *testing.T) {
+	client, _ := start(t, withHeader("Retry-After", "1", retryable(429, CodeLimitReached)), ok(`{"id":"1"}`))
+	began := time.Now()
+	_, err := client.Generate(t.Context(), "orders")
+	wantError(t, err, nil)
+	if elapsed := time.Since(began); elapsed < time.Second {
+		t.Errorf("retried after %s", elapsed)
+	}
+}
+
+func TestADialErrorDoesNotHideARequestOnAReusedConnection(t *testing.T) {
+	client, cluster := start(t, ok(`{"id":"1"}`), drop)
+	req := GenerateRequest{Namespace: "invoices", IdempotencyKey: "key"}
+	_, err := client.GenerateWith(t.Context(), req)
+	wantError(t, err, nil)
+	for _, node := range cluster.nodes {
+		wantError(t, node.Listener.Close(), nil)
+	}
+	client.timeout = 500 * time.Millisecond
+
+	_, err = client.GenerateWith(t.Context(), req)
+	wantFailure(t, err, ErrOutcomeUnknown, CodeNoAnswer)
+	_, err = client.GenerateWith(t.Context(), req)
+	wantFailure(t, err, ErrUnavailable, CodeNoAnswer)
+}
+
+func TestCancellingLeavesTheOutcomeUnknownOnlyAfterSending(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	client, _ := start(t, func(w http.ResponseWriter, r *http.Request) {
+		cancel()
+		stall(w, r)
+	})
+	for _, kind := range []error{ErrOutcomeUnknown, ErrUnavailable} {
+		_, err := client.Generate(ctx, "orders")
+		wantError(t, err, kind)
+		wantError(t, err, context.Canceled)
+	}
+}
