@@ -14,6 +14,9 @@ const (
 
 	// One attempt may use the remaining time divided by this number.
 	attemptTimeDivisor = 3
+
+	// A round with less time would only time out, and so make the outcome unknown.
+	roundTimeMin = 50 * time.Millisecond
 )
 
 // A retryAdvice says whether a retry can help. Every request of the client is safe to retry.
@@ -61,7 +64,7 @@ func (r *retryingCall[T]) run(ctx context.Context) (*T, error) {
 			return result, nil
 		}
 		pause := max(backoff/2, retryAfter) + rand.N(backoff/2)
-		if r.failure.retry == giveUp || pause >= timeLeft(ctx) {
+		if r.failure.retry == giveUp || timeLeft(ctx)-pause < roundTimeMin {
 			break
 		}
 		sleep(ctx, pause)
