@@ -1,0 +1,170 @@
+"""The conformance driver for `Client`, or with --async for `AsyncClient`."""
+
+import asyncio
+import datetime as dt
+import inspect
+import json
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AsyncExitStack
+from itertools import islice
+from typing import Any
+
+import tidemark_client as tidemark
+
+ASYNC = "--async" in sys.argv
+KINDS: dict[type[Exception], str] = {
+    tidemark.RefusedError: "refused",
+    tidemark.UnavailableError: "unavailable",
+    tidemark.OutcomeUnknownError: "unknown",
+}
+
+Json = dict[str, Any]
+
+
+class BodyError(Exception):
+    pass
+
+
+async def read() -> Any:
+    # On a thread, so that the loop keeps renewing leases.
+    line = await asyncio.to_thread(sys.stdin.readline)
+    return json.loads(line) if line else None
+
+
+def write(message: Json) -> None:
+    print(json.dumps(message), flush=True)
+
+
+async def resolve(result: Any) -> Any:
+    return await result if inspect.isawaitable(result) else result
+
+
+async def enter(stack: AsyncExitStack, block: Any) -> Any:
+    return await stack.enter_async_context(block) if ASYNC else stack.enter_context(block)
+
+
+def pick(request: Json, *names: str) -> Json:
+    return {name: request[name] for name in names if name in request}
+
+
+def transaction_json(found: tidemark.Transaction) -> Json:
+    return {"id": found.id, "state": found.state, "ids": found.ids}
+
+
+def document_json(found: tidemark.Document) -> Json:
+    return {"id": found.id, "ref": found.ref, "state": found.state, "corrects": found.corrects}
+
+
+class Driver:
+    """Has a method for each `op`."""
+
+    def __init__(self, connection: AsyncExitStack) -> None:
+        self.connection = connection
+        self.client: Any = None
+        self.leases: dict[str, tuple[tidemark.Lease | tidemark.AsyncLease, AsyncExitStack]] = {}
+
+    async def connect(self, request: Json) -> None:
+        await self.connection.aclose()
+        create = tidemark.AsyncClient if ASYNC else tidemark.Client
+        options = pick(request, "urls", "api_key", "ca_file")
+        client = create(deadline=request["deadline_ms"] / 1000, **options)
+        self.client = await enter(self.connection, client)
+
+    async def generate(self, request: Json) -> Any:
+        options = pick(request, "namespace", "count", "idempotency_key")
+        if "count" in options:
+            return await resolve(self.client.generate_batch(**options))
+        return [await resolve(self.client.generate(**options))]
+
+    async def generate_for(self, request: Json) -> Json:
+        options = pick(request, "namespace", "ref", "series", "corrects", "corrects_namespace")
+        if "date" in request:
+            options["date"] = dt.date.fromisoformat(request["date"])
+        result = await resolve(self.client.generate_with_state(**options))
+        return {"id": result.id, "cancelled": result.state is tidemark.DocumentState.CANCELLED}
+
+    async def prefetch(self, request: Json) -> list[str]:
+        source = self.client.prefetch(request["namespace"])
+        counts = [request["count"]] * request["workers"]
+
+        async def take(count: int) -> list[str]:
+            return [await anext(source) for _ in range(count)]
+
+        if ASYNC:
+            batches = await asyncio.gather(*map(take, counts))
+        else:
+            with ThreadPoolExecutor(len(counts)) as pool:
+                batches = list(pool.map(lambda count: list(islice(source, count)), counts))
+        return [id for batch in batches for id in batch]
+
+    async def transaction(self, request: Json) -> Json:
+        block = self.client.transaction(ttl=request.get("ttl_s"), **pick(request, "id", "reserve"))
+        try:
+            async with AsyncExitStack() as stack:
+                tx = await enter(stack, block)
+                for compensation in request.get("compensations", []):
+                    await resolve(tx.add_compensation(**compensation))
+                write({"body": tx.id})
+                if (await read())["op"] == "throw":
+                    raise BodyError
+        except tidemark.AlreadyCommitted as earlier:
+            return transaction_json(earlier.transaction)
+        return transaction_json(tx.transaction)
+
+    async def get_transaction(self, request: Json) -> Json | None:
+        found = await resolve(self.client.find_transaction(request["id"]))
+        return transaction_json(found) if found else None
+
+    async def find_document(self, request: Json) -> Json | None:
+        found = await resolve(self.client.find_document(request["namespace"], request["ref"]))
+        return document_json(found) if found else None
+
+    async def cancel_document(self, request: Json) -> Json:
+        options = pick(request, "namespace", "ref", "reason")
+        return document_json(await resolve(self.client.cancel_document(**options)))
+
+    async def list_documents(self, request: Json) -> list[Json]:
+        state = tidemark.DocumentState(request["state"]) if "state" in request else None
+        documents = self.client.documents(state=state, **pick(request, "namespace", "page_size"))
+        if ASYNC:
+            return [document_json(document) async for document in documents]
+        return [document_json(document) for document in documents]
+
+    async def acquire_lease(self, request: Json) -> Json:
+        stack = AsyncExitStack()
+        lease = await enter(stack, self.client.lease(request["name"], request["ttl_s"]))
+        self.leases[request["name"]] = lease, stack
+        return {"token": str(lease.token)}
+
+    async def lease_held(self, request: Json) -> bool:
+        lease, _ = self.leases[request["name"]]
+        return lease.held
+
+    async def release_lease(self, request: Json) -> None:
+        _, stack = self.leases[request["name"]]
+        await stack.aclose()
+
+    async def verify_webhook(self, request: Json) -> bool:
+        try:
+            tidemark.verify_webhook(request["secret"], request["headers"], request["body"])
+        except (tidemark.InvalidWebhookError, ValueError):
+            return False
+        return True
+
+
+async def main() -> None:
+    async with AsyncExitStack() as connection:
+        driver = Driver(connection)
+        while request := await read():
+            try:
+                write({"ok": await getattr(driver, request["op"])(request)})
+            except BodyError:
+                write({"error": {"kind": "body"}})
+            except tidemark.TidemarkError as error:
+                kind = KINDS[type(error)]
+                write({"error": {"kind": kind, "code": error.code, "detail": error.detail}})
+
+
+if __name__ == "__main__":
+    asyncio.run(main())

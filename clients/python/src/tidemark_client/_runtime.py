@@ -1,0 +1,166 @@
+"""All that differs between threads and asyncio.
+
+The client's logic is written once, as coroutines that await only a `Runtime`. `ThreadRuntime`
+blocks instead of suspending, so `run_blocking` can run them without an event loop.
+"""
+
+import asyncio
+import contextlib
+import os
+import ssl
+import threading
+import time
+from collections.abc import Coroutine
+from dataclasses import dataclass
+from typing import Any, Protocol, TypeVar, cast
+
+import httpx
+
+from ._forks import PerProcess
+
+T = TypeVar("T")
+Job = Coroutine[Any, Any, None]
+CaFile = str | os.PathLike[str] | None
+
+
+@dataclass(frozen=True)
+class Response:
+    status: int
+    headers: httpx.Headers
+    body: bytes
+
+
+class Event(Protocol):
+    def set(self) -> None:
+        """Wakes all current and future waiters."""
+
+    async def wait(self, seconds: float) -> bool:
+        """Returns whether the event was set in time."""
+
+
+class Runtime(Protocol):
+    async def send(self, request: httpx.Request, seconds: float) -> Response:
+        """Sends a request once, and reads the whole response."""
+
+    async def sleep(self, seconds: float) -> None:
+        """Pauses the caller."""
+
+    def event(self) -> Event:
+        """Creates an event that is not set."""
+
+    def spawn(self, job: Job) -> object:
+        """Runs a job in the background."""
+
+    async def shield(self, job: Job) -> None:
+        """Runs a job that continues if the calling task is cancelled."""
+
+    async def close(self) -> None:
+        """Closes the connections."""
+
+
+def run_blocking(coroutine: Coroutine[Any, Any, T]) -> T:
+    try:
+        coroutine.send(None)
+    except StopIteration as finished:
+        return cast(T, finished.value)
+    coroutine.close()
+    raise RuntimeError("a blocking call awaited something other than its runtime")
+
+
+def _set_timeout(request: httpx.Request, seconds: float) -> None:
+    # The pool, TCP and TLS time out before the attempt does, which proves that nothing was sent.
+    timeout = httpx.Timeout(seconds, pool=seconds / 4, connect=seconds / 3)
+    request.extensions = {"timeout": timeout.as_dict()}
+
+
+class _ThreadEvent:
+    def __init__(self) -> None:
+        self._event = threading.Event()
+
+    def set(self) -> None:
+        self._event.set()
+
+    async def wait(self, seconds: float) -> bool:
+        return self._event.wait(seconds)
+
+
+class ThreadRuntime:
+    def __init__(self, ca_file: CaFile) -> None:
+        tls = ssl.create_default_context(cafile=ca_file)
+        # On a shared connection, a child could read the IDs that its parent requested.
+        self._http = PerProcess(lambda: httpx.Client(verify=tls, trust_env=False))
+
+    async def send(self, request: httpx.Request, seconds: float) -> Response:
+        end = time.monotonic() + seconds
+        _set_timeout(request, seconds)
+        with contextlib.closing(self._http.get().send(request, stream=True)) as response:
+            body = bytearray()
+            # httpx limits each read, but not their sum.
+            for chunk in response.iter_bytes():
+                if time.monotonic() > end:
+                    raise TimeoutError("the response is too slow")
+                body += chunk
+            return Response(response.status_code, response.headers, bytes(body))
+
+    async def sleep(self, seconds: float) -> None:
+        time.sleep(seconds)
+
+    def event(self) -> Event:
+        return _ThreadEvent()
+
+    def spawn(self, job: Job) -> None:
+        threading.Thread(target=run_blocking, args=(job,), name="tidemark", daemon=True).start()
+
+    async def shield(self, job: Job) -> None:
+        await job
+
+    async def close(self) -> None:
+        self._http.get().close()
+
+
+class _AsyncioEvent:
+    def __init__(self) -> None:
+        self._event = asyncio.Event()
+
+    def set(self) -> None:
+        self._event.set()
+
+    async def wait(self, seconds: float) -> bool:
+        with contextlib.suppress(asyncio.TimeoutError):
+            await asyncio.wait_for(self._event.wait(), seconds)
+        return self._event.is_set()
+
+
+class AsyncioRuntime:
+    def __init__(self, ca_file: CaFile) -> None:
+        tls = ssl.create_default_context(cafile=ca_file)
+        self._http = PerProcess(lambda: httpx.AsyncClient(verify=tls, trust_env=False))
+        self._tasks: PerProcess[set[asyncio.Task[None]]] = PerProcess(set)
+
+    async def send(self, request: httpx.Request, seconds: float) -> Response:
+        _set_timeout(request, seconds)
+        response = await asyncio.wait_for(self._http.get().send(request), seconds)
+        return Response(response.status_code, response.headers, response.content)
+
+    async def sleep(self, seconds: float) -> None:
+        await asyncio.sleep(seconds)
+
+    def event(self) -> Event:
+        return _AsyncioEvent()
+
+    def spawn(self, job: Job) -> asyncio.Task[None]:
+        tasks = self._tasks.get()
+        task = asyncio.create_task(job, name="tidemark")
+        tasks.add(task)
+        task.add_done_callback(tasks.discard)
+        return task
+
+    async def shield(self, job: Job) -> None:
+        await asyncio.shield(self.spawn(job))
+
+    async def close(self) -> None:
+        tasks = list(self._tasks.get())
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+        await self._http.get().aclose()

@@ -1,0 +1,30 @@
+import socket
+import threading
+
+import pytest
+
+from fakes import FakeNode
+from tidemark_client import Client
+
+
+@pytest.fixture
+def node():
+    with FakeNode() as node:
+        threading.Thread(target=node.serve_forever, args=(0.01,), daemon=True).start()
+        yield node
+        node.stopping.set()
+        node.shutdown()
+
+
+@pytest.fixture
+def dead_url():
+    """A port that stays bound, so that nothing else can listen on it."""
+    with socket.socket() as unused:
+        unused.bind(("127.0.0.1", 0))
+        yield f"http://127.0.0.1:{unused.getsockname()[1]}"
+
+
+@pytest.fixture
+def client(node):
+    with Client(node.url, "tmk_test") as client:
+        yield client

@@ -1,0 +1,58 @@
+import asyncio
+
+import pytest
+
+from fakes import DROP, HANG, transaction, wait_until
+from tidemark_client import AsyncClient, OutcomeUnknownError, UnavailableError
+
+
+def run(url, scenario, **options):
+    async def main():
+        async with AsyncClient(url, **options) as client:
+            return await scenario(client)
+
+    return asyncio.run(main())
+
+
+def test_a_lost_response_is_retried(node):
+    node.script(DROP, {"id": "001"})
+    assert run(node.url, lambda client: client.generate_for("invoices", "a")) == "001"
+
+
+def test_a_silent_node_differs_from_a_dead_one(node, dead_url):
+    node.script(HANG)
+    with pytest.raises(OutcomeUnknownError):
+        run(node.url, lambda client: client.generate("orders"), deadline=1)
+    with pytest.raises(UnavailableError):
+        run(dead_url, lambda client: client.generate("orders"), deadline=1)
+
+
+def test_cancelling_the_body_voids(node):
+    async def scenario(client):
+        async with client.transaction("order-1"):
+            asyncio.current_task().cancel()
+            await asyncio.Event().wait()
+
+    node.script(transaction("open"), transaction("voided"))
+    with pytest.raises(asyncio.CancelledError):
+        run(node.url, scenario)
+    assert node.requests[-1].path == "/v1/transactions/order-1/void"
+
+
+def test_tasks_get_distinct_prefetched_ids(node):
+    async def scenario(client):
+        ids = client.prefetch("orders")
+        return await asyncio.gather(*(anext(ids) for _ in range(200)))
+
+    assert len(set(run(node.url, scenario))) == 200
+
+
+def test_a_task_renews_a_lease(node):
+    async def scenario(client):
+        async with client.lease("report", 1) as lease:
+            await asyncio.to_thread(wait_until, lambda: len(node.requests) >= 2)
+            assert lease.held
+
+    node.script({"token": "5", "ttl_remaining_millis": 1000, "released": True})
+    run(node.url, scenario)
+    assert node.requests[-1].method == "DELETE"

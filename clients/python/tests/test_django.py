@@ -1,0 +1,97 @@
+import django
+import pytest
+from django.conf import settings
+from django.db import connection, models, transaction
+from django.test import override_settings
+
+from tidemark_client.django import NumberField
+
+settings.configure(
+    DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}},
+)
+django.setup()
+
+
+class Invoice(models.Model):
+    order = models.IntegerField(unique=True)
+    number = NumberField(namespace="invoices", ref="order-{order}")
+
+    class Meta:
+        app_label = "shop"
+
+
+@pytest.fixture(autouse=True)
+def _database(node):
+    with connection.schema_editor() as editor:
+        editor.create_model(Invoice)
+    with override_settings(TIDEMARK={"urls": node.url}):
+        yield
+    with connection.schema_editor() as editor:
+        editor.delete_model(Invoice)
+
+
+def stored():
+    return dict(Invoice.objects.values_list("order", "number"))
+
+
+def create_and_roll_back(order):
+    with transaction.atomic():
+        invoice = Invoice.objects.create(order=order)
+        transaction.set_rollback(True)
+    return invoice
+
+
+def test_a_row_is_numbered_once(node):
+    Invoice.objects.create(order=7).save()
+    Invoice.objects.get().save()
+    assert stored() == {7: "1"}
+    assert [request.body["ref"] for request in node.requests] == ["order-7"]
+
+
+def test_bulk_create_numbers_the_rows_that_have_no_number():
+    rows = [Invoice(order=7), Invoice(order=8, number="old"), Invoice(order=9)]
+    Invoice.objects.bulk_create(rows)
+    assert stored() == {7: "1", 8: "old", 9: "2"}
+
+
+def test_a_retry_after_a_rollback_gets_the_same_number():
+    create_and_roll_back(7)
+    Invoice.objects.create(order=8)
+    Invoice.objects.create(order="07")
+    assert stored() == {7: "1", 8: "2"}
+
+
+def test_a_rolled_back_number_does_not_move_to_another_ref():
+    invoice = create_and_roll_back(7)
+    invoice.order = 8
+    invoice.save()
+    assert stored() == {8: "2"}
+
+
+def test_an_incomplete_ref_uses_no_number(node):
+    with pytest.raises(ValueError, match="needs a value in order"):
+        Invoice.objects.create()
+    assert not node.requests
+
+
+def test_a_cancelled_number_is_not_stored(node):
+    node.script({"id": "1", "state": "cancelled"})
+    with pytest.raises(ValueError, match="cancelled"):
+        Invoice.objects.create(order=7)
+    assert not stored()
+
+
+def test_migrations_keep_the_options():
+    field = NumberField(namespace="invoices", ref="{order}", series="{shop}", unique=False).clone()
+    assert (field.ref, field.series, field.unique) == ("{order}", "{shop}", False)
+
+
+def test_the_system_check_rejects_generated_and_missing_fields():
+    class Receipt(models.Model):
+        number = NumberField(namespace="receipts", ref="{id}-{missing}")
+
+        class Meta:
+            app_label = "shop"
+
+    errors = Receipt._meta.get_field("number").check()
+    assert [error.id for error in errors] == ["tidemark.E001"] * 2

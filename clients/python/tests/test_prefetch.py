@@ -1,0 +1,46 @@
+import multiprocessing
+import time
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from fakes import problem
+from tidemark_client import RefusedError
+
+
+def test_threads_get_distinct_ids_from_few_requests(node, client):
+    ids = client.prefetch("orders")
+    with ThreadPoolExecutor(8) as pool:
+        assert len(set(pool.map(next, [ids] * 2000))) == 2000
+    assert len(node.requests) < 20
+
+
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+def test_a_forked_child_shares_neither_ids_nor_connections(node, client):
+    ids = client.prefetch("orders")
+    assert next(ids) == "1"
+    context = multiprocessing.get_context("fork")
+    taken = context.Queue()
+    child = context.Process(target=lambda: taken.put(next(ids)), daemon=True)
+    child.start()
+    assert taken.get(timeout=10) == "11"
+    child.join(10)
+    assert next(ids) == "2"
+    assert node.requests[0].port != node.requests[1].port
+
+
+def test_old_ids_are_discarded(client, monkeypatch):
+    ids = client.prefetch("orders")
+    assert next(ids) == "1"
+    monotonic = time.monotonic
+    monkeypatch.setattr(time, "monotonic", lambda: monotonic() + 61)
+    assert next(ids) == "11"
+
+
+def test_a_refusal_reaches_the_caller_and_the_source_recovers(node, client):
+    node.script(problem(400, "idempotency_key_required"))
+    ids = client.prefetch("invoices")
+    with pytest.raises(RefusedError):
+        next(ids)
+    node.script()
+    assert next(ids) == "1"

@@ -1,0 +1,58 @@
+import datetime as dt
+
+import pytest
+
+from fakes import DROP, problem, transaction
+from tidemark_client import AlreadyCommitted, OutcomeUnknownError, RefusedError, Reservation
+
+
+def test_a_block_commits_its_attempt(node, client):
+    node.script(transaction("open"), {"id": "cp_1"}, transaction("committed", ["001"]))
+    with client.transaction("order-1", {"invoices": 1}, ttl=dt.timedelta(minutes=1)) as tx:
+        assert tx.add_compensation(node.url, {"order": 1}) == "cp_1"
+    assert tx.ids == ["001"]
+    assert [request.body for request in node.requests] == [
+        {"reserve": [{"namespace": "invoices", "count": 1}], "ttl": "60s"},
+        {"url": node.url, "body": {"order": 1}, "attempt": "7"},
+        {"attempt": "7"},
+    ]
+
+
+def test_a_transaction_without_an_id_is_opened_with_one_key(node, client):
+    node.script(DROP, transaction("open"), transaction("committed"))
+    with client.transaction(reserve=[Reservation("invoices", date=dt.date(2026, 1, 2))]):
+        first, second = node.requests
+    assert first.headers["Idempotency-Key"]
+    assert first.headers["Idempotency-Key"] == second.headers["Idempotency-Key"]
+    assert second.body["reserve"][0]["date"] == "2026-01-02"
+
+
+@pytest.mark.parametrize("void", [transaction("voided"), problem(403, "not_allowed")])
+def test_an_exception_voids_and_is_raised_even_if_the_void_fails(node, client, void):
+    node.script(transaction("open"), void)
+    with pytest.raises(KeyError), client.transaction("order-1"):
+        raise KeyError("personal data")
+    assert node.requests[-1].path == "/v1/transactions/order-1/void"
+    assert node.requests[-1].body == {"attempt": "7", "reason": "the block raised KeyError"}
+
+
+def test_a_committed_order_skips_the_body(node, client):
+    node.script(transaction("committed", ["001"]))
+    with pytest.raises(AlreadyCommitted) as raised, client.transaction("order-1"):
+        pytest.fail("the body ran")
+    assert raised.value.transaction.ids == ["001"]
+
+
+@pytest.mark.parametrize("state", ["voided", "cancelled", "unknown", "brand_new"])
+def test_any_other_ended_order_is_refused(node, client, state):
+    node.script(transaction(state))
+    with pytest.raises(RefusedError, match="transaction_ended"), client.transaction("order-1"):
+        pytest.fail("the body ran")
+    assert len(node.requests) == 1
+
+
+def test_an_unknown_commit_is_never_voided(node, client):
+    node.script(transaction("open"), problem(503, "no_quorum", outcome="unknown", retry_after=60))
+    with pytest.raises(OutcomeUnknownError), client.transaction("order-1"):
+        pass
+    assert [request.path for request in node.requests[1:]] == ["/v1/transactions/order-1/commit"]
