@@ -13,6 +13,7 @@ import com.networknt.schema.SpecificationVersion;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.web.router.Router;
 import io.tidemark.http.RunningServer.Reply;
+import io.tidemark.node.service.request.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the document itself. {@link Contract} checks the server against it. */
@@ -117,6 +119,18 @@ final class OpenApiTest extends SharedServer {
       }
     }
     assertTrue(references.size() > 50, references::toString);
+  }
+
+  @Test
+  void statesAndCodesAreExtensibleEnums() {
+    JsonNode schemas = Contract.DOCUMENT.at("/components/schemas");
+    for (JsonNode state : schemas.findValues("state")) {
+      assertTrue(state.path("x-extensible-enum").size() > 1, state::toString);
+    }
+    JsonNode codes = schemas.at("/Problem/properties/code/x-extensible-enum");
+    assertEquals(
+        Stream.of(Problem.Code.values()).map(Problem.Code::word).toList(),
+        codes.valueStream().map(JsonNode::asText).toList());
   }
 
   /** A generated client would otherwise return the whole body as a string. */

@@ -25,7 +25,7 @@ public record ProblemDetails(
     String title,
     int status,
     String detail,
-    String code,
+    @Schema(oneOf = Problem.Code.class) String code,
     String requestId,
     @Schema(oneOf = Problem.Effect.class) String outcome,
     boolean retryable,

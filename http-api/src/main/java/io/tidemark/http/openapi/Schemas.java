@@ -17,8 +17,9 @@ import java.util.stream.Stream;
  * Converts the generated schemas to OpenAPI 3.1, and relaxes them so that generated clients
  * tolerate later releases. (The generator's own 3.1 output gives nullable fields a wrong type.)
  *
- * <p>Enumerated values move into the description, because generated clients fail on a value that
- * was added later. Responses allow additional fields; requests don't.
+ * <p>Enumerated values move into {@code x-extensible-enum} and the description. With {@code enum},
+ * generated clients fail on a value that was added later, and with {@code anyOf} some wrap the
+ * string in a class. Responses allow additional fields; requests don't.
  */
 final class Schemas {
 
@@ -50,9 +51,13 @@ final class Schemas {
     String target = target(schema);
     schema.remove(List.of("allOf", "oneOf", "nullable", REF));
     if (generated.path(target).has("enum")) {
-      String values = values(target);
+      List<String> values =
+          original.findValuesAsText(REF).stream().flatMap(this::values).distinct().toList();
+      values.forEach(schema.putArray("x-extensible-enum")::add);
       schema.put(TYPE, "string");
-      schema.put(DESCRIPTION, schema.path(DESCRIPTION).asText("one of") + ": " + values);
+      schema.put(
+          DESCRIPTION,
+          schema.path(DESCRIPTION).asText("one of") + ": " + String.join(", ", values));
     } else if (!target.isEmpty()) {
       schema.remove(TYPE);
       schema.put(REF, PREFIX + name(target, inResponse));
@@ -102,16 +107,16 @@ final class Schemas {
     return name;
   }
 
-  private String values(String target) {
+  private Stream<String> values(String reference) {
+    String target = reference.replace(PREFIX, "");
     if (target.equals(Role.class.getSimpleName())) {
-      return ApiNames.list(Role.class);
+      return Stream.of(Role.values()).map(ApiNames::of);
     }
     return generated
         .path(target)
         .path("enum")
         .valueStream()
-        .map(value -> value.asText().toLowerCase(Locale.ROOT))
-        .collect(Collectors.joining(", "));
+        .map(value -> value.asText().toLowerCase(Locale.ROOT));
   }
 
   private static ObjectNode nullable(ObjectNode schema) {

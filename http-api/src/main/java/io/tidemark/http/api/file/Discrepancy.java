@@ -1,5 +1,7 @@
 package io.tidemark.http.api.file;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.node.document.DocumentService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,7 @@ public record Discrepancy(
     @Nullable Integer row,
     @Nullable String ref,
     @Nullable String date,
-    @Nullable String state,
+    @Schema(oneOf = DocumentService.State.class) @Nullable String state,
     List<FieldDifference> differences) {
 
   /**

@@ -4,6 +4,7 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.node.document.DocumentService;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param ids the IDs, if {@code count} was given, even as 1
  * @param first the first value, if {@code ids} are consecutive
  * @param last the last value, if {@code ids} are consecutive
- * @param state {@code cancelled} if the document of {@code ref} was cancelled; otherwise absent
+ * @param state present only if the document of {@code ref} was cancelled
  * @param warnings what the caller probably did not intend; absent if there are none
  */
 @Schema(name = "Generated")
@@ -24,5 +25,5 @@ public record GeneratedIds(
     @Nullable List<String> ids,
     @Nullable String first,
     @Nullable String last,
-    @Nullable String state,
+    @Schema(oneOf = DocumentService.State.class) @Nullable String state,
     @Nullable List<String> warnings) {}

@@ -15,6 +15,7 @@ import io.tidemark.node.decode.Reading;
 import io.tidemark.node.decode.Reading.Origin;
 import io.tidemark.node.decode.Reading.Owner;
 import io.tidemark.node.decode.Reading.Printed;
+import io.tidemark.node.document.DocumentService;
 import io.tidemark.template.PrintedId;
 import java.time.Instant;
 import java.util.Optional;
@@ -71,7 +72,7 @@ public record IdReading(
     @Nullable Long epoch,
     @Nullable String ref,
     @Nullable TransactionOfId transaction,
-    @Nullable String state,
+    @Schema(oneOf = {DocumentService.State.class, TransactionState.class}) @Nullable String state,
     @Nullable String series,
     @Nullable String date,
     @Nullable String printedDate,
