@@ -152,6 +152,17 @@ public final class AsyncTidemarkClient {
     return send(ClientRequest.post(Transaction.path(id, action), body), Transaction::read);
   }
 
+  /** Registers a webhook that undoes a step; see {@link TidemarkClient#addCompensation}. */
+  public CompletableFuture<String> addCompensation(Transaction opened, String url, String body) {
+    Map<String, Object> fields = new LinkedHashMap<>(Map.of("url", url, "body", body));
+    if (!opened.attempt().isEmpty()) {
+      fields.put("attempt", opened.attempt());
+    }
+    return send(
+        ClientRequest.post(Transaction.path(opened.id(), "/compensations"), fields),
+        response -> response.requiredText("id"));
+  }
+
   /** Returns the status of a transaction; empty if it is not found. */
   public CompletableFuture<Optional<Transaction>> transaction(String id) {
     return orNone(

@@ -83,7 +83,7 @@ final class IdPrefetcher {
     if (waitingCount.incrementAndGet() > WAITING_MAX) {
       waitingCount.decrementAndGet();
       return CompletableFuture.failedFuture(
-          TidemarkException.refused(
+          TidemarkException.unavailable(
               "too_many_waiting",
               "%d calls wait for IDs of %s already".formatted(WAITING_MAX, namespace)));
     }
@@ -112,7 +112,7 @@ final class IdPrefetcher {
     String late = "no ID of %s came within %d ms".formatted(namespace, waitMillisMax);
     throw last != null
         ? last.explained(late + ": " + last.detail())
-        : TidemarkException.refused(TidemarkException.NO_ANSWER, late);
+        : TidemarkException.unavailable(TidemarkException.NO_ANSWER, late);
   }
 
   /** Hands buffered IDs to waiting callers, in arrival order. */

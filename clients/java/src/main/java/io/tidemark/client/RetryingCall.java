@@ -8,8 +8,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class RetryingCall<T> {
   private static final long PAUSE_MILLIS_MIN = 50;
   private static final long PAUSE_MILLIS_MAX = 1_000;
+
+  /** With less time, a round would only time out, and so make the outcome unknown. */
+  private static final long ROUND_MILLIS_MIN = 50;
 
   /** One attempt may use the remaining time divided by this number. */
   private static final int ATTEMPT_TIME_DIVISOR = 3;
@@ -75,8 +80,7 @@ final class RetryingCall<T> {
     }
     Node node = nodes.choose(tried);
     if (node == null) {
-      attemptAfter(pauseMillis);
-      pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+      pause();
       return;
     }
     tried.add(node);
@@ -96,15 +100,17 @@ final class RetryingCall<T> {
   }
 
   /** Starts a new round over all nodes after a delay. */
-  private void attemptAfter(long millisMin) {
+  private void pause() {
     TidemarkException last = problem;
     long retryAfterMillis =
         last == null ? 0 : last.retryAfter().map(after -> after.toMillis()).orElse(0L);
-    long millis = Math.max(millisMin, retryAfterMillis);
-    if (last != null && millis >= millisLeft()) {
-      fail(last);
+    long jitterMillis = ThreadLocalRandom.current().nextLong(pauseMillis / 4);
+    long millis = Math.max(pauseMillis, retryAfterMillis) + jitterMillis;
+    if (last != null && millis + ROUND_MILLIS_MIN > millisLeft()) {
+      fail(last.asTemporary());
       return;
     }
+    pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
     tried.clear();
     problem = null;
     transport.later(millis, this::attempt);
@@ -115,7 +121,9 @@ final class RetryingCall<T> {
     if (response == null) {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       outcomeUnknown |=
-          !(cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
+          !(cause instanceof ConnectException
+              || cause instanceof HttpConnectTimeoutException
+              || cause instanceof SSLHandshakeException);
       leave(node, noResponse(node, describe(cause)));
       return;
     }
@@ -138,7 +146,7 @@ final class RetryingCall<T> {
       case ASK_ANOTHER -> leave(node, refusal.problem());
       case ASK_LATER -> {
         problem = refusal.problem();
-        attemptAfter(pauseMillis);
+        pause();
       }
       case GIVE_UP -> fail(refusal.problem());
     }

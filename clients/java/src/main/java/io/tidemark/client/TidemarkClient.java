@@ -186,6 +186,50 @@ public final class TidemarkClient implements AutoCloseable {
     return Waiting.await(async.begin());
   }
 
+  /**
+   * Opens a transaction, runs the body, and commits. If the body throws, this voids the transaction
+   * and rethrows. A failed commit is never followed by a void, so you can repeat the call.
+   *
+   * <p>The body runs only if the transaction is open. One that is already committed is returned,
+   * and any other fails with {@code transaction_ended}.
+   *
+   * @return the committed transaction, with its numbers
+   */
+  public <E extends Exception> Transaction inTransaction(
+      TransactionRequest request, TransactionBody<E> body) throws E {
+    Transaction opened = reserve(request);
+    if (opened.state() == Transaction.State.COMMITTED) {
+      return opened;
+    }
+    if (opened.state() != Transaction.State.OPEN) {
+      throw TidemarkException.refused(
+          "transaction_ended", "transaction %s is %s".formatted(opened.id(), opened.state()));
+    }
+    try {
+      body.run(opened);
+    } catch (Exception | Error failure) {
+      try {
+        // The exception's message may hold personal data.
+        voidTransaction(opened, "the application failed");
+      } catch (TidemarkException e) {
+        failure.addSuppressed(e);
+      }
+      throw failure;
+    }
+    return commit(opened);
+  }
+
+  /**
+   * Registers a webhook that undoes a step if the transaction is voided or expires. Call this
+   * before you perform the step.
+   *
+   * @param body sent verbatim; usually JSON
+   * @return the compensation's ID, which the webhook carries as {@code webhook-id}
+   */
+  public String addCompensation(Transaction opened, String url, String body) {
+    return Waiting.await(async.addCompensation(opened, url, body));
+  }
+
   /** Opens a transaction, or returns the one that the same request already opened. */
   public Transaction reserve(TransactionRequest request) {
     return Waiting.await(async.reserve(request));
@@ -270,6 +314,15 @@ public final class TidemarkClient implements AutoCloseable {
    */
   public OrderedIds orderedIds(String namespace) {
     return new OrderedIds(namespace, this);
+  }
+
+  /**
+   * Acquires a lease and keeps renewing it. Fails with {@code lease_held} if it has another holder.
+   *
+   * @param timeToLive in whole seconds, from one second to a day
+   */
+  public Lease lease(String name, Duration timeToLive) {
+    return Lease.acquire(async, transport, name, timeToLive);
   }
 
   /** Stops retries, rejects new calls and discards prefetched IDs. */

@@ -24,25 +24,52 @@ public final class TidemarkException extends RuntimeException {
   /** The code if the calling thread was interrupted. */
   public static final String INTERRUPTED = "interrupted";
 
+  /** What the caller may conclude from a failure. */
+  public enum Kind {
+    /** The call had no effect, and would fail again. */
+    REFUSED,
+    /** The call had no effect, and may succeed later. */
+    UNAVAILABLE,
+    /** The call may have taken effect. Repeat it to find out. */
+    OUTCOME_UNKNOWN
+  }
+
   private final String code;
   private final int status;
   private final String detail;
   private final long retryAfterSeconds;
   private final boolean outcomeUnknown;
+  private final boolean temporary;
 
   TidemarkException(
       String code, int status, String detail, long retryAfterSeconds, boolean outcomeUnknown) {
+    this(code, status, detail, retryAfterSeconds, outcomeUnknown, false);
+  }
+
+  private TidemarkException(
+      String code,
+      int status,
+      String detail,
+      long retryAfterSeconds,
+      boolean outcomeUnknown,
+      boolean temporary) {
     super(status == 0 ? code + ": " + detail : "%d %s: %s".formatted(status, code, detail));
     this.code = code;
     this.status = status;
     this.detail = detail;
     this.retryAfterSeconds = retryAfterSeconds;
     this.outcomeUnknown = outcomeUnknown;
+    this.temporary = temporary;
   }
 
   /** Creates an error that originates in the client, for a request that had no effect. */
   static TidemarkException refused(String code, String detail) {
     return new TidemarkException(code, 0, detail, 0, false);
+  }
+
+  /** Like {@link #refused}, for a request that may succeed later. */
+  static TidemarkException unavailable(String code, String detail) {
+    return refused(code, detail).asTemporary();
   }
 
   /** Unwraps a future's failure; returns null if it is another type of exception. */
@@ -54,14 +81,20 @@ public final class TidemarkException extends RuntimeException {
   /** Returns a copy with another detail and the current thread's stack trace. */
   TidemarkException explained(String explanation) {
     TidemarkException explained =
-        new TidemarkException(code, status, explanation, retryAfterSeconds, outcomeUnknown);
+        new TidemarkException(
+            code, status, explanation, retryAfterSeconds, outcomeUnknown, temporary);
     explained.initCause(this);
     return explained;
   }
 
+  /** Returns a copy that says that a later retry may succeed. */
+  TidemarkException asTemporary() {
+    return new TidemarkException(code, status, detail, retryAfterSeconds, outcomeUnknown, true);
+  }
+
   /** Returns a copy that says that the request may have taken effect. */
   TidemarkException withOutcomeUnknown() {
-    return new TidemarkException(code, status, detail, retryAfterSeconds, true);
+    return new TidemarkException(code, status, detail, retryAfterSeconds, true, temporary);
   }
 
   /**
@@ -92,6 +125,19 @@ public final class TidemarkException extends RuntimeException {
   /** Returns whether the error is permanent, so that a retry would fail too. */
   boolean isPermanent() {
     return (status >= 400 && status < 500 && status != 429) || status == 507;
+  }
+
+  /** Returns whether the client gave up only for lack of time or capacity. */
+  boolean isTemporary() {
+    return temporary;
+  }
+
+  /** Returns whether the call was refused, found no available node, or has an unknown outcome. */
+  public Kind kind() {
+    if (outcomeUnknown) {
+      return Kind.OUTCOME_UNKNOWN;
+    }
+    return temporary ? Kind.UNAVAILABLE : Kind.REFUSED;
   }
 
   /** Returns whether the call may have taken effect despite the error. */

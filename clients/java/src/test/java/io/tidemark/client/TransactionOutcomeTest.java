@@ -3,6 +3,7 @@ package io.tidemark.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -108,5 +109,34 @@ final class TransactionOutcomeTest {
 
     assertEquals("17", client.commit("a", "17").attempt());
     assertEquals(List.of("{\"attempt\":\"17\"}", "{\"attempt\":\"17\"}"), bodies);
+  }
+
+  @Test
+  void theBodyIsSkippedIfTheTransactionHasEnded() {
+    script.add(new Response(200, "{'id':'a','state':'committed'}"));
+    script.add(new Response(200, "{'id':'a','state':'voided'}"));
+    TransactionRequest order = TransactionRequest.named("a");
+    TransactionBody<RuntimeException> body = opened -> fail("the body ran");
+
+    assertEquals(Transaction.State.COMMITTED, client.inTransaction(order, body).state());
+    TidemarkException ended =
+        assertThrows(TidemarkException.class, () -> client.inTransaction(order, body));
+    assertEquals("transaction_ended", ended.code());
+    assertEquals(TidemarkException.Kind.REFUSED, ended.kind());
+  }
+
+  @Test
+  void aFailedVoidIsAttachedToTheExceptionOfTheBody() {
+    script.add(transaction("'attempt':'17',"));
+    script.add(new Response(409, "{'code':'transaction_ended'}"));
+    TransactionRequest order = TransactionRequest.named("a");
+    TransactionBody<IOException> body =
+        opened -> {
+          throw new IOException("declined");
+        };
+
+    IOException failure = assertThrows(IOException.class, () -> client.inTransaction(order, body));
+
+    assertEquals("transaction_ended", ((TidemarkException) failure.getSuppressed()[0]).code());
   }
 }

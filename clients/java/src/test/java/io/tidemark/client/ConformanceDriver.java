@@ -1,0 +1,214 @@
+package io.tidemark.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Speaks the protocol of clients/conformance/README.md. */
+final class ConformanceDriver {
+  private final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+  private final Map<String, Lease> leases = new HashMap<>();
+  private @Nullable TidemarkClient client;
+
+  private static final class BodyException extends Exception {
+    private static final long serialVersionUID = 1;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    ConformanceDriver driver = new ConformanceDriver();
+    for (String line = driver.input.readLine(); line != null; line = driver.input.readLine()) {
+      System.out.println(Json.write(driver.respond(JsonObject.of(line.getBytes(UTF_8)))));
+    }
+  }
+
+  private Map<String, Object> respond(JsonObject request) throws Exception {
+    try {
+      return Map.of("ok", execute(request));
+    } catch (BodyException e) {
+      return Map.of("error", Map.of("kind", "body"));
+    } catch (TidemarkException e) {
+      String kind = word(e.kind()).replace("outcome_", "");
+      return Map.of("error", Map.of("kind", kind, "code", e.code(), "detail", e.detail()));
+    }
+  }
+
+  private Object execute(JsonObject request) throws Exception {
+    String namespace = request.text("namespace");
+    String name = request.text("name");
+    String ref = request.text("ref");
+    return switch (request.text("op")) {
+      case "connect" -> connect(request);
+      case "generate" -> client().generate(idRequest(request));
+      case "generate_for" -> {
+        Generated generated = client().generateWithState(idRequest(request).ref(ref));
+        yield Map.of("id", generated.id(), "cancelled", generated.cancelled());
+      }
+      case "prefetch" -> prefetch(namespace, request.number("workers"), request.number("count"));
+      case "transaction" -> json(transaction(request));
+      case "get_transaction" ->
+          client().transaction(request.text("id")).map(ConformanceDriver::json).orElse(Json.NULL);
+      case "find_document" ->
+          client().documents(namespace).find(ref).map(ConformanceDriver::json).orElse(Json.NULL);
+      case "cancel_document" ->
+          json(client().documents(namespace).cancel(ref, request.text("reason")));
+      case "list_documents" -> list(request);
+      case "acquire_lease" -> {
+        Lease lease = client().lease(name, Duration.ofSeconds(request.number("ttl_s")));
+        leases.put(name, lease);
+        yield Map.of("token", lease.token());
+      }
+      case "lease_held" -> requireNonNull(leases.get(name)).isHeld();
+      case "release_lease" -> {
+        requireNonNull(leases.get(name)).close();
+        yield Json.NULL;
+      }
+      case "verify_webhook" ->
+          WebhookVerifier.of(request.text("secret"))
+              .isValid(
+                  header -> (String) members(request, "headers").get(header),
+                  request.text("body").getBytes(UTF_8));
+      default -> throw new IllegalArgumentException("unknown op: " + request.text("op"));
+    };
+  }
+
+  private TidemarkClient client() {
+    return requireNonNull(client, "connect first");
+  }
+
+  private Object connect(JsonObject request) throws Exception {
+    if (client != null) {
+      client.close();
+    }
+    TidemarkClient.Builder builder =
+        TidemarkClient.builder()
+            .urls(request.texts("urls"))
+            .apiKey(request.text("api_key"))
+            .deadline(Duration.ofMillis(request.number("deadline_ms")));
+    if (!request.text("ca_file").isEmpty()) {
+      builder.sslContext(trusting(Path.of(request.text("ca_file"))));
+    }
+    client = builder.build();
+    return Json.NULL;
+  }
+
+  private static SSLContext trusting(Path ca) throws IOException, GeneralSecurityException {
+    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+    store.load(null, null);
+    try (InputStream in = Files.newInputStream(ca)) {
+      store.setCertificateEntry(
+          "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+    }
+    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+    trust.init(store);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static IdRequest idRequest(JsonObject request) throws MalformedResponseException {
+    IdRequest ids = IdRequest.of(request.text("namespace"));
+    for (String field : request.fields().keySet()) {
+      ids =
+          switch (field) {
+            case "count" -> ids.count((int) request.number(field));
+            case "once" -> ids.once();
+            case "idempotency_key" -> ids.once(request.text(field));
+            case "series" -> ids.series(request.text(field));
+            case "date" -> ids.date(LocalDate.parse(request.text(field)));
+            case "corrects" -> ids.corrects(request.text(field));
+            case "corrects_namespace" ->
+                ids.corrects(request.text(field), request.text("corrects"));
+            default -> ids;
+          };
+    }
+    return ids;
+  }
+
+  private List<String> prefetch(String namespace, long workers, long count) {
+    PrefetchedIds source = client().ids(namespace);
+    List<CompletableFuture<List<String>>> taken = new ArrayList<>();
+    for (long i = 0; i < workers; i++) {
+      taken.add(
+          CompletableFuture.supplyAsync(
+              () -> Stream.generate(source::next).limit(count).toList(),
+              task -> new Thread(task).start()));
+    }
+    return taken.stream().flatMap(ids -> Waiting.await(ids).stream()).toList();
+  }
+
+  private Transaction transaction(JsonObject request) throws Exception {
+    String id = request.text("id");
+    TransactionRequest order =
+        id.isEmpty() ? TransactionRequest.unnamed() : TransactionRequest.named(id);
+    for (Map.Entry<?, ?> item : members(request, "reserve").entrySet()) {
+      order = order.numbers((String) item.getKey(), ((Long) item.getValue()).intValue());
+    }
+    if (request.number("ttl_s") > 0) {
+      order = order.timeToLive(Duration.ofSeconds(request.number("ttl_s")));
+    }
+    return client().inTransaction(order, opened -> body(opened, request.objects("compensations")));
+  }
+
+  private void body(Transaction opened, List<JsonObject> compensations) throws Exception {
+    for (JsonObject each : compensations) {
+      client().addCompensation(opened, each.text("url"), Json.write(members(each, "body")));
+    }
+    System.out.println(Json.write(Map.of("body", opened.id())));
+    if (JsonObject.of(input.readLine().getBytes(UTF_8)).text("op").equals("throw")) {
+      throw new BodyException();
+    }
+  }
+
+  private List<Object> list(JsonObject request) throws MalformedResponseException {
+    DocumentFilter all = DocumentFilter.all().pageSize((int) request.number("page_size"));
+    DocumentFilter filter =
+        request.optionalText("state").map(Document.State::of).map(all::state).orElse(all);
+    List<Object> documents = new ArrayList<>();
+    for (Document document : client().documents(request.text("namespace")).list(filter)) {
+      documents.add(json(document));
+    }
+    return documents;
+  }
+
+  private static Map<?, ?> members(JsonObject json, String name) {
+    return (Map<?, ?>) json.fields().getOrDefault(name, Map.of());
+  }
+
+  private static Object json(Transaction transaction) {
+    List<String> ids = transaction.numbers().stream().flatMap(item -> item.ids().stream()).toList();
+    return Map.of("id", transaction.id(), "state", word(transaction.state()), "ids", ids);
+  }
+
+  private static Object json(Document document) {
+    return Map.of(
+        "id", document.id(),
+        "ref", document.ref().orElse(""),
+        "state", word(document.state()),
+        "corrects", document.corrects().orElse(""));
+  }
+
+  private static String word(Enum<?> constant) {
+    return constant.name().toLowerCase(Locale.ROOT);
+  }
+}
