@@ -1,0 +1,175 @@
+"""Interprets a scenario. The first key of a step names a method, and the others its options."""
+
+import base64
+import hmac
+import re
+import secrets
+import time
+from string import Template
+from typing import Any
+
+from cluster import Cluster
+from driver import Driver
+from proxy import Action, Fault, Network
+
+EVENTUALLY_SECONDS_MAX = 30
+Json = dict[str, Any]
+
+
+def matches(actual: Any, expected: Any) -> bool:
+    """Compares JSON values, but ignores the fields that `expected` doesn't name."""
+    if isinstance(expected, dict) and isinstance(actual, dict):
+        return all(name in actual and matches(actual[name], expected[name]) for name in expected)
+    if isinstance(expected, list) and isinstance(actual, list):
+        return len(actual) == len(expected) and all(map(matches, actual, expected))
+    return type(actual) is type(expected) and bool(actual == expected)
+
+
+def check(actual: Any, expected: Any) -> None:
+    assert matches(actual, expected), f"expected {expected}, but got {actual}"
+
+
+class Scenario:
+    def __init__(self, cluster: Cluster, network: Network, driver: Driver) -> None:
+        self._cluster = cluster
+        self._network = network
+        self._driver = driver
+        self._name = "s" + secrets.token_hex(6)
+        self._seen: set[str] = set()
+        self._signing_key = secrets.token_bytes(32)
+        self._variables: Json = {
+            "name": self._name,
+            "url": network.urls[0],
+            "dead_url": network.dead_url,
+            "tls_url": network.tls_url,
+            "ca_file": str(cluster.directory / "ca.pem"),
+            "receiver": network.receiver_url,
+            "secret": "whsec_" + base64.b64encode(self._signing_key).decode(),
+        }
+
+    def run(self, scenario: Json) -> None:
+        path = f"/v1/namespaces/{self._name}"
+        self.http(f"PUT {path}", {"kind": "sequence", "mode": "gapless"})
+        self.http(f"PUT {path}-range", {"kind": "sequence"})
+        self.connect({})
+        self.repeat([1, 1], scenario["steps"])
+        self.faults([])
+        report = self._cluster.call("GET", f"{path}/gaps")
+        check(report, {"unexplained": "0", "explained": report["cancelled"]})
+        used = int(report["issued"]) + int(report["cancelled"])
+        assert used == scenario.get("numbers", 0), f"{used} numbers were used"
+
+    def _step(self, step: Json) -> None:
+        (method, argument), *options = step.items()
+        try:
+            getattr(self, method)(argument, **dict(options))
+        except AssertionError as failure:
+            failure.add_note(f"in {method}: {argument}")
+            raise
+
+    def _expand(self, value: Any) -> Any:
+        if isinstance(value, dict):
+            return {
+                self._expand(name): each if name == "steps" else self._expand(each)
+                for name, each in value.items()
+            }
+        if isinstance(value, list):
+            return [self._expand(each) for each in value]
+        if isinstance(value, str):
+            if value.startswith("$") and value[1:] in self._variables:
+                return self._variables[value[1:]]
+            return Template(value).substitute(self._variables)
+        return value
+
+    def repeat(self, bounds: list[int], steps: list[Json]) -> None:
+        """Runs steps for each `$i` within the inclusive bounds."""
+        for i in range(bounds[0], bounds[1] + 1):
+            self._variables["i"] = str(i)
+            for step in steps:
+                self._step(self._expand(step))
+
+    def eventually(self, step: Json) -> None:
+        """Repeats a step until it passes."""
+        end = time.monotonic() + EVENTUALLY_SECONDS_MAX
+        while True:
+            try:
+                return self._step(step)
+            except AssertionError:
+                if time.monotonic() > end:
+                    raise
+                time.sleep(0.1)
+
+    def connect(self, settings: Json) -> None:
+        """Replaces the client."""
+        defaults = {
+            "urls": self._network.urls,
+            "api_key": self._cluster.root_key,
+            "deadline_ms": 60_000,
+        }
+        self.send({"op": "connect", **defaults, **settings}, {"ok": None})
+
+    def crash(self, settings: Json) -> None:
+        """Kills the application, and starts it again."""
+        self._driver.close()
+        self.connect(settings)
+
+    def send(
+        self, request: Json, expect: Json, seconds: list[float] | None = None, save: str = ""
+    ) -> None:
+        """Calls the driver. `seconds` bounds the duration; `save` keeps a field as a variable."""
+        begun = time.monotonic()
+        response = self._driver.send(request)
+        elapsed = time.monotonic() - begun
+        check(response, expect)
+        assert not seconds or seconds[0] <= elapsed <= seconds[1], f"it took {elapsed:.2f} s"
+        if save:
+            self._variables[save] = response["ok"][save]
+
+    def new_ids(self, request: Json, count: int) -> None:
+        """Calls the driver, which must return strings that no such step has seen."""
+        response = self._driver.send(request)
+        ids = response.get("ok", [])
+        assert len(ids) == count and all(isinstance(each, str) for each in ids), response
+        assert len(set(ids) - self._seen) == count, f"an ID was issued twice: {ids}"
+        self._seen.update(ids)
+
+    def http(self, line: str, body: object = None, expect: Json | None = None) -> None:
+        """Calls the cluster directly."""
+        method, path = line.split()
+        check(self._cluster.call(method, path, body), expect or {})
+
+    def faults(self, faults: list[Json]) -> None:
+        """Replaces the faults. The old ones must have occurred as many `times` as they say."""
+        unused = [fault for fault in self._network.faults if fault.times]
+        assert not unused, f"these faults didn't occur: {unused}"
+        self._network.faults = [Fault(**{**each, "do": Action(each["do"])}) for each in faults]
+
+    def deliver_held(self, status: int) -> None:
+        """Forwards the held requests, which must all get this status."""
+        check({deliver().status for deliver in self._network.held}, {status})
+
+    def requests(self, pattern: str, count: list[int]) -> None:
+        """Bounds the number of the client's requests that match."""
+        found = sum(1 for line in self._network.log if re.search(pattern, line))
+        assert count[0] <= found <= count[1], f"{found} requests match"
+
+    def nodes_running(self, count: int) -> None:
+        """Confirms that a kill took place."""
+        check(self._cluster.running(), count)
+
+    def webhook(self, body: str) -> None:
+        """Expects that the cluster has sent this webhook, and keeps its `$headers`."""
+        found = [each for each in self._network.webhooks if each.body.decode() == body]
+        assert found, f"the receiver got {self._network.webhooks}"
+        self._variables["headers"] = found[0].headers
+
+    def sign(self, body: str, age_s: int) -> None:
+        """Sets `$headers` as during a rotation: only the second signature is by `$secret`."""
+        timestamp = str(int(time.time()) - age_s)
+        signed = f"cp_1.{timestamp}.{body}".encode()
+        macs = [hmac.digest(key, signed, "sha256") for key in (b"other", self._signing_key)]
+        self._variables["headers"] = {
+            "webhook-id": "cp_1",
+            "webhook-timestamp": timestamp,
+            "webhook-signature": " ".join("v1," + base64.b64encode(mac).decode() for mac in macs),
+        }

@@ -1,0 +1,33 @@
+- name: a compensation is registered once, and its webhook is verified
+  steps:
+    - http: PUT /v1/destinations/receiver
+      body: {url: $receiver, secret: $secret}
+    - faults: [{do: drop_response, match: /compensations, times: 1}]
+    - send: {op: transaction, id: $name, compensations: [{url: $receiver, body: {order: 1}}]}
+      expect: {body: $name}
+    - requests: /compensations .*"attempt"
+      count: [2, 10]
+    - send: {op: throw}
+      expect: {error: {kind: body}}
+    - eventually:
+        http: GET /v1/compensations?transaction=$name
+        expect: {compensations: [{state: done}]}
+    - http: DELETE /v1/destinations/receiver
+    - webhook: &body '{"order":1}'
+    - send: &verify {op: verify_webhook, secret: $secret, headers: $headers, body: *body}
+      expect: {ok: true}
+    - send: {<<: *verify, body: '{"order":2}'}
+      expect: {ok: false}
+
+- name: a webhook needs one matching signature and a recent timestamp
+  steps:
+    - {sign: *body, age_s: 200}
+    - {send: *verify, expect: {ok: true}}
+    - {sign: *body, age_s: 400}
+    - {send: *verify, expect: {ok: false}}
+    - {sign: *body, age_s: -400}
+    - {send: *verify, expect: {ok: false}}
+    - send: {<<: *verify, headers: {}}
+      expect: {ok: false}
+    - send: {<<: *verify, headers: {webhook-id: a, webhook-timestamp: soon, webhook-signature: "v1,!"}}
+      expect: {ok: false}

@@ -1,0 +1,107 @@
+- name: a refusal is not retried
+  steps:
+    - send: {op: generate, namespace: $name-missing}
+      expect: {error: {kind: refused, code: namespace_not_found}}
+    - faults: [{do: respond, status: 507, body: {code: sequence_exhausted, outcome: refused, retryable: false}}]
+    - send: &number {op: generate_for, namespace: $name, ref: a}
+      expect: {error: {kind: refused, code: sequence_exhausted}}
+    - faults: [{do: respond, status: 409, body: {code: added_later, outcome: refused, retryable: false}}]
+    - send: *number
+      expect: {error: {kind: refused, code: added_later}}
+    - requests: /generate
+      count: [3, 3]
+
+- name: a wrong API key is refused
+  steps:
+    - connect: {api_key: wrong}
+    - send: *number
+      expect: {error: {kind: refused, code: credentials_invalid}}
+
+- name: a dead node is skipped
+  numbers: 1
+  steps:
+    - repeat: [1, 8] # Each client shuffles the URLs.
+      steps:
+        - connect: {urls: [$dead_url, $url]}
+        - &succeeds
+          send: *number
+          expect: {ok: {id: "1"}}
+
+- name: a cluster that accepts no connection is unavailable
+  steps:
+    - connect: {urls: [$dead_url], deadline_ms: 1000}
+    - send: *number
+      expect: {error: {kind: unavailable, code: no_answer}}
+      seconds: [0, 3]
+
+- name: Retry-After is awaited
+  numbers: 1
+  steps:
+    - faults:
+        - do: respond
+          times: 1
+          status: 429
+          headers: {Retry-After: "1"}
+          body: {code: limit_reached, outcome: refused, retryable: true}
+    - <<: *succeeds
+      seconds: [0.99, 10]
+
+- name: a Retry-After beyond the deadline ends the call after one round
+  steps:
+    - faults:
+        - do: respond
+          status: 503
+          headers: {Retry-After: "600"}
+          body: {code: draining, outcome: refused, retryable: true}
+    - send: *number
+      expect: {error: {kind: unavailable, code: draining}}
+      seconds: [0, 5]
+    - requests: /generate
+      count: [3, 3]
+
+- name: broken responses are retried
+  numbers: 1
+  steps:
+    - connect: {deadline_ms: 6000}
+    - faults:
+        - {do: cut_response, times: 1}
+        - {do: replace_response, times: 1, body: <html>Welcome</html>}
+        - {do: replace_response, times: 1, body: {}}
+        - {do: replace_response, times: 1, status: 504, body: Gateway Timeout}
+        - {do: stall_response, times: 1}
+    - *succeeds
+
+- name: an outcome stays unknown when a retry is refused
+  numbers: 1
+  steps:
+    - faults:
+        - {do: drop_response, times: 1}
+        - &refuse {do: respond, status: 401, body: {code: credentials_invalid, outcome: refused, retryable: false}}
+    - &unknown
+      send: *number
+      expect: {error: {kind: unknown}}
+    - faults: [{do: replace_response, times: 1, status: 502, body: Bad Gateway}, *refuse]
+    - *unknown
+    - faults:
+        - {do: replace_response, times: 1, status: 503, body: {code: no_quorum, outcome: unknown, retryable: false}}
+        - *refuse
+    - *unknown
+
+- name: a hidden retry of the HTTP library leaves the outcome unknown
+  numbers: 2
+  steps:
+    - *succeeds # Some libraries repeat a request that has a key if a reused connection breaks.
+    - faults: [{do: drop_response, times: 1}, *refuse]
+    - send: {op: generate, namespace: $name, idempotency_key: $name}
+      expect: {error: {kind: unknown}}
+
+- name: a private CA is trusted only if it is configured
+  numbers: 1
+  steps:
+    - connect: {urls: [$tls_url], deadline_ms: 1000}
+    - send: *number
+      expect: {error: {code: no_answer}}
+    - requests: /generate
+      count: [0, 0]
+    - connect: {urls: [$tls_url], ca_file: $ca_file}
+    - *succeeds

@@ -1,0 +1,127 @@
+# A driver responds with `body` as soon as the body runs. Any other response shows that it was skipped.
+
+- name: the body is skipped for an order that is committed or cancelled
+  numbers: 1
+  steps:
+    - &enter
+      send: &order {op: transaction, id: $name, reserve: {$name: 1}}
+      expect: {body: $name}
+    - &commit
+      send: {op: return}
+      expect: &committed {ok: {id: $name, state: committed, ids: ["1"]}}
+    - &already_committed
+      send: *order
+      expect: *committed
+    - http: POST /v1/transactions/$name/cancel
+    - &already_ended
+      send: *order
+      expect: &ended {error: {kind: refused, code: transaction_ended}}
+
+- name: a failing body voids, and is skipped afterwards
+  steps:
+    - *enter
+    - &throw
+      send: {op: throw}
+      expect: {error: {kind: body}}
+    - send: {op: get_transaction, id: $name}
+      expect: {ok: {state: voided}}
+    - *already_ended
+
+- name: the body is skipped for an order that was voided before it was opened
+  steps:
+    - send: {op: get_transaction, id: $name}
+      expect: {ok: null}
+    - http: POST /v1/transactions/$name/void
+    - *already_ended
+
+- name: the body is skipped after a restore, and in a state of a later release
+  steps:
+    - faults:
+        - {do: respond, times: 1, body: &restored {id: $name, state: unknown, opened_at: "2026-01-01T00:00:00Z", reserved: []}}
+        - {do: respond, times: 1, body: {<<: *restored, state: added_later, another_field: [1]}}
+    - *already_ended
+    - *already_ended
+
+- name: an order survives a crash in its body
+  numbers: 1
+  steps:
+    - *enter
+    - crash: {}
+    - *enter
+    - *commit
+
+- name: an order whose opening got no response can be retried
+  numbers: 1
+  steps:
+    - &impatient
+      connect: {deadline_ms: 2000}
+    - faults: [{do: drop_response, match: PUT}]
+    - send: *order
+      expect: &unknown {error: {kind: unknown}}
+    - faults: []
+    - *enter
+    - *commit
+
+- name: a commit whose responses are lost is unknown, and is not voided
+  numbers: 1
+  steps:
+    - *impatient
+    - faults: [{do: drop_response, match: /commit}]
+    - *enter
+    - &unknown_commit
+      send: {op: return}
+      expect: *unknown
+      seconds: [0, 4]
+    - requests: /commit
+      count: [3, 40] # The client backs off.
+    - requests: /void
+      count: [0, 0]
+    - *already_committed
+
+- name: a commit that arrives after the deadline was reported as unknown
+  numbers: 1
+  steps:
+    - *impatient
+    - faults: [{do: hold, match: /commit}]
+    - *enter
+    - *unknown_commit
+    - deliver_held: 200
+    - *already_committed
+
+- name: a failed void does not hide the error of the body
+  steps:
+    - *impatient
+    - faults: [{do: drop_request, match: /void}]
+    - *enter
+    - *throw
+    - &still_open
+      http: GET /v1/transactions/$name
+      expect: {state: open}
+
+- name: a stalled worker cannot commit the next attempt
+  steps:
+    - &enter_briefly
+      send: {<<: *order, ttl_s: 1}
+      expect: {body: $name}
+    - &expire
+      eventually: {http: GET /v1/transactions/$name, expect: {state: expired}}
+    - &reopen
+      http: PUT /v1/transactions/$name
+      body: {reserve: [{namespace: $name}]}
+    - send: {op: return}
+      expect: *ended
+    - *still_open
+
+- name: a stalled worker cannot void the next attempt
+  steps: [*enter_briefly, *expire, *reopen, *throw, *still_open]
+
+- name: a transaction without an ID is opened once
+  numbers: 2
+  steps:
+    - faults: [{do: drop_response, times: 2}]
+    - send: {op: transaction, reserve: {$name: 2}}
+      expect: {}
+    - send: {op: return}
+      expect: {ok: {state: committed, ids: ["1", "2"]}}
+    - http: GET /v1/transactions?state=open&namespace=$name
+      expect: {transactions: []}
