@@ -42,7 +42,7 @@ type Config struct {
 type Client struct {
 	nodes     []string
 	preferred atomic.Int64 // The index of the node to try first.
-	apiKey    string
+	apiKey    *string      // A pointer, so that printing the client doesn't show the key.
 	timeout   time.Duration
 	transport *http.Transport // Unlike http.Client, it follows no redirects.
 	logger    *slog.Logger
@@ -67,7 +67,7 @@ func NewClient(config Config) (*Client, error) {
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	return &Client{
 		nodes:     nodes,
-		apiKey:    config.APIKey,
+		apiKey:    &config.APIKey,
 		timeout:   cmp.Or(config.Timeout, 10*time.Second),
 		transport: transport,
 		logger:    cmp.Or(config.Logger, slog.Default()),
@@ -97,7 +97,9 @@ func parseNodes(urls []string) ([]string, error) {
 			// The text is not quoted, because it may contain a password.
 			return nil, fmt.Errorf("tidemark: URLs[%d] is not an address such as http://10.0.0.1:8080", i)
 		}
-		node.User = nil
+		if node.User != nil {
+			return nil, fmt.Errorf("tidemark: URLs[%d] must not contain credentials; set APIKey", i)
+		}
 		nodes[i] = strings.TrimRight(node.String(), "/")
 	}
 	return nodes, nil

@@ -2,6 +2,7 @@ package tidemark
 
 import (
 	"encoding/pem"
+	"fmt"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -17,6 +18,7 @@ func TestInvalidConfigsAreRejectedWithoutQuotingSecrets(t *testing.T) {
 		{URLs: []string{""}},
 		{URLs: []string{"node.invalid:8080"}},
 		{URLs: []string{"http://user:secret@node.invalid?x"}},
+		{URLs: []string{"http://user:secret@node.invalid"}},
 		{URLs: urls, APIKey: "secret\n"},
 		{URLs: urls, Timeout: -1},
 		{URLs: urls, CAFile: "missing.pem"},
@@ -43,4 +45,11 @@ func TestAPrivateCAIsTrustedOnlyIfConfigured(t *testing.T) {
 	wantError(t, err, nil)
 	_, err = client.Generate(t.Context(), "orders")
 	wantError(t, err, nil)
+}
+
+func TestPrintingAClientDoesNotShowItsKey(t *testing.T) {
+	client, _ := start(t, drop)
+	if text := fmt.Sprintf("%+v %#[1]v", client); strings.Contains(text, "tmk_") {
+		t.Errorf("printed %s", text)
+	}
 }

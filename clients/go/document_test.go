@@ -55,3 +55,10 @@ func TestIterationEndsWithItsFirstError(t *testing.T) {
 	}
 	wantEqual(t, codes, []Code{"", CodeNoQuorum})
 }
+
+func TestARefOfDotsDoesNotLeaveItsPath(t *testing.T) {
+	client, cluster := start(t, ok(`{"id":"1"}`))
+	_, err := client.CancelDocument(t.Context(), "invoices", "..", "")
+	wantError(t, err, nil)
+	cluster.wantRequests(t, "POST /v1/namespaces/invoices/refs/%2E%2E/cancel {}")
+}

@@ -47,5 +47,8 @@ func TestArgumentsThatEncodingWouldChangeAreNotSent(t *testing.T) {
 	wantInvalid(client.GenerateFor(ctx, "orders", ""))
 	wantInvalid(client.GenerateFor(ctx, "orders", "M\xfcller"))
 	wantInvalid(client.GenerateWith(ctx, GenerateRequest{Namespace: "orders", IdempotencyKey: "a\n"}))
+	wantInvalid(client.CancelDocument(ctx, "invoices", "", ""))
+	wantInvalid(client.Commit(ctx, Transaction{}))
+	wantInvalid(client.AcquireLease(ctx, LeaseRequest{}))
 	cluster.wantRequests(t)
 }

@@ -25,6 +25,21 @@ type request struct {
 	idempotencyKey string
 }
 
+// encode validates the request and returns its body, or nil if it has none.
+func (r request) encode() ([]byte, error) {
+	// Without one of its segments, a path could match another route.
+	if strings.Contains(r.path+"/", "//") {
+		return nil, fmt.Errorf("a name, ref or ID is empty in %s", r.path)
+	}
+	if !isVisibleASCII(r.idempotencyKey) {
+		return nil, fmt.Errorf("idempotency key %q is not visible ASCII", r.idempotencyKey)
+	}
+	if r.body == nil {
+		return nil, nil
+	}
+	return json.Marshal(r.body)
+}
+
 func get(path string) request {
 	return request{method: http.MethodGet, path: path}
 }
@@ -45,22 +60,26 @@ type response interface {
 
 // attempt sends a request to one node.
 func attempt[T response](ctx context.Context, c *Client, node string, req request, body []byte) (*T, *Error) {
-	// A dial error doesn't prove that nothing was sent: if a reused connection breaks, net/http may
-	// dial again and report only that failure.
-	var connected atomic.Bool
+	// If a reused connection breaks, net/http may send the request again and report only the second
+	// result. So neither a dial error nor a refusal proves that nothing happened.
+	var connections atomic.Int32
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
-		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
+		GotConn: func(httptrace.GotConnInfo) { connections.Add(1) },
 	})
 	resp, content, err := c.roundTrip(ctx, node, req, body)
 	if err != nil {
 		kind := ErrUnavailable
-		if connected.Load() {
+		if connections.Load() > 0 {
 			kind = ErrOutcomeUnknown
 		}
 		return nil, noAnswer(kind, fmt.Errorf("%s: %w", node, err))
 	}
 	if resp.StatusCode/100 != 2 {
-		return nil, parseProblem(resp, content)
+		failure := parseProblem(resp, content)
+		if connections.Load() > 1 {
+			failure.Kind = ErrOutcomeUnknown
+		}
+		return nil, failure
 	}
 	var result T
 	if json.Unmarshal(content, &result) != nil || !result.complete() {
@@ -78,8 +97,8 @@ func (c *Client) roundTrip(ctx context.Context, node string, req request, body [
 	if body != nil {
 		httpReq.Header.Set("Content-Type", "application/json")
 	}
-	if c.apiKey != "" {
-		httpReq.Header.Set("Authorization", "Bearer "+c.apiKey)
+	if *c.apiKey != "" {
+		httpReq.Header.Set("Authorization", "Bearer "+*c.apiKey)
 	}
 	if req.idempotencyKey != "" {
 		httpReq.Header.Set("Idempotency-Key", req.idempotencyKey)
@@ -131,6 +150,9 @@ func parseProblem(resp *http.Response, content []byte) *Error {
 
 // segment encodes a path segment. Unlike url.PathEscape, it escapes every reserved character.
 func segment(text string) string {
+	if text == "." || text == ".." {
+		return strings.Repeat("%2E", len(text))
+	}
 	return strings.ReplaceAll(url.QueryEscape(text), "+", "%20")
 }
 

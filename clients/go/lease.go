@@ -102,21 +102,22 @@ func (l *Lease) Held() bool {
 }
 
 func (l *Lease) heldLocked() bool {
-	if !time.Now().Before(l.expires) {
+	if reached(time.Now(), l.expires) {
 		l.cancel(fmt.Errorf("%w: it was not renewed in time", ErrLeaseLost))
 	}
 	return l.ctx.Err() == nil
 }
 
 // Release stops the renewal and frees the lease. It is safe to repeat. If it fails, the lease
-// expires. Don't pass [Lease.Context], which Release cancels.
-func (l *Lease) Release(ctx context.Context) error {
+// expires.
+//
+// It takes no context, so that a deferred call works after a cancellation. [Config.Timeout] limits it.
+func (l *Lease) Release() error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(l.ctx), l.client.timeout)
+	defer cancel()
 	l.cancel(nil)
 	// A renewal that arrived after the release would acquire the lease again.
-	select {
-	case <-l.stopped:
-	case <-ctx.Done():
-	}
+	<-l.stopped
 	path := fmt.Sprintf("%s?token=%d", l.request.path, l.token)
 	_, err := call[releaseResponse](ctx, l.client, request{method: http.MethodDelete, path: path})
 	return err

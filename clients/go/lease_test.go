@@ -36,7 +36,7 @@ func TestALeaseOutlivesItsTTLUntilItIsReleased(t *testing.T) {
 	await(t, outlived)
 	wantEqual(t, lease.Held(), true)
 
-	wantError(t, lease.Release(t.Context()), nil)
+	wantError(t, lease.Release(), nil)
 	wantEqual(t, lease.Held(), false)
 	line := `PUT /v1/leases/job {"holder":"me","ttl":"2s"}`
 	cluster.wantRequests(t, line, line, line, line, line, "DELETE /v1/leases/job?token=7")
@@ -67,4 +67,15 @@ func TestAHeldLeaseIsRefusedWithoutARetry(t *testing.T) {
 	client, _ := start(t, retryable(409, CodeLeaseHeld), drop)
 	_, err := client.AcquireLease(t.Context(), job)
 	wantFailure(t, err, ErrRefused, CodeLeaseHeld)
+}
+
+func TestALeaseIsReleasedAfterItsCallerWasCancelled(t *testing.T) {
+	client, cluster := start(t, granted(7, time.Hour), ok(`{"released":true}`))
+	ctx, cancel := context.WithCancel(t.Context())
+	lease, err := client.AcquireLease(ctx, LeaseRequest{Name: "job", Holder: "me"})
+	cancel()
+	wantError(t, err, nil)
+	wantEqual(t, lease.Held(), true)
+	wantError(t, lease.Release(), nil)
+	cluster.wantRequests(t, `PUT /v1/leases/job {"holder":"me","ttl":"30s"}`, "DELETE /v1/leases/job?token=7")
 }

@@ -1,14 +1,21 @@
 package tidemark
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"sync"
 	"time"
 )
 
-const prefetchedAgeMax = time.Minute
+const (
+	prefetchedAgeMax = time.Minute
+
+	batchSizeMin = 10
+	batchSizeMax = 10_000
+
+	// Batches are sized to last about this long, which bridges an election.
+	batchDuration = 5 * time.Second
+)
 
 // A Prefetcher serves the IDs of a namespace from memory. It is safe for concurrent use, and needs
 // no closing.
@@ -19,14 +26,16 @@ const prefetchedAgeMax = time.Minute
 // Go processes don't fork, so no child inherits the buffer. A snapshot of a running process does
 // contain it: create the Prefetcher after the restore.
 type Prefetcher struct {
-	client  *Client
-	request GenerateRequest
-	now     func() time.Time
+	client    *Client
+	namespace string
+	now       func() time.Time
 
-	mu      sync.Mutex
-	batches []batch // Oldest first.
-	pending *fetch  // Nil if no fetch is running.
-	failed  bool    // Whether the last fetch failed.
+	mu          sync.Mutex
+	batches     []batch   // Oldest first.
+	pending     *fetch    // Nil if no fetch is running.
+	failed      bool      // Whether the last fetch failed.
+	lastSize    int       // The size of the last batch.
+	lastFetched time.Time // When that batch was requested.
 }
 
 type batch struct {
@@ -39,29 +48,33 @@ type fetch struct {
 	err  error // Set before done is closed.
 }
 
-// Prefetch returns a source that fetches batchSize IDs at a time: at most 10,000, and 100 if it is
-// zero. The first call of [Prefetcher.Next] starts the first fetch.
-func (c *Client) Prefetch(namespace string, batchSize int) *Prefetcher {
-	req := GenerateRequest{Namespace: namespace, Count: cmp.Or(batchSize, 100)}
-	return &Prefetcher{client: c, request: req, now: time.Now}
+// Prefetch returns a source that fetches between 10 and 10,000 IDs at a time, depending on demand.
+// Create one per namespace and share it. The first call of [Prefetcher.Next] starts the first fetch.
+func (c *Client) Prefetch(namespace string) *Prefetcher {
+	return &Prefetcher{client: c, namespace: namespace, now: time.Now}
 }
 
 // Next returns a unique ID. If the buffer is empty, it waits for a fetch and reports its error.
 func (p *Prefetcher) Next(ctx context.Context) (string, error) {
-	for {
-		id, pending := p.take()
-		if pending == nil {
-			return id, nil
-		}
+	id, pending := p.take()
+	if pending == nil {
+		return id, nil
+	}
+	// Other callers may take all the IDs of one fetch after another.
+	ctx, cancel := context.WithTimeout(ctx, p.client.timeout)
+	defer cancel()
+	for pending != nil {
 		select {
 		case <-ctx.Done():
 			return "", noAnswer(ErrUnavailable, ctx.Err())
 		case <-pending.done:
-			if pending.err != nil {
-				return "", pending.err
-			}
 		}
+		if pending.err != nil {
+			return "", pending.err
+		}
+		id, pending = p.take()
 	}
+	return id, nil
 }
 
 // take returns an ID, or else the fetch to wait for.
@@ -70,38 +83,57 @@ func (p *Prefetcher) take() (string, *fetch) {
 	defer p.mu.Unlock()
 	now := p.now()
 	p.batches = slices.DeleteFunc(p.batches, func(b batch) bool {
-		// Round(0) selects the wall clock. The monotonic one stops while the machine is suspended.
-		return len(b.ids) == 0 || now.After(b.expires) || now.Round(0).After(b.expires)
+		return len(b.ids) == 0 || reached(now, b.expires)
 	})
 	if len(p.batches) == 0 {
-		p.refillLocked()
+		p.refillLocked(now)
 		return "", p.pending
 	}
 	oldest := &p.batches[0]
 	id := oldest.ids[0]
 	oldest.ids = oldest.ids[1:]
 	// After a failure, fetching ahead would repeat the request for every buffered ID.
-	if len(p.batches) == 1 && len(oldest.ids) <= p.request.Count/2 && !p.failed {
-		p.refillLocked()
+	if len(p.batches) == 1 && len(oldest.ids) <= p.lastSize/2 && !p.failed {
+		p.refillLocked(now)
 	}
 	return id, nil
 }
 
-func (p *Prefetcher) refillLocked() {
+func (p *Prefetcher) refillLocked(now time.Time) {
 	if p.pending != nil {
 		return
 	}
 	p.pending = &fetch{done: make(chan struct{})}
+	size := nextBatchSize(p.lastSize, now.Sub(p.lastFetched))
 	go func() {
-		// All callers share the fetch, so none of them may cancel it.
-		generated, err := p.client.generate(context.Background(), p.request)
+		ids, err := p.fetchUpTo(size)
 		p.mu.Lock()
 		defer p.mu.Unlock()
 		if err == nil {
-			p.batches = append(p.batches, batch{generated.IDs, p.now().Add(prefetchedAgeMax)})
+			p.batches = append(p.batches, batch{ids, now.Add(prefetchedAgeMax)})
+			p.lastSize, p.lastFetched = len(ids), now
 		}
 		p.pending.err = err
 		close(p.pending.done)
 		p.pending, p.failed = nil, err != nil
 	}()
+}
+
+// nextBatchSize follows the demand, but at most doubles the size, so that a burst burns few IDs.
+func nextBatchSize(lastSize int, lasted time.Duration) int {
+	factor := float64(batchDuration) / float64(max(lasted, batchDuration/2))
+	return min(max(int(factor*float64(lastSize)), batchSizeMin), batchSizeMax)
+}
+
+// fetchUpTo asks for fewer IDs if the sequence or a quota doesn't have count left.
+func (p *Prefetcher) fetchUpTo(count int) ([]string, error) {
+	// All callers share the fetch, so none of them may cancel it.
+	ctx, cancel := context.WithTimeout(context.Background(), p.client.timeout)
+	defer cancel()
+	for ; ; count /= 2 {
+		generated, err := p.client.generate(ctx, GenerateRequest{Namespace: p.namespace, Count: count})
+		if code := CodeOf(err); count == 1 || (code != CodeSequenceExhausted && code != CodeLimitReached) {
+			return generated.IDs, err
+		}
+	}
 }

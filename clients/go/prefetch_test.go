@@ -27,7 +27,7 @@ func wantNext(t *testing.T, source *Prefetcher, want string) {
 
 func TestGoroutinesNeverShareAPrefetchedID(t *testing.T) {
 	client, _ := start(t, batchesOfFour())
-	source := client.Prefetch("orders", 4)
+	source := client.Prefetch("orders")
 	var seen sync.Map
 	var workers sync.WaitGroup
 	// This count leaves the last batch nearly full, so no fetch outlives the test.
@@ -46,7 +46,7 @@ func TestGoroutinesNeverShareAPrefetchedID(t *testing.T) {
 
 func TestOldPrefetchedIDsAreDiscarded(t *testing.T) {
 	client, _ := start(t, batchesOfFour())
-	source := client.Prefetch("orders", 4)
+	source := client.Prefetch("orders")
 	wantNext(t, source, "1a")
 	source.now = func() time.Time { return time.Now().Add(2 * prefetchedAgeMax) }
 	wantNext(t, source, "2a")
@@ -54,7 +54,7 @@ func TestOldPrefetchedIDsAreDiscarded(t *testing.T) {
 
 func TestARefusedFetchIsReportedAndTheNextCallFetchesAgain(t *testing.T) {
 	client, _ := start(t, refusal(400, CodeIdempotencyKeyRequired), batchesOfFour())
-	source := client.Prefetch("invoices", 4)
+	source := client.Prefetch("invoices")
 	_, err := source.Next(t.Context())
 	wantFailure(t, err, ErrRefused, CodeIdempotencyKeyRequired)
 	wantNext(t, source, "1a")
@@ -66,11 +66,27 @@ func TestACancelledCallerLeavesTheFetchToOthers(t *testing.T) {
 		<-proceed
 		batches(w, r)
 	})
-	source := client.Prefetch("orders", 4)
+	source := client.Prefetch("orders")
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
 	_, err := source.Next(ctx)
 	close(proceed)
 	wantError(t, err, context.Canceled)
 	wantNext(t, source, "1a")
+}
+
+func TestTheBatchSizeFollowsTheDemand(t *testing.T) {
+	wantEqual(t, nextBatchSize(100, 0), 200)
+	wantEqual(t, nextBatchSize(100, batchDuration), 100)
+	wantEqual(t, nextBatchSize(100, 4*batchDuration), 25)
+	wantEqual(t, nextBatchSize(100, time.Hour), batchSizeMin)
+	wantEqual(t, nextBatchSize(batchSizeMax, 0), batchSizeMax)
+}
+
+func TestFewerIDsAreRequestedBeforeExhaustionIsReported(t *testing.T) {
+	client, cluster := start(t, refusal(507, CodeSequenceExhausted))
+	_, err := client.Prefetch("orders").Next(t.Context())
+	wantFailure(t, err, ErrRefused, CodeSequenceExhausted)
+	line := `POST /v1/generate {"namespace":"orders","count":`
+	cluster.wantRequests(t, line+"10}", line+"5}", line+"2}", line+"1}")
 }

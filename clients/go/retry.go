@@ -2,7 +2,6 @@ package tidemark
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"math/rand/v2"
 	"time"
@@ -42,16 +41,11 @@ type retryingCall[T response] struct {
 
 // call returns the response to a request, or an *Error.
 func call[T response](ctx context.Context, c *Client, req request) (*T, error) {
-	if !isVisibleASCII(req.idempotencyKey) {
-		return nil, refused(CodeRequestInvalid, "idempotency key %q is not visible ASCII", req.idempotencyKey)
+	body, err := req.encode()
+	if err != nil {
+		return nil, refused(CodeRequestInvalid, "%v", err)
 	}
-	retrying := retryingCall[T]{client: c, request: req}
-	if req.body != nil {
-		var err error
-		if retrying.body, err = json.Marshal(req.body); err != nil {
-			return nil, refused(CodeRequestInvalid, "%v", err)
-		}
-	}
+	retrying := retryingCall[T]{client: c, request: req, body: body}
 	ctx, cancel := context.WithTimeout(ctx, c.timeout)
 	defer cancel()
 	return retrying.run(ctx)
@@ -117,17 +111,4 @@ func (r *retryingCall[T]) report(ctx context.Context) *Error {
 	failure.IdempotencyKey = r.request.idempotencyKey
 	failure.cause = errors.Join(failure.cause, ctx.Err())
 	return failure
-}
-
-func timeLeft(ctx context.Context) time.Duration {
-	deadline, _ := ctx.Deadline()
-	return time.Until(deadline)
-}
-
-// sleep returns early if ctx is done.
-func sleep(ctx context.Context, duration time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(duration):
-	}
 }

@@ -87,3 +87,11 @@ func TestCancellingLeavesTheOutcomeUnknownOnlyAfterSending(t *testing.T) {
 		wantError(t, err, context.Canceled)
 	}
 }
+
+func TestARefusalDoesNotHideARequestOnAReusedConnection(t *testing.T) {
+	client, _ := start(t, ok(`{"id":"1"}`), drop, outage)
+	_, err := client.Generate(t.Context(), "orders")
+	wantError(t, err, nil)
+	_, err = client.GenerateWith(t.Context(), GenerateRequest{Namespace: "invoices", IdempotencyKey: "key"})
+	wantFailure(t, err, ErrOutcomeUnknown, CodeNoQuorum)
+}

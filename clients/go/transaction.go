@@ -104,7 +104,7 @@ func (t Transaction) IDs(namespace string) []string {
 //
 // A failed commit is never followed by a void. After [ErrOutcomeUnknown], undo nothing, and repeat
 // the call with the same ID. Along with an error, Transact returns the status from the opening, if
-// that succeeded.
+// that succeeded. If the request had no ID, pass that status to [Client.Commit] instead.
 func (c *Client) Transact(ctx context.Context, req TransactionRequest, body func(Transaction) error) (Transaction, error) {
 	tx, err := c.Begin(ctx, req)
 	if err != nil || tx.State == TransactionCommitted {

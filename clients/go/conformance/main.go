@@ -148,7 +148,7 @@ func (d *driver) execute(ctx context.Context, cmd command) (any, error) {
 	case "lease_held":
 		return d.leases[cmd.Name].Held(), nil
 	case "release_lease":
-		return nil, d.leases[cmd.Name].Release(ctx)
+		return nil, d.leases[cmd.Name].Release()
 	case "verify_webhook":
 		header := http.Header{}
 		for name, value := range cmd.Headers {
@@ -188,7 +188,7 @@ func (d *driver) generate(ctx context.Context, cmd command) (tidemark.Generated,
 }
 
 func (d *driver) prefetch(ctx context.Context, cmd command) ([]string, error) {
-	source := d.client.Prefetch(cmd.Namespace, 0)
+	source := d.client.Prefetch(cmd.Namespace)
 	ids := make([]string, cmd.Workers*cmd.Count)
 	errs := make([]error, cmd.Workers)
 	var workers sync.WaitGroup
