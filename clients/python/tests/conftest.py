@@ -1,5 +1,4 @@
 import socket
-import threading
 
 import pytest
 
@@ -9,11 +8,8 @@ from tidemark_client import Client
 
 @pytest.fixture
 def node():
-    with FakeNode() as node:
-        threading.Thread(target=node.serve_forever, args=(0.01,), daemon=True).start()
+    with FakeNode().running() as node:
         yield node
-        node.stopping.set()
-        node.shutdown()
 
 
 @pytest.fixture

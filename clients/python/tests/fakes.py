@@ -13,6 +13,8 @@ Reply = namedtuple("Reply", "status body retry_after", defaults=[None])
 
 DROP = object()
 HANG = object()
+SLOW_HEADERS = b"HTTP/1.1 200 OK\r\nServer: "
+SLOW_BODY = b"HTTP/1.1 200 OK\r\nContent-Length: 9999\r\n\r\n"
 
 
 def problem(status, code, *, outcome="refused", retryable=False, retry_after=None):
@@ -45,6 +47,14 @@ class FakeNode(ThreadingHTTPServer):
         self._numbers = map(str, itertools.count(1))
         self._refs = {}
 
+    @contextlib.contextmanager
+    def running(self):
+        with self:
+            threading.Thread(target=self.serve_forever, args=(0.01,), daemon=True).start()
+            yield self
+            self.stopping.set()
+            self.shutdown()
+
     def script(self, *replies):
         """Sets the next replies. The last one repeats, and a dict has status 200."""
         with self._lock:
@@ -76,7 +86,11 @@ class _Handler(BaseHTTPRequestHandler):
         reply = self.server.reply_to(request)
         if reply is HANG:
             self.server.stopping.wait()
-        if reply in (DROP, HANG):
+        if reply in (SLOW_HEADERS, SLOW_BODY):
+            self.wfile.write(reply)
+            while not self.server.stopping.wait(0.01):
+                self.wfile.write(b"x")
+        if reply in (DROP, HANG, SLOW_HEADERS, SLOW_BODY):
             self.close_connection = True
             return
         if isinstance(reply, dict):

@@ -1,7 +1,9 @@
 import django
 import pytest
 from django.conf import settings
-from django.db import connection, models, transaction
+from django.db import IntegrityError, connection, migrations, models, transaction
+from django.db.migrations.state import ProjectState
+from django.db.migrations.writer import MigrationWriter
 from django.test import override_settings
 
 from tidemark_client.django import NumberField
@@ -95,3 +97,57 @@ def test_the_system_check_rejects_generated_and_missing_fields():
 
     errors = Receipt._meta.get_field("number").check()
     assert [error.id for error in errors] == ["tidemark.E001"] * 2
+
+
+def test_a_failed_bulk_create_loses_no_number():
+    with pytest.raises(IntegrityError):
+        Invoice.objects.bulk_create(Invoice(order=order) for order in (7, 8, 8))
+    Invoice.objects.bulk_create(Invoice(order=order) for order in (9, 8, 7))
+    assert stored() == {7: "1", 8: "2", 9: "3"}
+
+
+def test_a_number_that_was_cancelled_after_a_rollback_is_not_stored(node):
+    invoice = create_and_roll_back(7)
+    node.script({"id": "1", "state": "cancelled"})
+    with pytest.raises(ValueError, match="cancelled"):
+        invoice.save()
+
+
+def test_a_copy_never_shares_the_number():
+    Invoice.objects.create(order=7)
+    copy = Invoice.objects.get()
+    copy.pk, copy.order = None, 8
+    with pytest.raises(IntegrityError):
+        copy.save()
+    copy.number = ""
+    copy.save()
+    assert stored() == {7: "1", 8: "2"}
+
+
+def test_a_stored_row_keeps_its_number_when_its_ref_changes():
+    invoice = Invoice.objects.create(order=7)
+    invoice.order = 8
+    invoice.save()
+    assert stored() == {8: "1"}
+
+
+@override_settings(USE_TZ=True, TIME_ZONE="Asia/Tokyo")
+def test_a_migration_adds_the_field_to_a_table_with_rows(node):
+    def migrate(state, operation):
+        migration = migrations.Migration("step", "shop")
+        migration.operations = [operation]
+        module = {}
+        exec(MigrationWriter(migration).as_string(), module)
+        with connection.schema_editor() as editor:
+            return module["Migration"]("step", "shop").apply(state, editor)
+
+    fields = [("key", models.IntegerField(primary_key=True)), ("at", models.DateTimeField())]
+    state = migrate(ProjectState(), migrations.CreateModel("Bill", fields))
+    for key in (7, 8):
+        state.apps.get_model("shop.Bill").objects.create(key=key, at="2026-12-31T20:00Z")
+    number = NumberField(namespace="bills", ref="{key}", date_field="at", null=True)
+    state = migrate(state, migrations.AddField("Bill", "number", number))
+    bills = state.apps.get_model("shop.Bill").objects
+    bills.get(key=8).save()
+    assert dict(bills.values_list("key", "number")) == {7: None, 8: "1"}
+    assert [request.body["date"] for request in node.requests] == ["2027-01-01"]

@@ -1,9 +1,12 @@
 import pickle
+import socket
+import subprocess
+import sys
 import time
 
 import pytest
 
-from fakes import DROP, HANG, Reply, problem
+from fakes import DROP, HANG, SLOW_BODY, SLOW_HEADERS, Reply, problem
 from tidemark_client import Client, ErrorCode, OutcomeUnknownError, RefusedError, UnavailableError
 
 
@@ -17,13 +20,14 @@ def test_a_failed_node_is_avoided(node):
 
 
 def test_no_connection_means_unavailable(dead_url):
-    with Client(dead_url, deadline=0.2) as client, pytest.raises(UnavailableError) as raised:
+    with Client(dead_url, deadline=1) as client, pytest.raises(UnavailableError) as raised:
         client.generate("orders")
     assert raised.value.code is ErrorCode.NO_ANSWER
 
 
-def test_a_silent_node_ends_at_the_deadline(node):
-    node.script(HANG)
+@pytest.mark.parametrize("reply", [HANG, SLOW_HEADERS, SLOW_BODY])
+def test_a_slow_response_ends_at_the_deadline(node, reply):
+    node.script(reply)
     began = time.monotonic()
     with Client(node.url, deadline=0.5) as client, pytest.raises(OutcomeUnknownError):
         client.generate("orders")
@@ -88,7 +92,37 @@ def test_a_closed_client_refuses_calls(client):
         client.generate("orders")
 
 
-@pytest.mark.parametrize("urls", [[], "", "no-scheme", "http://", "http://user:password@"])
+@pytest.mark.parametrize(
+    "urls", [[], "", "no-scheme", "http://", "http://127.0.0.1:80800", "http://user:password@"]
+)
 def test_malformed_urls_are_rejected(urls):
     with pytest.raises(ValueError, match="node"):
         Client(urls)
+
+
+def test_a_slow_dns_lookup_ends_at_the_deadline(node, monkeypatch):
+    monkeypatch.setattr(socket, "getaddrinfo", lambda *_: node.stopping.wait(10) and [])
+    began = time.monotonic()
+    with Client(node.url, deadline=0.3) as client, pytest.raises(OutcomeUnknownError):
+        client.generate("orders")
+    assert time.monotonic() - began < 3
+
+
+def test_a_call_works_while_the_interpreter_exits(node):
+    program = f"""
+import atexit, sys
+sys.path = {sys.path}
+from tidemark_client import Client
+atexit.register(Client({node.url!r}).generate, "orders")
+"""
+    subprocess.run([sys.executable, "-c", program], check=True)
+    assert len(node.requests) == 1
+
+
+def test_a_key_is_trimmed_and_never_printed(node):
+    with Client(node.url, "tmk_secret\n") as client:
+        client.generate("orders")
+    assert node.requests[0].headers["Authorization"] == "Bearer tmk_secret"
+    with pytest.raises(ValueError, match="api_key") as raised:
+        Client(node.url, "tmk_secret\nsecond line")
+    assert "secret" not in str(raised.value)

@@ -1,4 +1,5 @@
 import datetime as dt
+import multiprocessing
 
 import pytest
 
@@ -56,3 +57,32 @@ def test_an_unknown_commit_is_never_voided(node, client):
     with pytest.raises(OutcomeUnknownError), client.transaction("order-1"):
         pass
     assert [request.path for request in node.requests[1:]] == ["/v1/transactions/order-1/commit"]
+
+
+def test_a_committed_inner_block_does_not_pass_for_the_outer_one(node, client):
+    node.script(transaction("open"), transaction("committed"), transaction("voided"))
+    with (
+        pytest.raises(RuntimeError, match="inner"),
+        client.transaction("order-1"),
+        client.transaction("order-2"),
+    ):
+        pytest.fail("the body ran")
+    assert node.requests[-1].path == "/v1/transactions/order-1/void"
+
+
+@pytest.mark.filterwarnings("ignore:.*fork:DeprecationWarning")
+def test_a_forked_child_that_exits_does_not_void(node, client):
+    node.script(transaction("open"), transaction("committed"))
+    with client.transaction("order-1") as tx:
+        child = multiprocessing.get_context("fork").Process(target=tx.__exit__, args=(SystemExit,))
+        child.start()
+        child.join(10)
+        assert (child.exitcode, len(node.requests)) == (0, 1)
+
+
+def test_a_malformed_id_or_key_opens_nothing(node, client):
+    with pytest.raises(TypeError, match="str, not int"):
+        client.transaction(7)
+    with pytest.raises(ValueError, match="idempotency_key"), client.transaction(idempotency_key=""):
+        pytest.fail("the body ran")
+    assert not node.requests

@@ -49,8 +49,7 @@ class Client:
     Args:
         urls: the nodes, as a list or separated by commas. Proxy variables are ignored.
         api_key: an API key or a token.
-        deadline: the seconds that one call may take, with all its retries. It can't interrupt
-            a DNS lookup.
+        deadline: the seconds that one call may take, with all its retries.
         ca_file: a PEM file of CAs to trust instead of the system's.
     """
 
@@ -128,7 +127,8 @@ class Client:
 class AsyncClient(Operations):
     """`Client` for asyncio. Use it on one event loop.
 
-    A cancelled call raises `CancelledError`, as asyncio requires. Its outcome is unknown.
+    A cancelled call raises `CancelledError`, as asyncio requires. Its outcome is unknown, so
+    give a gapless number a ref or an idempotency key of your own, with which you can repeat it.
     """
 
     def __init__(

@@ -102,7 +102,7 @@ class Cluster:
                 failures.append(result)
                 if result.retry == "elsewhere":
                     node.avoid_until = time.monotonic() + _AVOID_SECONDS
-                if result.retry == "never" or time.monotonic() >= end:
+                if result.retry == "never" or time.monotonic() + _ATTEMPT_SECONDS_MIN > end:
                     raise _error(request, failures)
                 if result.retry_after is not None:
                     retry_afters.append(result.retry_after)
@@ -157,8 +157,10 @@ def _node(url: str) -> _Node:
     if "@" in url:
         raise ValueError("a node's URL must not have a user or password; use api_key")
     try:
-        if re.fullmatch(r"(?i)https?://[^\s?#]+", url) and httpx.URL(url).host:
-            return _Node(url)
+        if re.fullmatch(r"(?i)https?://[^\s?#]+", url):
+            parsed = httpx.URL(url)
+            if parsed.host and 0 <= (parsed.port or 0) <= 65535:
+                return _Node(url)
     except httpx.InvalidURL as error:
         raise ValueError(f"{url!r} is not a valid URL: {error}") from error
     raise ValueError(f"{url!r} is not a node address such as http://10.0.0.1:8080")

@@ -18,6 +18,8 @@ _BATCH_MIN = 10
 _BATCH_MAX = 10_000
 # The batch size doubles or halves until a batch lasts about this long.
 _BATCH_SECONDS = 2.0
+# A refill's deadline starts just after its caller's, and its error says more than a timeout.
+_GRACE_SECONDS = 0.1
 
 
 @dataclass
@@ -45,8 +47,7 @@ class _Buffer:
             if time.monotonic() >= end:
                 detail = f"no ID of {self._namespace} arrived before the deadline"
                 raise UnavailableError(ErrorCode.NO_ANSWER, detail)
-            # The refill has its own deadline, and its error is more useful than a timeout.
-            await result.done.wait(2 * self._cluster.deadline)
+            await result.done.wait(end + _GRACE_SECONDS - time.monotonic())
             if result.error is not None:
                 raise result.error
         return result

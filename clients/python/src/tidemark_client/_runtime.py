@@ -6,11 +6,13 @@ blocks instead of suspending, so `run_blocking` can run them without an event lo
 
 import asyncio
 import contextlib
+import contextvars
 import os
 import ssl
 import threading
 import time
 from collections.abc import Coroutine
+from concurrent.futures import Future
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar, cast
 
@@ -67,6 +69,13 @@ def run_blocking(coroutine: Coroutine[Any, Any, T]) -> T:
     raise RuntimeError("a blocking call awaited something other than its runtime")
 
 
+def _tls_context(ca_file: CaFile) -> ssl.SSLContext:
+    try:
+        return ssl.create_default_context(cafile=ca_file)
+    except OSError as error:
+        raise ValueError(f"ca_file must be the path of a PEM file of CAs: {error}") from error
+
+
 def _set_timeout(request: httpx.Request, seconds: float) -> None:
     # The pool, TCP and TLS time out before the attempt does, which proves that nothing was sent.
     timeout = httpx.Timeout(seconds, pool=seconds / 4, connect=seconds / 3)
@@ -86,16 +95,36 @@ class _ThreadEvent:
 
 class ThreadRuntime:
     def __init__(self, ca_file: CaFile) -> None:
-        tls = ssl.create_default_context(cafile=ca_file)
+        tls = _tls_context(ca_file)
         # On a shared connection, a child could read the IDs that its parent requested.
         self._http = PerProcess(lambda: httpx.Client(verify=tls, trust_env=False))
 
     async def send(self, request: httpx.Request, seconds: float) -> Response:
+        # httpx limits neither a DNS lookup nor the sum of its reads, so another thread blocks.
+        response: Future[Response] = Future()
+
+        def exchange() -> None:
+            try:
+                response.set_result(self._exchange(request, seconds))
+            except Exception as error:
+                response.set_exception(error)
+
+        context = contextvars.copy_context()  # Tracing libraries keep the current span there.
+        thread = threading.Thread(
+            target=context.run, args=(exchange,), name="tidemark", daemon=True
+        )
+        try:
+            thread.start()
+        except RuntimeError:  # No thread can start, for example in an atexit handler.
+            return self._exchange(request, seconds)
+        thread.join(seconds)
+        return response.result(timeout=0)
+
+    def _exchange(self, request: httpx.Request, seconds: float) -> Response:
         end = time.monotonic() + seconds
         _set_timeout(request, seconds)
         with contextlib.closing(self._http.get().send(request, stream=True)) as response:
             body = bytearray()
-            # httpx limits each read, but not their sum.
             for chunk in response.iter_bytes():
                 if time.monotonic() > end:
                     raise TimeoutError("the response is too slow")
@@ -133,7 +162,7 @@ class _AsyncioEvent:
 
 class AsyncioRuntime:
     def __init__(self, ca_file: CaFile) -> None:
-        tls = ssl.create_default_context(cafile=ca_file)
+        tls = _tls_context(ca_file)
         self._http = PerProcess(lambda: httpx.AsyncClient(verify=tls, trust_env=False))
         self._tasks: PerProcess[set[asyncio.Task[None]]] = PerProcess(set)
 

@@ -9,6 +9,7 @@ from . import _wire as wire
 from ._cluster import Cluster, log
 from ._enums import ErrorCode, TransactionState
 from ._errors import AlreadyCommitted, RefusedError, TidemarkError
+from ._forks import current_process
 from ._models import Reservation, Transaction
 from ._runtime import run_blocking
 
@@ -27,7 +28,8 @@ def open_request(
         ttl=None if ttl is None else wire.ttl(ttl),
     )
     if id is None:
-        return wire.Request("POST", "/v1/transactions", body, idempotency_key or str(uuid.uuid4()))
+        key = str(uuid.uuid4()) if idempotency_key is None else idempotency_key
+        return wire.Request("POST", "/v1/transactions", body, key)
     if idempotency_key is not None:
         raise ValueError("give a transaction an id or an idempotency_key, not both")
     return wire.Request("PUT", wire.path("/v1/transactions/{}", id), body)
@@ -43,6 +45,7 @@ class _Block:
         self._cluster = cluster
         self._request = request
         self._transaction: Transaction | None = None
+        self._process: tuple[int, int] | None = None
 
     @property
     def transaction(self) -> Transaction:
@@ -67,6 +70,7 @@ class _Block:
         return self.transaction.ids
 
     async def _open(self) -> None:
+        self._process = current_process()
         self._transaction = await self._cluster.call(self._request, wire.transaction)
         if self.state is TransactionState.COMMITTED:
             raise AlreadyCommitted(self.transaction)
@@ -85,9 +89,12 @@ class _Block:
     async def _exit(self, raised: type[BaseException] | None) -> None:
         if raised is None:
             await self._end("commit")
-        else:
+        elif self._process == current_process():  # A forked child's exit must not void.
             # The exception's message may hold personal data.
             await self._cluster.runtime.shield(self._void(f"the block raised {raised.__name__}"))
+            if issubclass(raised, AlreadyCommitted):
+                # The caller's handler would conclude that this transaction is committed.
+                raise RuntimeError(f"{self.id} was aborted by an inner block's AlreadyCommitted")
 
     async def _void(self, reason: str) -> None:
         try:

@@ -32,6 +32,8 @@ def path(template: str, *segments: str) -> str:
 
 
 def _segment(value: str) -> str:
+    if not isinstance(value, str):
+        raise TypeError(f"a name, ID or ref must be a str, not {type(value).__name__}")
     if not value:
         raise ValueError("a name, ID or ref must not be empty")
     # httpx would resolve these two as relative paths.

@@ -3,15 +3,17 @@
 The setting `TIDEMARK` holds the arguments of `Client`, such as `{"urls": [...], "api_key": ...}`.
 """
 
+import datetime as dt
 import functools
 from string import Formatter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from django.conf import settings
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.core.signals import setting_changed
 from django.db import models
+from django.utils import timezone
 
 from ._client import Client
 from ._enums import DocumentState
@@ -19,7 +21,7 @@ from ._enums import DocumentState
 __all__ = ["NumberField", "get_client"]
 
 if TYPE_CHECKING:
-    _CharField = models.CharField[str, str]
+    _CharField: TypeAlias = models.CharField[str, str]
 else:
     _CharField = models.CharField
 
@@ -54,13 +56,16 @@ class NumberField(_CharField):
     default, or a key that the same database transaction generates. If you abandon a rolled-back
     row, its number stays in the register; cancel it with `get_client().cancel_document`.
 
-    Each row costs one request. To add the field to a table that has rows, use `null=True`.
+    Each row costs one request. To add the field to a table that has rows, use `null=True`:
+    those rows are numbered when they are next saved. To copy a row, clear its number, as you would
+    any unique field.
 
     Args:
         namespace: the namespace of the numbers.
         ref: a format string over the model's fields.
         series: another such string, if the namespace's template has a series.
-        date_field: the name of the `DateField` with the document date.
+        date_field: the field with the document date. A `DateTimeField` is read in `TIME_ZONE`.
+            If it has `auto_now_add`, declare it before this field.
     """
 
     def __init__(
@@ -109,7 +114,9 @@ class NumberField(_CharField):
         if number and not (add and number == bound_number):
             return number
         ref = self._format(self.ref, model_instance)
-        if not number or ref != bound_ref:
+        # Django may call this twice for one insert. After an earlier one, the number may be
+        # cancelled.
+        if not number or ref != bound_ref or not model_instance._state.adding:
             number = self._generate(ref, model_instance)
             setattr(model_instance, self.attname, number)
             setattr(model_instance, memo, (ref, number))
@@ -120,7 +127,7 @@ class NumberField(_CharField):
             self.namespace,
             ref,
             series=self._format(self.series, row) if self.series else None,
-            date=self._value(self.date_field, row) if self.date_field else None,
+            date=_day(self._value(self.date_field, row)) if self.date_field else None,
         )
         if generated.state is DocumentState.CANCELLED:
             raise ValueError(f"{generated.id} of {ref} is cancelled; a replacement needs a new ref")
@@ -145,6 +152,13 @@ class NumberField(_CharField):
                     raise ImproperlyConfigured(f"{name} has no value until the row is inserted")
                 return field
         raise ImproperlyConfigured(f"{self.model.__name__} has no other field named {name!r}")
+
+
+def _day(value: dt.date) -> dt.date:
+    if not isinstance(value, dt.datetime):
+        return value
+    # Not the current time zone, which can differ between a request and its retry.
+    return value.astimezone(timezone.get_default_timezone()).date()
 
 
 def _placeholders(template: str) -> list[str]:
