@@ -3,6 +3,7 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"log"
 	"net/http"
 	"os"
@@ -47,5 +48,16 @@ func main() {
 
 	// The client sends an omitted body as null.
 	expect(len(must(client.IDsAPI.GenerateIds(ctx).Execute()).GetId()), 36)
-	expect(must(client.TransactionsAPI.OpenTransaction(ctx).Execute()).GetState(), "open")
+	transaction := must(client.TransactionsAPI.OpenTransaction(ctx).Execute())
+	expect(tidemark.TransactionState(transaction.GetState()), tidemark.TRANSACTION_OPEN)
+	expect(tidemark.PROBLEM_LEASE_HELD, "lease_held")
+
+	// A response of a later release.
+	transaction.SetState("paused")
+	transaction.AdditionalProperties["new_field"] = 1
+	response, err := json.Marshal(transaction)
+	expect(err, nil)
+	var later tidemark.Transaction
+	expect(json.Unmarshal(response, &later), nil)
+	expect(later.GetState(), "paused")
 }

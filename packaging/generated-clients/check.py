@@ -21,4 +21,8 @@ with tidemark.ApiClient(tidemark.Configuration(host=sys.argv[1])) as client:
     assert [(gap.first, gap.reason) for gap in report.gaps] == [("INV-001", "sent back")], report
 
     transaction = tidemark.TransactionsApi(client).open_transaction()
-    assert transaction.state == "open", transaction
+    assert transaction.state == tidemark.TransactionState.TRANSACTION_OPEN, transaction
+    assert tidemark.ProblemCode.PROBLEM_LEASE_HELD == "lease_held"
+
+    later = tidemark.Transaction.from_dict(transaction.to_dict() | {"state": "paused", "new_field": 1})
+    assert later.state == "paused", later

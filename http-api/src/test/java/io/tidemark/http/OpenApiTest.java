@@ -131,6 +131,9 @@ final class OpenApiTest extends SharedServer {
     assertEquals(
         Stream.of(Problem.Code.values()).map(Problem.Code::word).toList(),
         codes.valueStream().map(JsonNode::asText).toList());
+    assertEquals(codes, schemas.at("/ProblemCode/enum"));
+    assertEquals("open", schemas.at("/TransactionState/enum/0").asText());
+    assertEquals("TRANSACTION_OPEN", schemas.at("/TransactionState/x-enum-varnames/0").asText());
   }
 
   /** A generated client would otherwise return the whole body as a string. */

@@ -220,9 +220,13 @@ final class OpenApiDocument {
   }
 
   private void addComponents(ObjectNode components) {
+    schemas.addEnum("ProblemCode", "Problem", "code");
+    for (String owner : List.of("Transaction", "Document", "Compensation", "Member")) {
+      schemas.addEnum(owner + "State", owner, "state");
+    }
     components.putObject("schemas").setAll(schemas.used());
     ObjectNode code = components.withObject("/schemas/Problem/properties/code");
-    StringBuilder text = new StringBuilder(code.path(DESCRIPTION).asText());
+    StringBuilder text = new StringBuilder("The stable code that clients should match on");
     codesByStatus(Stream.of(Problem.Code.values()))
         .forEach((status, codes) -> text.append(". %d: %s".formatted(status, codes)));
     code.put(DESCRIPTION, text + ". Later releases may add codes.");

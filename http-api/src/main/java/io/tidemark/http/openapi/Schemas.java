@@ -1,7 +1,10 @@
 package io.tidemark.http.openapi;
 
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.access.Role;
 import io.tidemark.http.json.ApiNames;
@@ -28,6 +31,7 @@ final class Schemas {
   private static final String REF = "$ref";
   private static final String TYPE = "type";
   private static final String DESCRIPTION = "description";
+  private static final String KNOWN_VALUES = "x-extensible-enum";
 
   /** Constraints that later releases may relax, so they are left out of responses. */
   private static final Set<String> BOUNDS =
@@ -53,7 +57,7 @@ final class Schemas {
     if (generated.path(target).has("enum")) {
       List<String> values =
           original.findValuesAsText(REF).stream().flatMap(this::values).distinct().toList();
-      values.forEach(schema.putArray("x-extensible-enum")::add);
+      values.forEach(schema.putArray(KNOWN_VALUES)::add);
       schema.put(TYPE, "string");
       schema.put(
           DESCRIPTION,
@@ -80,6 +84,26 @@ final class Schemas {
     }
     capitalize(schema);
     return original.path("nullable").asBoolean() ? nullable(schema) : schema;
+  }
+
+  /**
+   * Names the known values of a converted field, so that generators emit a type with constants. The
+   * field doesn't refer to it, and so still accepts new values.
+   */
+  void addEnum(String name, String owner, String field) {
+    JsonNode values =
+        requireNonNull(converted.get(owner), owner)
+            .at("/properties/" + field)
+            .required(KNOWN_VALUES);
+    ObjectNode schema = JsonNodeFactory.instance.objectNode().put(TYPE, "string");
+    schema.put(
+        DESCRIPTION,
+        "The known values of `%s.%s`. Later releases may add more.".formatted(owner, field));
+    schema.set("enum", values);
+    // In Go, the constants of all enums share one scope.
+    ArrayNode constants = schema.putArray("x-enum-varnames");
+    values.forEach(value -> constants.add((owner + "_" + value.asText()).toUpperCase(Locale.ROOT)));
+    converted.put(name, schema);
   }
 
   /** Capitalizes a description, which comes from a Javadoc tag. */
