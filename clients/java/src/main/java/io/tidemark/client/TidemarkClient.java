@@ -75,9 +75,8 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws IllegalArgumentException if it contains an invalid character, such as a line break
      */
     public Builder apiKey(String key) {
-      String stripped =
-          key.strip(); // A key read from a file ends in a newline. The JDK would reject an invalid
-      // character later, with a message that quotes the key.
+      String stripped = key.strip(); // A key read from a file ends in a newline.
+      // The JDK would reject an invalid character later, with a message that quotes the key.
       if (!stripped.chars().allMatch(c -> c >= ' ' && c <= '~')) {
         throw new IllegalArgumentException(
             "the API key has a line break or another character that no key has; give the key only");
@@ -208,15 +207,24 @@ public final class TidemarkClient implements AutoCloseable {
     try {
       body.run(opened);
     } catch (Exception | Error failure) {
-      try {
-        // The exception's message may hold personal data.
-        voidTransaction(opened, "the application failed");
-      } catch (TidemarkException e) {
-        failure.addSuppressed(e);
-      }
+      voidAfter(failure, opened);
       throw failure;
     }
     return commit(opened);
+  }
+
+  private void voidAfter(Throwable failure, Transaction opened) {
+    boolean interrupted = Thread.interrupted(); // The interrupt would also cancel the void.
+    try {
+      // The exception's message may hold personal data.
+      voidTransaction(opened, "the application failed");
+    } catch (RuntimeException e) {
+      failure.addSuppressed(e);
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   /**

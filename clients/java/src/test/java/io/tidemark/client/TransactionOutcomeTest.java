@@ -3,6 +3,7 @@ package io.tidemark.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -123,6 +124,25 @@ final class TransactionOutcomeTest {
         assertThrows(TidemarkException.class, () -> client.inTransaction(order, body));
     assertEquals("transaction_ended", ended.code());
     assertEquals(TidemarkException.Kind.REFUSED, ended.kind());
+  }
+
+  @Test
+  void anInterruptedBodyIsVoidedAndTheThreadStaysInterrupted() {
+    script.add(transaction("'attempt':'17',"));
+    script.add(new Response(503, "{'code':'draining','outcome':'refused'}"));
+    script.add(new Response(200, "{'id':'a','state':'voided'}"));
+    TransactionRequest order = TransactionRequest.named("a");
+    TransactionBody<IOException> body =
+        opened -> {
+          Thread.currentThread().interrupt();
+          throw new IOException("interrupted");
+        };
+
+    IOException failure = assertThrows(IOException.class, () -> client.inTransaction(order, body));
+
+    assertTrue(Thread.interrupted());
+    assertEquals(List.of(), List.of(failure.getSuppressed()));
+    assertEquals(3, bodies.size());
   }
 
   @Test
