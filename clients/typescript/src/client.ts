@@ -1,5 +1,11 @@
 import { randomUUID } from "node:crypto";
-import { type Call, type CallOptions, type ClientOptions, Cluster } from "./cluster.js";
+import {
+  type Call,
+  type CallOptions,
+  type ClientOptions,
+  Cluster,
+  ROUND_MS_MIN,
+} from "./cluster.js";
 import { type DocumentFields, Documents, type DocumentState, writeFields } from "./documents.js";
 import { hasCode } from "./errors.js";
 import { Lease, type LeaseOptions } from "./lease.js";
@@ -11,7 +17,7 @@ import {
   type TransactionOptions,
   Transactions,
 } from "./transactions.js";
-import { asArray, asRecord, asString } from "./wire.js";
+import { asArray, asRecord, asString, type JsonObject } from "./wire.js";
 
 export interface RefOptions extends CallOptions, DocumentFields {}
 
@@ -70,7 +76,7 @@ export class Client {
 
   /** Creates a source of prefetched IDs, to keep and share. A gapless sequence refuses it. */
   prefetch(namespace: string, options: PrefetchOptions = {}): IdSource {
-    return new IdSource((count) => this.#cluster.send(batch({ namespace }, count)), options);
+    return new IdSource((count) => this.#generateUpTo(namespace, count), options);
   }
 
   /**
@@ -98,6 +104,21 @@ export class Client {
     return Lease.acquire(this.#cluster, name, options);
   }
 
+  /** Halves a batch that exceeds what a sequence or quota has left, all within one deadline. */
+  async #generateUpTo(namespace: string, countMax: number): Promise<string[]> {
+    let { deadlineMs } = this.#cluster;
+    const end = performance.now() + deadlineMs;
+    for (let count = countMax; ; count = Math.floor(count / 2)) {
+      try {
+        return await this.#cluster.send(batch({ namespace }, count), { deadlineMs });
+      } catch (error) {
+        deadlineMs = end - performance.now();
+        const tooMany = count > 1 && hasCode(error, "sequence_exhausted", "limit_reached");
+        if (!tooMany || deadlineMs < ROUND_MS_MIN) throw error;
+      }
+    }
+  }
+
   /** An idempotency key costs a disk write, so one is added only if the namespace demands it. */
   async #generate<T>(call: Call<T>, options: GenerateOptions): Promise<T> {
     const { idempotencyKey, signal, deadlineMs = this.#cluster.deadlineMs } = options;
@@ -112,22 +133,26 @@ export class Client {
   }
 }
 
-const GENERATE = { method: "POST", path: "/v1/generate" } as const;
+type GenerateBody = JsonObject & { namespace: string };
 
-function single(body: object): Call<Generated> {
+function generateRequest(body: GenerateBody): Omit<Call<unknown>, "read"> {
+  // The server accepts a request without a namespace, and would return another kind of ID.
+  if (!body.namespace) throw new TypeError("namespace must be a string that is not empty");
+  return { method: "POST", path: "/v1/generate", body };
+}
+
+function single(body: GenerateBody): Call<Generated> {
   return {
-    ...GENERATE,
-    body,
+    ...generateRequest(body),
     read: (response) => asRecord<Generated>({ state: "issued", warnings: [], ...response }, "id"),
   };
 }
 
-function batch(body: object, count: number): Call<string[]> {
+function batch(body: GenerateBody, count: number): Call<string[]> {
   // JSON turns NaN into null, which the server would read as a request for one ID.
   if (!Number.isInteger(count)) throw new RangeError(`count must be an integer, not ${count}`);
   return {
-    ...GENERATE,
-    body: { ...body, count },
+    ...generateRequest({ ...body, count }),
     read: (response) => {
       const ids = asArray(response.ids).map(asString);
       if (ids.length !== count) throw new TypeError(`got ${ids.length} IDs instead of ${count}`);

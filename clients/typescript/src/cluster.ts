@@ -46,7 +46,7 @@ const TIMER_MS_MAX = 2 ** 31 - 1;
 const ATTEMPT_TIME_DIVISOR = 3;
 
 /** A round with less time could time out needlessly, and turn "unavailable" into "unknown". */
-const ROUND_MS_MIN = 200;
+export const ROUND_MS_MIN = 200;
 
 /** Retries calls across the nodes until they succeed, are refused, or reach their deadline. */
 export class Cluster {
@@ -162,7 +162,7 @@ function checkHeader(name: string, value: string): string {
   throw new TypeError(`${name} must consist of visible ASCII characters`);
 }
 
-function checkDeadline(deadlineMs: number): number {
+export function checkDeadline(deadlineMs: number): number {
   if (deadlineMs > 0 && deadlineMs <= TIMER_MS_MAX) return deadlineMs;
   throw new RangeError(`deadlineMs must be above 0 and at most ${TIMER_MS_MAX}, not ${deadlineMs}`);
 }

@@ -1,6 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Call, CallOptions, Cluster } from "./cluster.js";
+import { type Call, type CallOptions, checkDeadline, type Cluster } from "./cluster.js";
 import { hasCode, RefusedError } from "./errors.js";
 import { Stopwatch } from "./stopwatch.js";
 import { asString, type JsonObject, query, segment } from "./wire.js";
@@ -30,6 +30,7 @@ export class Lease {
   readonly #cluster: Cluster;
   readonly #call: Call<Omit<Grant, "age">>;
   readonly #ended = new AbortController();
+  readonly #abandoned = new AbortController();
   readonly #renewals: Promise<void>;
   #grant: Grant;
 
@@ -62,12 +63,24 @@ export class Lease {
   }
 
   /** Stops renewing and frees the lease. This is safe to repeat, and after the lease was lost. */
-  async release(options?: CallOptions): Promise<void> {
+  async release(options: CallOptions = {}): Promise<void> {
+    const { signal, deadlineMs = this.#cluster.deadlineMs } = options;
+    const end = performance.now() + checkDeadline(deadlineMs);
     this.#ended.abort(new Error("the lease was released"));
-    // A renewal that arrived after the release would acquire the lease again.
-    await this.#renewals;
+    await this.#finishRenewal(deadlineMs / 3, signal);
     const path = this.#call.path + query({ token: this.token });
-    await this.#cluster.send({ method: "DELETE", path, read: () => undefined }, options);
+    const remaining = { signal, deadlineMs: Math.max(1, end - performance.now()) };
+    await this.#cluster.send({ method: "DELETE", path, read: () => undefined }, remaining);
+  }
+
+  /** A renewal that arrived after the release would block the lease for another ttl. */
+  async #finishRenewal(waitMs: number, signal: AbortSignal | undefined): Promise<void> {
+    const abandon = () => this.#abandoned.abort();
+    const timer = setTimeout(abandon, signal?.aborted ? 0 : waitMs);
+    signal?.addEventListener("abort", abandon);
+    await this.#renewals;
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", abandon);
   }
 
   #leftMs(): number {
@@ -92,7 +105,10 @@ export class Lease {
     const age = new Stopwatch();
     const deadlineMs = Math.max(1, Math.min(this.#leftMs(), this.#cluster.deadlineMs));
     try {
-      const grant = await this.#cluster.send(this.#call, { deadlineMs });
+      const grant = await this.#cluster.send(this.#call, {
+        deadlineMs,
+        signal: this.#abandoned.signal,
+      });
       if (grant.token !== this.token) this.#ended.abort(new Error("the lease has a new token"));
       if (this.held) this.#grant = { ...grant, age };
     } catch (error) {

@@ -1,4 +1,3 @@
-import { hasCode } from "./errors.js";
 import { Stopwatch } from "./stopwatch.js";
 
 export interface PrefetchOptions {
@@ -57,7 +56,7 @@ export class IdSource {
       do {
         const age = new Stopwatch();
         const count = Math.min(this.#batchSize + this.#waiting.length, COUNT_MAX);
-        for (const id of await this.#fetchUpTo(count)) {
+        for (const id of await this.#fetch(count)) {
           const waiter = this.#waiting.shift();
           if (waiter) waiter.resolve(id);
           else this.#buffer.push({ id, age });
@@ -67,15 +66,6 @@ export class IdSource {
       for (const waiter of this.#waiting.splice(0)) waiter.reject(error);
     } finally {
       this.#refilling = false;
-    }
-  }
-
-  async #fetchUpTo(count: number): Promise<string[]> {
-    try {
-      return await this.#fetch(count);
-    } catch (error) {
-      if (count === 1 || !hasCode(error, "sequence_exhausted", "limit_reached")) throw error;
-      return this.#fetchUpTo(Math.floor(count / 2));
     }
   }
 }

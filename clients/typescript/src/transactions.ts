@@ -6,12 +6,7 @@ import { asArray, asRecord, asString, type JsonObject, segment } from "./wire.js
 
 /** `unknown` means that it was open in a restored backup. A newer server can send other states. */
 export type TransactionState =
-  | "open"
-  | "committed"
-  | "voided"
-  | "expired"
-  | "cancelled"
-  | "unknown";
+  "open" | "committed" | "voided" | "expired" | "cancelled" | "unknown";
 
 export interface Reservation extends DocumentFields {
   namespace: string;
@@ -90,6 +85,8 @@ export class Transactions {
 
   /** Opens a transaction or returns the existing one. Check its `state`: it may have ended. */
   async open(options: TransactionOptions = {}): Promise<Transaction> {
+    // A bare ID would open a new transaction on every call, and charge an order twice.
+    if (typeof options !== "object") throw new TypeError("pass the transaction's ID as { id }");
     const { id, reserve, ttlSeconds, ref, idempotencyKey = randomUUID() } = options;
     const ttl = ttlSeconds === undefined ? undefined : `${ttlSeconds}s`;
     const body = { reserve: reserve && writeReservations(reserve), ttl, ref };
@@ -146,6 +143,8 @@ export async function runBlock(
   options: TransactionOptions,
   body: TransactionBody,
 ): Promise<Transaction> {
+  // Calling it would throw, and void the order for good.
+  if (typeof body !== "function") throw new TypeError("the transaction's body must be a function");
   const transaction = await transactions.open(options);
   if (transaction.state === "committed") return transaction;
   if (transaction.state !== "open") {

@@ -1,6 +1,8 @@
+import { subscribe } from "node:diagnostics_channel";
 import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
 import { text } from "node:stream/consumers";
+import type { TLSSocket } from "node:tls";
 
 export interface HttpRequest {
   method: string;
@@ -17,6 +19,14 @@ export interface HttpResponse {
 
 /** Sends one request and reads the whole response, without retries or redirects. */
 export type Transport = (url: string, request: HttpRequest) => Promise<HttpResponse>;
+
+/** A TLS error looks the same before and after the request was sent, so its origin is recorded. */
+const connectErrors = new WeakSet<object>();
+
+subscribe("undici:client:connectError", (message) => {
+  const { error } = message as { error: unknown };
+  if (typeof error === "object" && error !== null) connectErrors.add(error);
+});
 
 export function fetchTransport(custom?: typeof fetch): Transport {
   return async (url, init) => {
@@ -41,8 +51,17 @@ export function privateCaTransport(ca: string | Uint8Array): Transport {
     if (url.startsWith("http:")) return plain(url, init);
     const { body, ...options } = init;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      request(url, { ...options, agent }, resolve)
-        .on("error", reject)
+      let connected = false;
+      const outgoing = request(url, { ...options, agent }, resolve);
+      outgoing
+        .on("socket", (socket) => {
+          connected = (socket as TLSSocket).authorized || outgoing.reusedSocket;
+          if (!connected) socket.once("secureConnect", () => (connected = true));
+        })
+        .on("error", (error) => {
+          if (!connected) connectErrors.add(error);
+          reject(error);
+        })
         .end(body);
     });
     return {
@@ -53,21 +72,15 @@ export function privateCaTransport(ca: string | Uint8Array): Transport {
   };
 }
 
-const CONNECT_CODES = /CERT|^UNABLE_TO_VERIFY_|_HANDSHAKE_FAILURE$|^UND_ERR_CONNECT_TIMEOUT$/;
-
-/** These failures have no code of their own. */
-const CONNECT_MESSAGES = /^bad port$|wrong version number|before secure TLS connection/;
-
 /** Returns whether the error proves that the request was not sent. In doubt, it was. */
 export function failedToConnect(error: unknown): boolean {
-  if (!(error instanceof Error)) return false;
-  if (error instanceof AggregateError) return error.errors.every(failedToConnect);
-  const { code = "", syscall }: NodeJS.ErrnoException = error;
+  if (typeof error !== "object" || error === null) return false;
+  const { syscall, message, cause } = error as NodeJS.ErrnoException;
   return (
+    connectErrors.has(error) ||
     syscall === "connect" ||
     syscall === "getaddrinfo" ||
-    CONNECT_CODES.test(code) ||
-    CONNECT_MESSAGES.test(error.message) ||
-    failedToConnect(error.cause)
+    message === "bad port" ||
+    failedToConnect(cause)
   );
 }

@@ -23,8 +23,11 @@ export function verifyWebhook(
   headers: WebhookHeaders,
   body: string | Uint8Array,
 ): string {
-  const key = Buffer.from(secret.replace(/^whsec_/, ""), "base64");
+  const key = Buffer.from(secret.trim().replace(/^whsec_/, ""), "base64");
   if (key.length === 0) throw new TypeError("secret must be a destination's secret, whsec_...");
+  if (typeof body !== "string" && !ArrayBuffer.isView(body)) {
+    throw new TypeError("body must be the raw string or bytes, not parsed JSON");
+  }
   const id = header(headers, "webhook-id");
   const timestamp = header(headers, "webhook-timestamp");
   const skewSeconds = Math.abs(Date.now() / 1000 - Number(timestamp));

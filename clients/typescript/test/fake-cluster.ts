@@ -52,8 +52,9 @@ export async function fakeCluster(t: TestContext, ...script: Reply[]) {
     t.after(() => server.close().closeAllConnections());
     return `http://${await listen(server)}`;
   };
-  const client = new Client([await startNode(), await startNode()], { apiKey: "tmk_test" });
-  return { client, requests, lines: () => requests.map((request) => request.line) };
+  const urls = [await startNode(), await startNode()];
+  const client = new Client(urls, { apiKey: "tmk_test" });
+  return { client, urls, requests, lines: () => requests.map((request) => request.line) };
 }
 
 export async function errorOf(call: Promise<unknown>): Promise<TidemarkError> {

@@ -41,3 +41,17 @@ test("a paused process sees the loss before any timer runs", async (t) => {
   t.mock.timers.tick(2_000);
   assert.equal(lease.held, false);
 });
+
+test("a stalled renewal doesn't delay a release beyond its deadline", limit, async (t) => {
+  const events = new EventEmitter();
+  const grant = json({ token: "7", ttl_remaining_millis: 6_000 });
+  const { client } = await fakeCluster(t, grant, (response, { line }) => {
+    if (line.startsWith("DELETE")) response.end("{}");
+    else events.emit("renewal");
+  });
+  const lease = await client.acquireLease("report");
+  await once(events, "renewal");
+  const start = performance.now();
+  await lease.release({ deadlineMs: 2_500 });
+  assert.ok(performance.now() - start < 2_500);
+});

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { Client, TidemarkError } from "tidemark-client";
 import { fakeCluster, json, problem, type Reply } from "./fake-cluster.js";
 
 function sequence(max = Infinity): Reply {
@@ -38,4 +39,12 @@ test("a gapless sequence's refusal reaches the caller, and the source stays usab
   const source = client.prefetch("invoices");
   await assert.rejects(source.next(), { code: "idempotency_key_required" });
   assert.equal(await source.next(), "1");
+});
+
+test("smaller batches share the first one's deadline", async (t) => {
+  const { urls } = await fakeCluster(t, problem(429, "limit_reached", 1));
+  const start = performance.now();
+  const source = new Client(urls, { deadlineMs: 2_000 }).prefetch("orders");
+  await assert.rejects(source.next(), TidemarkError);
+  assert.ok(performance.now() - start < 5_000);
 });

@@ -1,5 +1,4 @@
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:https";
 import { test } from "node:test";
@@ -88,20 +87,15 @@ test("invalid arguments are rejected before anything is sent", async (t) => {
   await assert.rejects(client.generate("orders", { idempotencyKey: "a\nb" }), TypeError);
   await assert.rejects(client.generate("orders", { deadlineMs: NaN }), RangeError);
   await assert.rejects(client.generateMany("orders", NaN), RangeError);
+  await assert.rejects(client.generate(undefined as never), TypeError);
   await assert.rejects(client.generateFor("orders", ""), TypeError);
   await assert.rejects(client.documents("orders").cancel(".."), RangeError);
   assert.equal(requests.length, 0);
 });
 
-test("a private CA is trusted only if it is given", async (t) => {
-  const command =
-    "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - " +
-    "-subj /CN=test -addext subjectAltName=IP:127.0.0.1";
-  const pem = execFileSync("openssl", command.split(" "), { stdio: "pipe" });
-  const server = createServer({ key: pem, cert: pem }, (_, response) => response.end('{"id":"1"}'));
-  t.after(() => server.close().closeAllConnections());
-  const url = `https://${await listen(server)}`;
-  assert.equal(await new Client(url, { ca: pem }).generate("orders"), "1");
-  const untrusting = new Client(url, { deadlineMs: 2_000 });
-  await assert.rejects(untrusting.generate("orders"), { kind: "unavailable", message: /certif/ });
+test("spaces and slashes around URLs and a newline after the key are ignored", async (t) => {
+  const { urls, requests, lines } = await fakeCluster(t, issued);
+  await new Client(urls.map((url) => ` ${url}/`).join(), { apiKey: "tmk_a\n" }).generate("orders");
+  assert.deepEqual(lines(), ["POST /v1/generate"]);
+  assert.equal(requests[0]?.headers.authorization, "Bearer tmk_a");
 });

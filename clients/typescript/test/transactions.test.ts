@@ -82,3 +82,10 @@ test("a transaction without an ID is opened with one key for all attempts", asyn
   assert.ok(first);
   assert.equal(second, first);
 });
+
+test("a bare ID or a missing body opens nothing", async (t) => {
+  const { client, requests } = await fakeCluster(t, inState("open"));
+  await assert.rejects(client.transaction("order-1" as never, mustNotRun), /as { id }/);
+  await assert.rejects(client.transaction(order, undefined as never), /must be a function/);
+  assert.equal(requests.length, 0);
+});

@@ -32,3 +32,7 @@ for (const seconds of [-301, 301]) {
     assert.throws(() => verifyWebhook(secret, headers, body), /five minutes/);
   });
 }
+
+test("a parsed body is reported as the caller's mistake", () => {
+  assert.throws(() => verifyWebhook(secret, headers, {} as never), /not parsed JSON/);
+});
