@@ -37,6 +37,8 @@ def wait_until(condition):
 class FakeNode(ThreadingHTTPServer):
     """Issues consecutive numbers, unless it has a script."""
 
+    request_queue_size = 128
+
     def __init__(self):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}"

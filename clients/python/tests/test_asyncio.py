@@ -56,3 +56,11 @@ def test_a_task_renews_a_lease(node):
     node.script({"token": "5", "ttl_remaining_millis": 1000, "released": True})
     run(node.url, scenario)
     assert node.requests[-1].method == "DELETE"
+
+
+def test_a_burst_of_calls_shares_few_connections(node):
+    def scenario(client):
+        return asyncio.gather(*(client.generate("orders") for _ in range(300)))
+
+    assert len(set(run(node.url, scenario, deadline=60))) == 300
+    assert len({request.port for request in node.requests}) <= 20

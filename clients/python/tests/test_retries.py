@@ -126,3 +126,8 @@ def test_a_key_is_trimmed_and_never_printed(node):
     with pytest.raises(ValueError, match="api_key") as raised:
         Client(node.url, "tmk_secret\nsecond line")
     assert "secret" not in str(raised.value)
+
+
+def test_a_missing_namespace_does_not_mean_the_default_one(client):
+    with pytest.raises(TypeError, match="None"):
+        client.generate(None)

@@ -46,6 +46,8 @@ def _blocking_iterator(
 class Client:
     """A client for one cluster. Create it once: threads and forked processes can share it.
 
+    Up to 20 requests to a node run at once, and others wait.
+
     Args:
         urls: the nodes, as a list or separated by commas. Proxy variables are ignored.
         api_key: an API key or a token.

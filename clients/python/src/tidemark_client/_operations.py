@@ -46,7 +46,7 @@ class Operations:
         The same `idempotency_key` returns the same IDs for a day. A gapless sequence gets a random
         key by default. If the outcome is unknown, repeat the call with the error's key.
         """
-        body = wire.body(namespace=namespace, count=count, series=series, date=date)
+        body = wire.body(namespace=wire.text(namespace), count=count, series=series, date=date)
         request = wire.Request("POST", "/v1/generate", body, idempotency_key)
         end = time.monotonic() + self._cluster.deadline
         try:
@@ -95,7 +95,7 @@ class Operations:
         if not ref:
             raise ValueError("ref must not be empty")
         body = wire.body(
-            namespace=namespace,
+            namespace=wire.text(namespace),
             ref=ref,
             series=series,
             date=date,

@@ -76,7 +76,7 @@ class _Buffer:
         busy = time.monotonic() - self._filled_at < min(_BATCH_SECONDS, self._max_age)
         count = min(2 * self._batch, _BATCH_MAX) if busy else max(self._batch // 2, _BATCH_MIN)
         try:
-            body = wire.body(namespace=self._namespace, count=count)
+            body = wire.body(namespace=wire.text(self._namespace), count=count)
             ids = await self._cluster.call(wire.Request("POST", "/v1/generate", body), wire.ids)
             with self._lock:
                 self._batch = count

@@ -24,6 +24,11 @@ T = TypeVar("T")
 Job = Coroutine[Any, Any, None]
 CaFile = str | os.PathLike[str] | None
 
+# Further requests wait outside httpx, whose pool stalls when hundreds queue in it.
+_REQUESTS_PER_NODE_MAX = 20
+_UNLIMITED = httpx.Limits(max_connections=None, max_keepalive_connections=None)
+_BUSY = "all connections to this node are busy"
+
 
 @dataclass(frozen=True)
 class Response:
@@ -42,7 +47,7 @@ class Event(Protocol):
 
 class Runtime(Protocol):
     async def send(self, request: httpx.Request, seconds: float) -> Response:
-        """Sends a request once, and reads the whole response."""
+        """Sends a request once. `seconds` limits the wait for its turn, and then the exchange."""
 
     async def sleep(self, seconds: float) -> None:
         """Pauses the caller."""
@@ -77,8 +82,8 @@ def _tls_context(ca_file: CaFile) -> ssl.SSLContext:
 
 
 def _set_timeout(request: httpx.Request, seconds: float) -> None:
-    # The pool, TCP and TLS time out before the attempt does, which proves that nothing was sent.
-    timeout = httpx.Timeout(seconds, pool=seconds / 4, connect=seconds / 3)
+    # TCP and TLS time out before the attempt does, which proves that nothing was sent.
+    timeout = httpx.Timeout(seconds, connect=seconds / 3)
     request.extensions = {"timeout": timeout.as_dict()}
 
 
@@ -97,9 +102,22 @@ class ThreadRuntime:
     def __init__(self, ca_file: CaFile) -> None:
         tls = _tls_context(ca_file)
         # On a shared connection, a child could read the IDs that its parent requested.
-        self._http = PerProcess(lambda: httpx.Client(verify=tls, trust_env=False))
+        self._http = PerProcess(
+            lambda: httpx.Client(verify=tls, limits=_UNLIMITED, trust_env=False)
+        )
+        self._slots: PerProcess[dict[bytes, threading.Semaphore]] = PerProcess(dict)
 
     async def send(self, request: httpx.Request, seconds: float) -> Response:
+        node = request.url.netloc
+        slots = self._slots.get().setdefault(node, threading.Semaphore(_REQUESTS_PER_NODE_MAX))
+        if not slots.acquire(timeout=seconds):
+            raise httpx.PoolTimeout(_BUSY)
+        try:
+            return self._exchange_on_thread(request, seconds)
+        finally:
+            slots.release()
+
+    def _exchange_on_thread(self, request: httpx.Request, seconds: float) -> Response:
         # httpx limits neither a DNS lookup nor the sum of its reads, so another thread blocks.
         response: Future[Response] = Future()
 
@@ -163,12 +181,24 @@ class _AsyncioEvent:
 class AsyncioRuntime:
     def __init__(self, ca_file: CaFile) -> None:
         tls = _tls_context(ca_file)
-        self._http = PerProcess(lambda: httpx.AsyncClient(verify=tls, trust_env=False))
+        self._http = PerProcess(
+            lambda: httpx.AsyncClient(verify=tls, limits=_UNLIMITED, trust_env=False)
+        )
         self._tasks: PerProcess[set[asyncio.Task[None]]] = PerProcess(set)
+        self._slots: PerProcess[dict[bytes, asyncio.Semaphore]] = PerProcess(dict)
 
     async def send(self, request: httpx.Request, seconds: float) -> Response:
         _set_timeout(request, seconds)
-        response = await asyncio.wait_for(self._http.get().send(request), seconds)
+        node = request.url.netloc
+        slots = self._slots.get().setdefault(node, asyncio.Semaphore(_REQUESTS_PER_NODE_MAX))
+        try:
+            await asyncio.wait_for(slots.acquire(), seconds)
+        except asyncio.TimeoutError:
+            raise httpx.PoolTimeout(_BUSY) from None
+        try:
+            response = await asyncio.wait_for(self._http.get().send(request), seconds)
+        finally:
+            slots.release()
         return Response(response.status_code, response.headers, response.content)
 
     async def sleep(self, seconds: float) -> None:

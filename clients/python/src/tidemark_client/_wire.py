@@ -73,7 +73,7 @@ def ttl(value: float | dt.timedelta) -> str:
 
 def text(value: object) -> str:
     if not isinstance(value, str) or not value:
-        raise TypeError(f"expected a string, not {value!r}")
+        raise TypeError(f"expected a non-empty string, not {value!r}")
     return value
 
 
