@@ -35,6 +35,11 @@ export async function listen(server: Server): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
+export function stop(server: Server & { closeAllConnections(): void }): void {
+  server.close();
+  server.closeAllConnections();
+}
+
 /** Starts two nodes that share one script of replies. The last reply repeats. */
 export async function fakeCluster(t: TestContext, ...script: Reply[]) {
   const requests: Received[] = [];
@@ -49,7 +54,7 @@ export async function fakeCluster(t: TestContext, ...script: Reply[]) {
       };
       text(request).then(reply, () => response.destroy());
     });
-    t.after(() => server.close().closeAllConnections());
+    t.after(() => stop(server));
     return `http://${await listen(server)}`;
   };
   const urls = [await startNode(), await startNode()];

@@ -58,7 +58,8 @@ test("a Retry-After beyond the deadline ends the call after one round", async (t
 test("a stopped node is unavailable", async () => {
   const server = createServer();
   const client = new Client(`https://${await listen(server)}`, { deadlineMs: 1_000 });
-  await once(server.close(), "close");
+  server.close();
+  await once(server, "close");
   await assert.rejects(client.generate("orders"), { kind: "unavailable", message: /ECONNREFUSED/ });
 });
 

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { promisify } from "node:util";
 import { Client } from "tidemark-client";
-import { listen } from "./fake-cluster.js";
+import { listen, stop } from "./fake-cluster.js";
 
 const pem = selfSigned();
 const deadlineMs = 2_000;
@@ -24,7 +24,7 @@ function selfSigned(): Buffer {
 
 async function startNode(t: TestContext, listener?: RequestListener) {
   const server = createServer({ key: pem, cert: pem }, listener);
-  t.after(() => server.close().closeAllConnections());
+  t.after(() => stop(server));
   return { server, url: `https://${await listen(server)}` };
 }
 
@@ -52,7 +52,7 @@ test("a request that is dropped on a reused connection leaves the outcome unknow
   const client = new Client(url, { ca: pem, deadlineMs });
   server.once("request", issue);
   await client.generate("orders");
-  server.once("request", () => server.close().closeAllConnections());
+  server.once("request", () => stop(server));
   await assert.rejects(client.generate("orders"), { kind: "unknown" });
 });
 
