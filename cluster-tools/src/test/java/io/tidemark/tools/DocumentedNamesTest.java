@@ -24,6 +24,10 @@ import org.junit.jupiter.api.TestInstance;
 final class DocumentedNamesTest {
   private static final Path SPEC = ROOT.resolve("jepsen-tests/spec");
 
+  /** The types in these pages aren't Java's. */
+  private static final List<Path> OTHER_LANGUAGES =
+      Stream.of("python", "typescript", "go").map(ROOT.resolve("clients")::resolve).toList();
+
   private static final Pattern CODE_SPAN = Pattern.compile("`([^`\n]+)`");
   private static final Pattern JAVA_NAME =
       Pattern.compile("^@?(?:[a-z]+\\.)*([A-Z][a-z]\\w*(?:\\.\\w+)*)(?:\\(.*\\))?$");
@@ -60,7 +64,9 @@ final class DocumentedNamesTest {
   void namesPathsAndFlagsExist() throws IOException {
     List<String> unknown = new ArrayList<>();
     for (Path page : pages(ROOT)) {
-      unknownNames(Files.readString(page))
+      boolean otherLanguage = OTHER_LANGUAGES.stream().anyMatch(page::startsWith);
+      unknownNames(Files.readString(page)).stream()
+          .filter(name -> !(otherLanguage && JAVA_NAME.matcher(name).matches()))
           .forEach(name -> unknown.add(ROOT.relativize(page) + ": " + name));
     }
     assertEquals("", String.join("\n", unknown));
