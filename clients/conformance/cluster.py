@@ -1,6 +1,7 @@
 """Three real nodes on loopback, with access control enforced."""
 
 import json
+import os
 import subprocess
 import time
 from contextlib import closing, suppress
@@ -11,6 +12,11 @@ from typing import Any
 
 TIDEMARK = Path(__file__).resolve().parents[2] / "tidemark"
 WAIT_SECONDS_MAX = 120
+# The nodes don't live long enough to repay the optimizing compiler.
+ENVIRONMENT = {
+    **{name: value for name, value in os.environ.items() if not name.startswith("TIDEMARK_")},
+    "TIDEMARK_JAVA_OPTS": "-XX:TieredStopAtLevel=1",
+}
 
 
 @dataclass(frozen=True)
@@ -63,7 +69,9 @@ class Cluster:
                 f"--root-key-file={self._key_file}",
             ]
             with self._log(name).open("ab") as log:
-                self._running[name] = subprocess.Popen(command, stdout=log, stderr=log)
+                self._running[name] = subprocess.Popen(
+                    command, env=ENVIRONMENT, stdout=log, stderr=log
+                )
         end = time.monotonic() + WAIT_SECONDS_MAX
         for name, port in self.ports.items():
             while Request("GET", "/health/readiness", {}).send(port).status != 200:
@@ -77,13 +85,17 @@ class Cluster:
         request = Request(method, path, headers, b"" if body is None else json.dumps(body).encode())
         port = self.ports[min(self._running)]
         end = time.monotonic() + WAIT_SECONDS_MAX
-        while (response := request.send(port)).status == 503 and time.monotonic() < end:
+        while (response := request.send(port)).status in (502, 503) and time.monotonic() < end:
             time.sleep(0.1)
         assert response.status < 300, f"{method} {path}: {response}"
         return json.loads(response.body)
 
     def kill_leader(self) -> None:
-        self._kill(self.call("GET", "/v1/cluster")["leader"])
+        end = time.monotonic() + WAIT_SECONDS_MAX
+        while (leader := self.call("GET", "/v1/cluster").get("leader")) not in self._running:
+            assert time.monotonic() < end, "no leader was elected"
+            time.sleep(0.1)
+        self._kill(leader)
 
     def running(self) -> int:
         return len(self._running)

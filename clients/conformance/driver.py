@@ -27,6 +27,10 @@ class Driver:
         self.name = name
         self._process: Popen[bytes] | None = None
 
+    def start(self, url: str) -> None:
+        """Waits for the driver's build, which would slow down the scenarios of other drivers."""
+        self.send({"op": "connect", "urls": [url], "deadline_ms": 1000})
+
     def send(self, request: dict[str, Any]) -> Any:
         if self._process is None:
             program, *arguments = COMMANDS[self.name]
@@ -39,7 +43,7 @@ class Driver:
         readable, _, _ = select.select([responses], [], [], RESPONSE_SECONDS_MAX)
         assert readable, f"the driver didn't respond within {RESPONSE_SECONDS_MAX} s"
         line = responses.readline()
-        assert line, "the driver exited"
+        assert line, f"the {self.name} driver exited"
         return json.loads(line)
 
     def close(self) -> None:

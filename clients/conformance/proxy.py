@@ -1,4 +1,4 @@
-"""What lies around the cluster: a faulty proxy for each node, and a webhook receiver."""
+"""A faulty proxy for each node, and a webhook receiver."""
 
 import json
 import re
@@ -130,7 +130,7 @@ class Network:
             server.socket = tls.wrap_socket(
                 server.socket, server_side=True, do_handshake_on_connect=False
             )
-        Thread(target=partial(server.serve_forever, poll_interval=0.01), daemon=True).start()
+        Thread(target=partial(server.serve_forever, poll_interval=0.05), daemon=True).start()
         self._resources.callback(server.shutdown)
         return f"{'https' if tls else 'http'}://127.0.0.1:{server.server_port}"
 
@@ -193,9 +193,10 @@ class Network:
 def create_certificates(directory: Path) -> None:
     """Writes ca.pem, and the certificate that this CA issued to the TLS proxy."""
     common = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2"
-    for options in (
-        "-subj /CN=ca -keyout ca.key -out ca.pem -addext keyUsage=keyCertSign",
+    ca = "-subj /CN=ca -keyout ca.key -out ca.pem -addext keyUsage=keyCertSign"
+    proxy = (
         "-subj /CN=proxy -keyout proxy.key -out proxy.pem -CA ca.pem -CAkey ca.key"
-        " -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE",
-    ):
+        " -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE"
+    )
+    for options in (ca, proxy):
         subprocess.run(f"{common} {options}".split(), cwd=directory, check=True)

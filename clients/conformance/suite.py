@@ -1,37 +1,58 @@
 """Runs the conformance scenarios with each client."""
 
 import argparse
+import logging
 import random
 import signal
 import sys
 import tempfile
 import time
 import traceback
-from contextlib import closing
+from contextlib import ExitStack, closing
+from itertools import chain, product
+from multiprocessing.pool import ThreadPool
 from pathlib import Path
-from typing import Any
 
 import yaml
 
 from cluster import Cluster
 from driver import COMMANDS, Driver
 from proxy import Network, create_certificates
-from scenario import Scenario
+from scenario import Json, Scenario
+
+log = logging.getLogger(__name__)
 
 
-def passes(data: dict[str, Any], cluster: Cluster, driver: Driver, seed: int) -> bool:
+def passes(data: Json, cluster: Cluster, driver: Driver, seed: int) -> bool:
     begun = time.monotonic()
     title = f"{driver.name}: {data['name']}"
     with closing(Network(cluster, random.Random(seed))) as network:
         try:
             Scenario(cluster, network, driver).run(data)
-        except (AssertionError, OSError, ValueError):
-            print(f"FAILED {title}", traceback.format_exc(limit=0), sep="\n")
-            print("The last requests:", *network.log[-20:], sep="\n  ", flush=True)
+        except (AssertionError, LookupError, OSError, TypeError, ValueError):
+            requests = "\n  ".join(["The last requests:", *network.log[-20:]])
+            log.error("FAILED %s\n%s%s", title, traceback.format_exc(limit=0), requests)
             driver.close()  # It may be in the middle of a request.
             return False
-    print(f"ok {title} ({time.monotonic() - begun:.1f} s)", flush=True)
+    log.info("ok %s (%.1f s)", title, time.monotonic() - begun)
     return True
+
+
+def run(scenarios: list[Json], cluster: Cluster, drivers: list[Driver], seed: int) -> list[bool]:
+    """Most scenarios only wait for deadlines, so the drivers run them side by side."""
+    shared = [each for each in scenarios if not each.get("exclusive")]
+    exclusive = [each for each in scenarios if each.get("exclusive")]
+
+    def run_shared(driver: Driver) -> list[bool]:
+        return [passes(scenario, cluster, driver, seed) for scenario in shared]
+
+    cluster.start_stopped_nodes()
+    with ThreadPool(len(drivers)) as pool:  # Unlike an executor, it doesn't delay Ctrl-C.
+        results = list(chain(*pool.map(run_shared, drivers)))
+    for scenario, driver in product(exclusive, drivers):
+        cluster.start_stopped_nodes()
+        results.append(passes(scenario, cluster, driver, seed))
+    return results
 
 
 def main() -> int:
@@ -52,20 +73,17 @@ def main() -> int:
     if not scenarios:
         parser.error(f"no scenario has '{options.match}' in its name")
 
-    print(f"--seed {options.seed}", flush=True)
+    logging.basicConfig(stream=sys.stdout, level=logging.INFO, format="%(message)s")
+    log.info("--seed %d", options.seed)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # So that the nodes are stopped.
-    results = []
-    with (
-        tempfile.TemporaryDirectory() as work,
-        closing(Cluster(Path(work), options.port)) as cluster,
-    ):
+    with tempfile.TemporaryDirectory() as work, ExitStack() as processes:
+        cluster = processes.enter_context(closing(Cluster(Path(work), options.port)))
         create_certificates(cluster.directory)
-        for name in options.drivers:
-            with closing(Driver(name)) as driver:
-                for scenario in scenarios:
-                    cluster.start_stopped_nodes()
-                    results.append(passes(scenario, cluster, driver, options.seed))
-    print(f"{results.count(True)} passed, {results.count(False)} failed")
+        drivers = [processes.enter_context(closing(Driver(name))) for name in options.drivers]
+        for driver in drivers:
+            driver.start(f"http://127.0.0.1:{options.port}")
+        results = run(scenarios, cluster, drivers, options.seed)
+    log.info("%d passed, %d failed", results.count(True), results.count(False))
     return 0 if all(results) else 1
 
 

@@ -1,6 +1,6 @@
 - name: a compensation is registered once, and its webhook is verified
   steps:
-    - http: PUT /v1/destinations/receiver
+    - http: PUT /v1/destinations/$name
       body: {url: $receiver, secret: $secret}
     - faults: [{do: drop_response, match: /compensations, times: 1}]
     - send: {op: transaction, id: $name, compensations: [{url: $receiver, body: {order: 1}}]}
@@ -12,7 +12,7 @@
     - eventually:
         http: GET /v1/compensations?transaction=$name
         expect: {compensations: [{state: done}]}
-    - http: DELETE /v1/destinations/receiver
+    - http: DELETE /v1/destinations/$name
     - webhook: &body '{"order":1}'
     - send: &verify {op: verify_webhook, secret: $secret, headers: $headers, body: *body}
       expect: {ok: true}

@@ -19,6 +19,16 @@
     - send: {op: list_documents, namespace: $name, page_size: 10, state: cancelled}
       expect: {ok: [{id: "1"}]}
 
+- name: a ref is not interpreted as a path
+  numbers: 1
+  steps:
+    - send: {<<: *number, ref: a}
+      expect: {ok: {id: "1"}}
+    - {send: {<<: *find, ref: b/../a}, expect: {ok: null}}
+    - {send: {<<: *find, ref: "%61"}, expect: {ok: null}}
+    - {send: {<<: *find, ref: "a?b"}, expect: {ok: null}}
+    - {send: {<<: *find, ref: "a;b"}, expect: {ok: null}}
+
 - name: a credit note has its own namespace, series and date
   numbers: 1
   steps:

@@ -2,10 +2,10 @@
   steps:
     - faults: [{do: drop_response, times: 1}]
     - &acquire
-      send: {op: acquire_lease, name: $name, ttl_s: 3}
+      send: {op: acquire_lease, name: $name, ttl_s: 5}
       expect: {ok: {}}
       save: token
-    - http: GET /v1/leases/$name?token=$token&wait=4s
+    - http: GET /v1/leases/$name?token=$token&wait=6s
       expect: {token: $token}
     - send: &held {op: lease_held, name: $name}
       expect: {ok: true}
@@ -13,7 +13,7 @@
       expect: {ok: null}
     - http: PUT /v1/leases/$name
       body: {holder: another}
-    - send: {op: acquire_lease, name: $name, ttl_s: 3}
+    - send: {op: acquire_lease, name: $name, ttl_s: 5}
       expect: {error: {kind: refused, code: lease_held}}
 
 - name: a lease that cannot be renewed is lost before another holder gets it

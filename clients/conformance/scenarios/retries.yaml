@@ -11,6 +11,14 @@
     - requests: /generate
       count: [3, 3]
 
+- name: a redirect is not followed
+  steps:
+    - faults: [{do: respond, times: 1, status: 307, headers: {Location: $url/elsewhere}}]
+    - send: *number
+      expect: {error: {kind: refused, code: http_307}}
+    - requests: /elsewhere
+      count: [0, 0]
+
 - name: a wrong API key is refused
   steps:
     - connect: {api_key: wrong}
@@ -22,17 +30,19 @@
   steps:
     - repeat: [1, 8] # Each client shuffles the URLs.
       steps:
-        - connect: {urls: [$dead_url, $url]}
+        - connect: {urls: [$dead_url, $url/]}
         - &succeeds
           send: *number
           expect: {ok: {id: "1"}}
 
 - name: a cluster that accepts no connection is unavailable
   steps:
-    - connect: {urls: [$dead_url], deadline_ms: 1000}
-    - send: *number
-      expect: {error: {kind: unavailable, code: no_answer}}
-      seconds: [0, 3]
+    - connect: {urls: [$dead_url], deadline_ms: 3000}
+    - &unavailable
+      eventually: # On a busy machine the last, short attempt can time out, which is an unknown outcome.
+        send: *number
+        expect: {error: {kind: unavailable, code: no_answer}}
+        seconds: [1, 6]
 
 - name: Retry-After is awaited
   numbers: 1
@@ -62,7 +72,7 @@
 - name: broken responses are retried
   numbers: 1
   steps:
-    - connect: {deadline_ms: 6000}
+    - connect: {deadline_ms: 12000}
     - faults:
         - {do: cut_response, times: 1}
         - {do: replace_response, times: 1, body: <html>Welcome</html>}
@@ -98,9 +108,8 @@
 - name: a private CA is trusted only if it is configured
   numbers: 1
   steps:
-    - connect: {urls: [$tls_url], deadline_ms: 1000}
-    - send: *number
-      expect: {error: {code: no_answer}}
+    - connect: {urls: [$tls_url], deadline_ms: 3000}
+    - *unavailable
     - requests: /generate
       count: [0, 0]
     - connect: {urls: [$tls_url], ca_file: $ca_file}

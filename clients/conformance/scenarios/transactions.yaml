@@ -54,11 +54,12 @@
   numbers: 1
   steps:
     - &impatient
-      connect: {deadline_ms: 2000}
+      connect: {deadline_ms: 4000}
     - faults: [{do: drop_response, match: PUT}]
     - send: *order
       expect: &unknown {error: {kind: unknown}}
     - faults: []
+    - connect: {}
     - *enter
     - *commit
 
@@ -71,9 +72,9 @@
     - &unknown_commit
       send: {op: return}
       expect: *unknown
-      seconds: [0, 4]
+      seconds: [1, 7]
     - requests: /commit
-      count: [3, 40] # The client backs off.
+      count: [3, 50] # The client backs off.
     - requests: /void
       count: [0, 0]
     - *already_committed
@@ -87,6 +88,16 @@
     - *unknown_commit
     - deliver_held: 200
     - *already_committed
+
+- name: a refused commit is not voided
+  numbers: 1
+  steps:
+    - faults: [{do: respond, match: /commit, times: 1, status: 401, body: {code: credentials_invalid, outcome: refused, retryable: false}}]
+    - *enter
+    - send: {op: return}
+      expect: {error: {kind: refused, code: credentials_invalid}}
+    - *enter
+    - *commit
 
 - name: a failed void does not hide the error of the body
   steps:
@@ -114,6 +125,16 @@
 
 - name: a stalled worker cannot void the next attempt
   steps: [*enter_briefly, *expire, *reopen, *throw, *still_open]
+
+- name: an expired order runs again as the next attempt
+  numbers: 1
+  steps:
+    - *enter_briefly
+    - *expire
+    - send: {op: return}
+      expect: *ended
+    - *enter
+    - *commit
 
 - name: a transaction without an ID is opened once
   numbers: 2
