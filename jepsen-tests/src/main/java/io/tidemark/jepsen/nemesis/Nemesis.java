@@ -34,6 +34,7 @@ public final class Nemesis {
   private final History history;
   private final Duration calm;
   private final SplittableRandom random;
+  private boolean missed;
 
   /**
    * Creates a nemesis.
@@ -59,6 +60,7 @@ public final class Nemesis {
       Fault.Injection injection = fault.injector().inject(db, random.split());
       ObjectNode event = describe(fault, withDependents(injection.affected()));
       injection.details().forEach(event::put);
+      missed = "false".equals(injection.details().get(Fault.Injection.STRUCK));
       long injectedNanos = System.nanoTime();
       note("wounded", event);
       Db.pause(injection.lasts());
@@ -82,6 +84,11 @@ public final class Nemesis {
       note("lost", describe(fault, db.nodes()).put("why", String.valueOf(e.getMessage())));
       return false;
     }
+  }
+
+  /** Returns whether the last fault missed its moment. */
+  public boolean missed() {
+    return missed;
   }
 
   /**

@@ -50,6 +50,9 @@ public final class TestRun {
           "--limit",
           "log_segment_bytes=16384");
 
+  /** Release runs require every fault to strike, but some must hit a moment of milliseconds. */
+  private static final int FAULT_ATTEMPTS_MAX = 4;
+
   private static final int DISK_MEBIBYTES = 192;
 
   /** How long clients continue after the last recovery, so that they see what the fault broke. */
@@ -336,8 +339,12 @@ public final class TestRun {
       }
       int which = plan.inOrder() ? i % plan.faults().size() : choice.nextInt(plan.faults().size());
       Fault fault = plan.faults().get(which);
-      System.out.printf("%5.0f s  %s%n", history.now() / 1e9, fault.name());
-      whole = nemesis.injectFault(fault);
+      // A mutant's bug may hide the very sign that a fault has struck.
+      int attempts = plan.inOrder() && plan.mutant() == null ? FAULT_ATTEMPTS_MAX : 1;
+      do {
+        System.out.printf("%5.0f s  %s%n", history.now() / 1e9, fault.name());
+        whole = nemesis.injectFault(fault);
+      } while (whole && nemesis.missed() && --attempts > 0 && System.nanoTime() < end);
     }
     if (whole && !plan.faults().isEmpty()) {
       Db.pause(AFTER_LAST_FAULT);
