@@ -5,12 +5,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** All broken builds. */
-final class Mutants {
+public final class Mutants {
   private static final String CORE = "statemachine/src/main/java/io/tidemark/core/";
   private static final String NODE = "node/src/main/java/io/tidemark/node/";
   private static final String ISSUE = NODE + "issue/";
 
   private Mutants() {}
+
+  public static List<String> names() {
+    return all().stream().map(Mutant::name).toList();
+  }
 
   static List<Mutant> all() {
     return Stream.of(

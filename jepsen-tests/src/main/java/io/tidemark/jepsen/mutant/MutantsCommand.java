@@ -69,8 +69,7 @@ public final class MutantsCommand implements Callable<Integer> {
             .filter(mutant -> !quick || mutant.quick())
             .toList();
     if (chosen.isEmpty() || (!names.isEmpty() && chosen.size() < names.size())) {
-      System.err.println(
-          "there are " + String.join(", ", Mutants.all().stream().map(Mutant::name).toList()));
+      System.err.println("there are " + String.join(", ", Mutants.names()));
       return 2;
     }
     List<String> missed = new ArrayList<>();

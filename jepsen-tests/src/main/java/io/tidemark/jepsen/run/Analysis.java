@@ -80,7 +80,11 @@ final class Analysis {
    * @throws IOException if there is no such run
    */
   static List<Verdict> passAgain(Path directory) throws IOException {
-    return pass(directory, Subject.in(before(directory)));
+    Subject subject = Subject.in(before(directory));
+    if (!Files.exists(directory.resolve(History.JSON_FILE))) {
+      throw new IOException("the history of %s was deleted".formatted(directory));
+    }
+    return pass(directory, subject);
   }
 
   /** The seed of a run that was judged. */

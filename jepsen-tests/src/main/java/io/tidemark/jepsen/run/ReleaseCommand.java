@@ -1,6 +1,7 @@
 package io.tidemark.jepsen.run;
 
 import io.tidemark.jepsen.checker.Verdict;
+import io.tidemark.jepsen.history.History;
 import io.tidemark.jepsen.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,36 +12,59 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code release}: the long runs and their requirements. */
+/** {@code release}: every test that is too long for each build. */
 @Command(
     name = "release",
     mixinStandardHelpOptions = true,
     description = {
-      "Run the release tests. They take hours and need an otherwise idle machine.",
-      "Prints a table in Markdown after each run, and keeps it in the folder of all runs.",
-      "Exit code 0: all requirements are met and all runs are valid; 1: otherwise."
+      "Run the parts of the release suite that have not passed yet. All of them take many hours,"
+          + " and need an otherwise idle machine.",
+      "Records each result in " + ReleaseSuite.RESULTS + ".",
+      "Exit code 0: all chosen parts have passed; 1: otherwise."
     },
     footer = {
       "",
       "Examples:",
-      "  tidemark-jepsen release",
+      "  tidemark-jepsen release --list",
+      "  tidemark-jepsen release --stop-after 45",
+      "  tidemark-jepsen release 'mutant-*' --repeat-older",
       "  tidemark-jepsen release leader-kill all-kill",
       "  tidemark-jepsen release mix --minutes 2"
     })
 public final class ReleaseCommand implements Callable<Integer> {
+  /** Keeping every history of the suite would take tens of gigabytes. */
+  private static final long PASSED_HISTORY_BYTES_MAX = 128L << 20;
+
   @Parameters(
       arity = "0..*",
       paramLabel = "NAME",
       description =
-          "leader-kill, follower-kill, all-kill, isolation, revoked-keys, stuck-connections,"
-              + " pause-70s, clocks, corruption, disk-full, power-cut, copies, ring, members,"
-              + " misrouted, misrouted-no-tls, backups, lost-disks, snapshots, checkpoints,"
-              + " history, survivor, holds, encryption, encrypted-restores, mix, mix-no-tls,"
-              + " mix-encrypted, issuers, issuer-changes (default: all).")
+          "Parts to run even if they have passed, or PREFIX* to choose a group (default: all).")
   private List<String> names = List.of();
+
+  @Option(names = "--list", description = "Show the state of the parts, and run nothing.")
+  private boolean list;
+
+  @Option(names = "--repeat-older", description = "Also run parts that passed at another commit.")
+  private boolean repeatOlder;
+
+  @Option(
+      names = "--stop-after",
+      paramLabel = "MINUTES",
+      description = "Start no part after this time.")
+  private long stopAfterMinutes = Long.MAX_VALUE;
+
+  @Option(
+      names = "--trial",
+      description =
+          "Run only fault runs, and record nothing. Implied by --faults-max, --minutes and"
+              + " --distribution.")
+  private boolean trial;
 
   @Option(
       names = "--faults-max",
@@ -63,16 +87,71 @@ public final class ReleaseCommand implements Callable<Integer> {
 
   @Mixin private Distribution distribution = new Distribution();
   @Mixin private Store store = new Store();
+  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException {
+    boolean otherBuild = spec.commandLine().getParseResult().hasMatchedOption("--distribution");
+    if (!list && (trial || faultsMax != null || minutes != null || otherBuild)) {
+      return runTrial();
+    }
+    Path root = Path.of(System.getProperty("tidemark.root", "")).toAbsolutePath();
+    ReleaseSuite suite = new ReleaseSuite(root);
+    List<ReleasePart> parts = choose(ReleasePart.all(root));
+    try {
+      boolean passed = list || runDue(suite, parts);
+      suite.list(parts);
+      return passed ? 0 : 1;
+    } catch (InterruptedException e) {
+      System.err.println("interrupted; the current part is not recorded");
+      return 1;
+    }
+  }
+
+  private List<ReleasePart> choose(List<ReleasePart> all) {
+    for (String name : names) {
+      if (all.stream().noneMatch(part -> part.matches(name))) {
+        throw new IllegalArgumentException("there is no part %s; see --list".formatted(name));
+      }
+    }
+    return all.stream()
+        .filter(part -> names.isEmpty() || names.stream().anyMatch(part::matches))
+        .toList();
+  }
+
+  private boolean runDue(ReleaseSuite suite, List<ReleasePart> parts)
+      throws IOException, InterruptedException {
+    long begun = System.nanoTime();
+    boolean passed = true;
+    for (ReleasePart part : suite.due(parts, names, repeatOlder)) {
+      if (Duration.ofNanos(System.nanoTime() - begun).toMinutes() >= stopAfterMinutes) {
+        return false;
+      }
+      String changes = suite.changes();
+      if (!changes.isEmpty()) {
+        String message = "no result is recorded until these changes are committed:\n" + changes;
+        if (!names.contains(part.name())) {
+          throw new IllegalArgumentException(message);
+        }
+        System.err.println(message);
+      }
+      passed &= suite.run(part, nextSeed(), store.newRun(part.name() + ".log"));
+    }
+    return passed;
+  }
+
+  private long nextSeed() {
+    return seed == null ? System.nanoTime() : seed;
+  }
+
+  private int runTrial() throws IOException {
     List<ReleaseRun> chosen =
         ReleaseRun.all().stream()
             .filter(run -> names.isEmpty() || names.contains(run.name()))
             .toList();
     if (chosen.isEmpty() || (!names.isEmpty() && chosen.size() < names.size())) {
       System.err.println(
-          "there are "
+          "the fault runs are "
               + String.join(", ", ReleaseRun.all().stream().map(ReleaseRun::name).toList()));
       return 2;
     }
@@ -94,7 +173,7 @@ public final class ReleaseCommand implements Callable<Integer> {
   }
 
   private boolean isPassed(ReleaseRun run, ReleaseTable table) throws IOException {
-    long chosenSeed = seed == null ? System.nanoTime() : seed;
+    long chosenSeed = nextSeed();
     Path directory = store.newRun(ReleaseRun.FOLDER + run.name());
     System.out.printf("%s, seed %d, in %s%n", run.name(), chosenSeed, directory);
     TestPlan plan =
@@ -118,6 +197,12 @@ public final class ReleaseCommand implements Callable<Integer> {
     List<Verdict> verdicts = TestRun.run(plan, directory);
     Report.write(store.directory(), directory);
     table.add(run, chosenSeed, verdicts);
-    return verdicts.stream().allMatch(Verdict::isValid) && run.isMet(verdicts);
+    System.out.println("MEASURED " + ReleaseTable.figures(run, verdicts));
+    boolean passed = verdicts.stream().allMatch(Verdict::isValid) && run.isMet(verdicts);
+    if (passed && Files.size(directory.resolve(History.JSON_FILE)) > PASSED_HISTORY_BYTES_MAX) {
+      Files.delete(directory.resolve(History.JSON_FILE));
+      Files.delete(directory.resolve(History.EDN_FILE));
+    }
+    return passed;
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.jepsen.run;
 
+import io.tidemark.jepsen.history.History;
 import io.tidemark.jepsen.report.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +26,11 @@ public final class ReportCommand implements Callable<Integer> {
     Path all = store.directory();
     List<Path> runs;
     try (Stream<Path> below = Files.list(all)) {
-      runs = below.filter(run -> Files.exists(run.resolve("results.json"))).toList();
+      runs =
+          below
+              .filter(run -> Files.exists(run.resolve("results.json")))
+              .filter(run -> Files.exists(run.resolve(History.JSON_FILE)))
+              .toList();
     }
     for (Path run : runs) {
       Report.write(all, run);
