@@ -68,6 +68,7 @@ final class ReleaseTest {
         |  | max_ms | 6,000.4 |  |  |
         """,
         table.markdown());
+    assertEquals("max_ms=6000.4 missed=max_ms", ReleaseTable.figures(run, measured(6_000.4)));
   }
 
   @Test
