@@ -30,6 +30,15 @@ final class OnceTest extends SharedServer {
     assertNotEquals(first.body(), server.post("/generate", "").body());
   }
 
+  @Test
+  void onlyDurableRequestsReportWhetherTheNodeLeads() throws Exception {
+    String header = "Tidemark-Leader";
+    assertEquals("false", server.post("/generate", "", "Idempotency-Key", "leader").header(header));
+    assertEquals("false", server.post("/v1/transactions", "{}").header(header));
+    assertEquals("", server.post("/generate", "").header(header));
+    assertEquals("", server.get("/v1/namespaces").header(header));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"\"\"", "two words", "caf\u00e9"})
   void aKeyIsVisibleAscii(String key) throws Exception {

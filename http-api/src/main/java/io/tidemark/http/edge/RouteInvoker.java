@@ -2,6 +2,7 @@ package io.tidemark.http.edge;
 
 import io.micronaut.core.annotation.NonBlocking;
 import io.micronaut.core.type.Argument;
+import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.MutableHttpResponse;
@@ -10,6 +11,7 @@ import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.web.router.MethodBasedRouteMatch;
 import io.micronaut.web.router.RouteAttributes;
+import io.tidemark.node.NodeServices;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -37,10 +39,12 @@ final class RouteInvoker {
 
   private final RequestRunner runner;
   private final ResponseFactory responses;
+  private final NodeServices node;
 
-  RouteInvoker(RequestRunner runner, ResponseFactory responses) {
+  RouteInvoker(RequestRunner runner, ResponseFactory responses, NodeServices node) {
     this.runner = runner;
     this.responses = responses;
+    this.node = node;
   }
 
   /** Returns the response, or null if no route matches, which Micronaut then reports. */
@@ -77,9 +81,14 @@ final class RouteInvoker {
     if (!json) {
       return (HttpResponse<?>) Objects.requireNonNull(result);
     }
-    return responses.json(
-        exchange,
-        result instanceof MutableHttpResponse<?> response ? response : HttpResponse.ok(result));
+    MutableHttpResponse<?> encoded =
+        responses.json(
+            exchange,
+            result instanceof MutableHttpResponse<?> response ? response : HttpResponse.ok(result));
+    HttpMethod method = exchange.request().getMethod();
+    return method == HttpMethod.GET || method == HttpMethod.HEAD
+        ? encoded
+        : encoded.header(LeaderHeader.NAME, String.valueOf(LeaderHeader.leads(node)));
   }
 
   private static boolean readsBody(MethodBasedRouteMatch<?, ?> route) {

@@ -14,6 +14,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.ForwardedClient;
+import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
@@ -141,7 +142,8 @@ public final class Forwarder {
 
   /** Returns the headers of a voter's response as the client gets them. */
   HttpHeaders responseHeaders(HttpHeaders ofVoter) {
-    return ForwardedHeaders.endToEnd(ofVoter).set(HttpHeaderNames.VIA, via);
+    HttpHeaders headers = ForwardedHeaders.endToEnd(ofVoter).set(HttpHeaderNames.VIA, via);
+    return headers.contains(LeaderHeader.NAME) ? headers.set(LeaderHeader.NAME, "false") : headers;
   }
 
   Forwarding voters() {

@@ -17,6 +17,7 @@ import io.tidemark.http.forward.ForwardHandler;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.node.service.IdIssuing;
 import java.time.InstantSource;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
   /**
    * Creates the instance for one server.
    *
+   * @param leads whether this node is the leader
    * @param crossOrigin the CORS policy
    * @param wall the clock for the {@code Date} header
    * @param ticker the clock for durations in the access log
@@ -51,6 +53,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
    */
   public GenerateRoute(
       IdIssuing issuing,
+      BooleanSupplier leads,
       RequestContexts contexts,
       RequestIds requestIds,
       BlockingExecutor executor,
@@ -59,7 +62,7 @@ public final class GenerateRoute implements NettyServerCustomizer {
       Ticker ticker,
       @Nullable Forwarder forwarder) {
     this(
-        new GenerateService(issuing, contexts, requestIds, executor, crossOrigin, forwarder),
+        new GenerateService(issuing, leads, contexts, requestIds, executor, crossOrigin, forwarder),
         new DateHeader(wall),
         ticker,
         null);

@@ -11,6 +11,7 @@ import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.ErrorHandler;
 import io.tidemark.http.edge.IdempotencyKey;
+import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,7 @@ final class GenerateService {
   private static final int HEAP_BYTES_MAX = 512;
 
   private final IdIssuing issuing;
+  private final BooleanSupplier leads;
   private final RequestContexts contexts;
   private final RequestIds requestIds;
   private final BlockingExecutor executor;
@@ -73,6 +76,7 @@ final class GenerateService {
 
   GenerateService(
       IdIssuing issuing,
+      BooleanSupplier leads,
       RequestContexts contexts,
       RequestIds requestIds,
       BlockingExecutor executor,
@@ -80,6 +84,7 @@ final class GenerateService {
       @Nullable Forwarder forwarder) {
     this.forwarder = forwarder;
     this.issuing = issuing;
+    this.leads = leads;
     this.contexts = contexts;
     this.requestIds = requestIds;
     this.executor = executor;
@@ -270,6 +275,7 @@ final class GenerateService {
 
   private Map<AsciiString, CharSequence> idempotencyHeaders(IssuedIds ids) {
     Map<AsciiString, CharSequence> headers = new HashMap<>();
+    headers.put(LeaderHeader.NAME, String.valueOf(leads.getAsBoolean()));
     if (ids.replayed()) {
       headers.put(IdempotencyKey.REPLAYED, "true");
     }

@@ -14,6 +14,7 @@ import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.PerTenant;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.edge.IdempotencyKey;
+import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.ResponseFactory;
 import io.tidemark.http.openapi.GeneratedDocument.Operation;
 import io.tidemark.http.problem.HttpProblems;
@@ -95,11 +96,12 @@ final class OpenApiDocument {
               || body.path(CONTENT).has(MediaType.APPLICATION_OCTET_STREAM));
       convertContent(body, false);
     }
-    completeResponses(json.withObjectProperty(RESPONSES), method);
+    completeResponses(
+        json.withObjectProperty(RESPONSES), method, operation.route().startsWith("GET "));
     addErrors(json, method);
   }
 
-  private void completeResponses(ObjectNode responses, Method method) {
+  private void completeResponses(ObjectNode responses, Method method, boolean isRead) {
     if (method.isAnnotationPresent(MayCreate.class)) {
       responses.set("201", responses.path("200").deepCopy());
     }
@@ -110,6 +112,13 @@ final class OpenApiDocument {
       }
       convertContent(response, true);
       describeLines(response);
+      if (!isRead && response.path(CONTENT).has(ResponseFactory.JSON)) {
+        addHeader(
+            response,
+            LeaderHeader.NAME.toString(),
+            "string",
+            "`true` if the responding node is the leader, else `false`; may be absent");
+      }
       if (method.isAnnotationPresent(MayReplay.class)) {
         addHeader(
             response,

@@ -68,6 +68,7 @@ final class GenerateHandlerTest {
           new GenerateHandler(
               new GenerateService(
                   issuing,
+                  () -> true,
                   new RequestContexts(new FakeAdmission()),
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
                   new BlockingExecutor(new BlockingLimit(1)),
@@ -183,6 +184,7 @@ final class GenerateHandlerTest {
     NettyServerCustomizer route =
         new GenerateRoute(
                 issuing,
+                () -> true,
                 new RequestContexts(new FakeAdmission()),
                 new RequestIds(RandomGenerator.of("L64X128MixRandom")),
                 new BlockingExecutor(new BlockingLimit(1)),

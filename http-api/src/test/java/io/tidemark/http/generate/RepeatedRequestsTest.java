@@ -115,6 +115,7 @@ final class RepeatedRequestsTest {
       GenerateService service =
           new GenerateService(
               issuing,
+              () -> true,
               contexts,
               new RequestIds(RandomGenerator.of("L64X128MixRandom")),
               new BlockingExecutor(new BlockingLimit(1)),
