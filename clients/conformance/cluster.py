@@ -90,12 +90,15 @@ class Cluster:
         assert response.status < 300, f"{method} {path}: {response}"
         return json.loads(response.body)
 
-    def kill_leader(self) -> None:
+    def leader(self) -> str:
         end = time.monotonic() + WAIT_SECONDS_MAX
         while (leader := self.call("GET", "/v1/cluster").get("leader")) not in self._running:
             assert time.monotonic() < end, "no leader was elected"
             time.sleep(0.1)
-        self._kill(leader)
+        return str(leader)
+
+    def kill_leader(self) -> None:
+        self._kill(self.leader())
 
     def running(self) -> int:
         return len(self._running)

@@ -101,6 +101,7 @@ class Network:
     def __init__(self, cluster: Cluster, random: Random) -> None:
         self.faults: list[Fault] = []
         self.log: list[str] = []
+        self.ports: list[int] = []  # Of the node that each logged request was meant for.
         self.held: list[Callable[[], Response]] = []
         self.webhooks: list[Request] = []
         self._cluster = cluster
@@ -138,7 +139,7 @@ class Network:
         self.webhooks.append(request)
         exchange.respond(Response(200, {}, b""))
 
-    def _choose(self, request: Request) -> Fault:
+    def _choose(self, port: int, request: Request) -> Fault:
         if request.path.startswith("/health/"):
             return Fault(Action.FORWARD)  # Only some clients probe.
         line = f"{request.method} {request.path}"
@@ -153,10 +154,11 @@ class Network:
             if fault.times:
                 fault.times -= 1
             self.log.append(f"{line} {request.body.decode()} ({fault.do})")
+            self.ports.append(port)
             return fault
 
     def _proxy(self, port: int, request: Request, exchange: Exchange) -> None:
-        fault = self._choose(request)
+        fault = self._choose(port, request)
         forward = partial(request.send, port)
         match Action(fault.do):
             case Action.FORWARD:

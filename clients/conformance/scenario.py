@@ -153,6 +153,15 @@ class Scenario:
         found = sum(1 for line in self._network.log if re.search(pattern, line))
         assert count[0] <= found <= count[1], f"{found} requests match"
 
+    def route(self, expected: str) -> None:
+        """Checks where all requests went. Nodes are named a, b and c in the order of first use."""
+        used = list(dict.fromkeys(self._network.ports))
+        check("".join("abc"[used.index(port)] for port in self._network.ports), expected)
+
+    def at_leader(self, count: int) -> None:
+        """Expects that the last requests went to the leader."""
+        check(self._network.ports[-count:], [self._cluster.ports[self._cluster.leader()]] * count)
+
     def nodes_running(self, count: int) -> None:
         """Confirms that a kill took place."""
         check(self._cluster.running(), count)

@@ -43,6 +43,7 @@ type Client struct {
 	nodes     []string
 	preferred atomic.Int64 // The index of the node to try first.
 	apiKey    *string      // A pointer, so that printing the client doesn't show the key.
+	leader    *leaderGuess
 	timeout   time.Duration
 	transport *http.Transport // Unlike http.Client, it follows no redirects.
 	logger    *slog.Logger
@@ -67,6 +68,7 @@ func NewClient(config Config) (*Client, error) {
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	return &Client{
 		nodes:     nodes,
+		leader:    &leaderGuess{nodes: nodes, skipUntil: map[string]time.Time{}},
 		apiKey:    &config.APIKey,
 		timeout:   cmp.Or(config.Timeout, 10*time.Second),
 		transport: transport,

@@ -92,6 +92,7 @@ func (c *Client) generate(ctx context.Context, req GenerateRequest) (Generated, 
 	}
 	httpReq := post("/v1/generate", req)
 	httpReq.idempotencyKey = req.IdempotencyKey
+	httpReq.plain = req.Ref == "" && req.IdempotencyKey == ""
 	resp, err := call[generateResponse](ctx, c, httpReq)
 	if err != nil {
 		return Generated{}, err

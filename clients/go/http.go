@@ -23,6 +23,12 @@ type request struct {
 	path           string
 	body           any
 	idempotencyKey string
+	plain          bool // A request for IDs without a ref or a key.
+}
+
+// durable reports whether the request goes through the Raft log, and so is fastest on the leader.
+func (r request) durable() bool {
+	return r.method != http.MethodGet && !r.plain
 }
 
 // encode validates the request and returns its body, or nil if it has none.
@@ -66,6 +72,7 @@ func attempt[T response](ctx context.Context, c *Client, node string, req reques
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotConn: func(httptrace.GotConnInfo) { connections.Add(1) },
 	})
+	start := time.Now()
 	resp, content, err := c.roundTrip(ctx, node, req, body)
 	if err != nil {
 		kind := ErrUnavailable
@@ -84,6 +91,9 @@ func attempt[T response](ctx context.Context, c *Client, node string, req reques
 	var result T
 	if json.Unmarshal(content, &result) != nil || !result.complete() {
 		return nil, noAnswer(ErrOutcomeUnknown, fmt.Errorf("%s: the response is malformed", node))
+	}
+	if req.durable() {
+		c.leader.observe(node, resp.Header.Get("Tidemark-Leader"), start)
 	}
 	return &result, nil
 }

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"math/rand/v2"
+	"net/http"
+	"slices"
 	"time"
 )
 
@@ -69,9 +71,9 @@ func (r *retryingCall[T]) run(ctx context.Context) (*T, error) {
 // round tries each node at most once. It returns the result, or else the shortest Retry-After.
 func (r *retryingCall[T]) round(ctx context.Context) (result *T, retryAfter time.Duration) {
 	c := r.client
-	first, count := c.preferred.Load(), int64(len(c.nodes))
-	for i := range count {
-		node := (first + i) % count
+	usual, count := c.preferred.Load(), int64(len(c.nodes))
+	for i, node := range r.order(usual) {
+		start := time.Now()
 		attemptCtx, cancel := context.WithTimeout(ctx, timeLeft(ctx)/attemptTimeDivisor)
 		value, failure := attempt[T](attemptCtx, c, c.nodes[node], r.request, r.body)
 		cancel()
@@ -79,7 +81,14 @@ func (r *retryingCall[T]) round(ctx context.Context) (result *T, retryAfter time
 			return value, 0
 		}
 		r.record(failure)
-		if failure.retry != failOver || ctx.Err() != nil {
+		if failure.retry == giveUp || ctx.Err() != nil {
+			return nil, failure.RetryAfter
+		}
+		c.leader.observe(c.nodes[node], "", start)
+		if failure.Status == http.StatusTooManyRequests && i == 0 && node != usual {
+			continue // Rate quotas are per node.
+		}
+		if failure.retry == retryLater {
 			return nil, failure.RetryAfter
 		}
 		c.preferred.CompareAndSwap(node, (node+1)%count)
@@ -88,6 +97,21 @@ func (r *retryingCall[T]) round(ctx context.Context) (result *T, retryAfter time
 		}
 	}
 	return nil, retryAfter
+}
+
+// order lists the nodes from the usual one on. A durable request tries the presumed leader first.
+func (r *retryingCall[T]) order(usual int64) []int64 {
+	count := int64(len(r.client.nodes))
+	order := make([]int64, 0, count)
+	if guess := r.client.leader.index(); guess >= 0 && r.request.durable() {
+		order = append(order, guess)
+	}
+	for i := range count {
+		if node := (usual + i) % count; !slices.Contains(order, node) {
+			order = append(order, node)
+		}
+	}
+	return order
 }
 
 // record prefers a response to a network error, and that to a timeout. The last attempt has little

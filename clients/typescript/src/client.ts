@@ -138,7 +138,7 @@ type GenerateBody = JsonObject & { namespace: string };
 function generateRequest(body: GenerateBody): Omit<Call<unknown>, "read"> {
   // The server accepts a request without a namespace, and would return another kind of ID.
   if (!body.namespace) throw new TypeError("namespace must be a string that is not empty");
-  return { method: "POST", path: "/v1/generate", body };
+  return { method: "POST", path: "/v1/generate", body, plain: body.ref === undefined };
 }
 
 function single(body: GenerateBody): Call<Generated> {

@@ -2,6 +2,7 @@ import { randomInt } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { OutcomeUnknownError, RefusedError, UnavailableError } from "./errors.js";
 import { errorResponse, type Failure, moreInformative, noResponse } from "./failure.js";
+import { LeaderGuess } from "./leader.js";
 import { fetchTransport, privateCaTransport, type Transport } from "./transport.js";
 import { type JsonObject, parse } from "./wire.js";
 
@@ -32,11 +33,16 @@ export interface Call<T> {
   path: string;
   body?: object;
   idempotencyKey?: string;
+  /** Whether it is a request for IDs without a ref, which only a key makes durable. */
+  plain?: boolean;
   /** Throws if a successful response is malformed. */
   read: (response: JsonObject) => T;
 }
 
-type Attempt<T> = (node: string, timeoutMs: number) => Promise<{ value: T } | Failure>;
+type Attempt<T> = (
+  node: string,
+  timeoutMs: number,
+) => Promise<{ value: T; leads: string } | Failure>;
 
 const PAUSE_MS_MIN = 50;
 const PAUSE_MS_MAX = 1_000;
@@ -52,6 +58,7 @@ export const ROUND_MS_MIN = 200;
 export class Cluster {
   readonly deadlineMs: number;
   readonly #transport: Transport;
+  readonly #leader: LeaderGuess;
   readonly #headers: Record<string, string> = { accept: "application/json" };
 
   /** In order of preference: shuffled to spread the load, with failed nodes moved to the end. */
@@ -63,6 +70,7 @@ export class Cluster {
     for (const node of new Set(urls.map(baseUrl))) {
       this.#nodes.splice(randomInt(this.#nodes.length + 1), 0, node);
     }
+    this.#leader = new LeaderGuess(this.#nodes);
     if (apiKey) this.#headers.authorization = `Bearer ${checkHeader("apiKey", apiKey.trim())}`;
     this.deadlineMs = checkDeadline(deadlineMs);
     this.#transport = ca === undefined ? fetchTransport(fetch) : privateCaTransport(ca);
@@ -71,6 +79,7 @@ export class Cluster {
   async send<T>(call: Call<T>, options: CallOptions = {}): Promise<T> {
     const { signal, deadlineMs = this.deadlineMs } = options;
     const { idempotencyKey } = call;
+    const durable = call.plain ? idempotencyKey !== undefined : call.method !== "GET";
     const end = performance.now() + checkDeadline(deadlineMs);
     const leftMs = () => end - performance.now();
     const attempt = this.#prepare(call, signal);
@@ -94,13 +103,22 @@ export class Cluster {
     for (let backoffMs = PAUSE_MS_MIN; ; backoffMs = Math.min(2 * backoffMs, PAUSE_MS_MAX)) {
       checkSignal();
       const round: Failure[] = [];
-      for (const node of this.#nodes) {
+      const usual = this.#nodes;
+      const guess = durable ? this.#leader.node : undefined;
+      for (const node of guess ? new Set([guess, ...usual]) : usual) {
+        const start = performance.now();
         const result = await attempt(node, Math.max(1, leftMs() / ATTEMPT_TIME_DIVISOR));
-        if ("value" in result) return result.value;
+        if ("value" in result) {
+          if (durable) this.#leader.observe(node, result.leads, start);
+          return result.value;
+        }
         outcomeUnknown ||= result.outcomeUnknown;
         if (result.next === "fail") throw toError(result);
         checkSignal();
         reported = moreInformative(reported, result);
+        this.#leader.observe(node, "", start);
+        // Rate quotas are per node.
+        if (result.status === 429 && node === guess && node !== usual[0]) continue;
         round.push(result);
         if (result.next === "pause") break;
         this.#nodes = [...this.#nodes.filter((other) => other !== node), node];
@@ -129,7 +147,7 @@ export class Cluster {
         const request = { method: call.method, headers, body, signal: controller.signal };
         const response = await this.#transport(node + call.path, request);
         if (response.status >= 300) return errorResponse(response);
-        return { value: call.read(parse(response.body)) };
+        return { value: call.read(parse(response.body)), leads: response.leads };
       } catch (error) {
         return noResponse(node, error, controller.signal.aborted);
       } finally {

@@ -14,6 +14,7 @@ export interface HttpRequest {
 export interface HttpResponse {
   status: number;
   retryAfter: string;
+  leads: string;
   body: string;
 }
 
@@ -34,6 +35,7 @@ export function fetchTransport(custom?: typeof fetch): Transport {
     return {
       status: response.status,
       retryAfter: response.headers.get("retry-after") ?? "",
+      leads: response.headers.get("tidemark-leader") ?? "",
       body: await response.text(),
     };
   };
@@ -67,6 +69,7 @@ export function privateCaTransport(ca: string | Uint8Array): Transport {
     return {
       status: response.statusCode ?? 0,
       retryAfter: response.headers["retry-after"] ?? "",
+      leads: String(response.headers["tidemark-leader"] ?? ""),
       body: await text(response),
     };
   };

@@ -16,6 +16,7 @@ import httpx
 from . import _wire as wire
 from ._enums import ErrorCode
 from ._errors import OutcomeUnknownError, RefusedError, TidemarkError, UnavailableError
+from ._leader import LeaderGuess
 from ._runtime import Response, Runtime
 
 T = TypeVar("T")
@@ -77,6 +78,7 @@ class Cluster:
         if not self._nodes:
             raise ValueError("urls must name at least one node")
         _random.shuffle(self._nodes)
+        self._leader = LeaderGuess([node.url for node in self._nodes])
         self._headers = {"Accept": "application/json", "Content-Type": "application/json"}
         if api_key:
             self._headers["Authorization"] = "Bearer " + wire.header("api_key", api_key.strip())
@@ -94,16 +96,23 @@ class Cluster:
         backoff = _PAUSE_SECONDS_MIN
         while True:
             retry_afters: list[float] = []
-            for node in self._preferred_nodes():
+            usual = self._preferred_nodes()
+            guess = self._leader.url if request.durable else None
+            for node in sorted(usual, key=lambda node: node.url != guess):
+                start = time.monotonic()
                 result = await self._attempt(node, request, parse, end)
                 if not isinstance(result, _Failure):
                     node.avoid_until = -math.inf
                     return result
                 failures.append(result)
+                if result.retry != "never":
+                    self._leader.observe(node.url, None, start)
                 if result.retry == "elsewhere":
                     node.avoid_until = time.monotonic() + _AVOID_SECONDS
                 if result.retry == "never" or time.monotonic() + _ATTEMPT_SECONDS_MIN > end:
                     raise _error(request, failures)
+                if result.status == 429 and node.url == guess != usual[0].url:
+                    continue  # Rate quotas are per node.
                 if result.retry_after is not None:
                     retry_afters.append(result.retry_after)
                 if result.retry == "later":
@@ -136,7 +145,8 @@ class Cluster:
             headers["Idempotency-Key"] = wire.header("idempotency_key", request.idempotency_key)
         url = node.url + request.path
         outgoing = httpx.Request(request.method, url, headers=headers, content=request.body)
-        seconds = max((end - time.monotonic()) / 3, _ATTEMPT_SECONDS_MIN)
+        start = time.monotonic()
+        seconds = max((end - start) / 3, _ATTEMPT_SECONDS_MIN)
         try:
             response = await self.runtime.send(outgoing, seconds)
             if not 200 <= response.status < 300:
@@ -144,6 +154,8 @@ class Cluster:
             fields = json.loads(response.body)
             for warning in fields.get("warnings") or ():
                 log.warning("%s", warning)
+            if request.durable:
+                self._leader.observe(node.url, response.headers.get("Tidemark-Leader"), start)
             return parse(fields)
         except Exception as error:
             # httpx also lets errors of ssl and anyio through. None may hide an unknown outcome.

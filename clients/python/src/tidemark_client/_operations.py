@@ -47,7 +47,7 @@ class Operations:
         key by default. If the outcome is unknown, repeat the call with the error's key.
         """
         body = wire.body(namespace=wire.text(namespace), count=count, series=series, date=date)
-        request = wire.Request("POST", "/v1/generate", body, idempotency_key)
+        request = wire.Request("POST", "/v1/generate", body, idempotency_key, plain=True)
         end = time.monotonic() + self._cluster.deadline
         try:
             return await self._cluster.call(request, wire.ids, end)

@@ -77,7 +77,8 @@ class _Buffer:
         count = min(2 * self._batch, _BATCH_MAX) if busy else max(self._batch // 2, _BATCH_MIN)
         try:
             body = wire.body(namespace=wire.text(self._namespace), count=count)
-            ids = await self._cluster.call(wire.Request("POST", "/v1/generate", body), wire.ids)
+            request = wire.Request("POST", "/v1/generate", body, plain=True)
+            ids = await self._cluster.call(request, wire.ids)
             with self._lock:
                 self._batch = count
                 self._filled_at = time.monotonic()

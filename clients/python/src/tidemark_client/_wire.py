@@ -25,6 +25,12 @@ class Request:
     path: str
     body: bytes | None = None
     idempotency_key: str | None = None
+    plain: bool = False  # A request for IDs without a ref.
+
+    @property
+    def durable(self) -> bool:
+        """Whether it goes through the Raft log, and so is fastest on the leader."""
+        return self.idempotency_key is not None if self.plain else self.method != "GET"
 
 
 def path(template: str, *segments: str) -> str:

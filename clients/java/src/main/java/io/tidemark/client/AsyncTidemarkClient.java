@@ -86,7 +86,7 @@ public final class AsyncTidemarkClient {
   }
 
   private CompletableFuture<DecodedId> decode(Map<String, Object> fields) {
-    return send(ClientRequest.post("/v1/ids/decode", fields), DecodedId::read);
+    return send(ClientRequest.post("/v1/ids/decode", fields).withDurable(false), DecodedId::read);
   }
 
   /** Opens a transaction that reserves nothing; see {@link TidemarkClient#begin()}. */

@@ -10,8 +10,14 @@ import java.util.Map;
  * @param path the encoded path and query
  * @param body empty if there is none
  * @param idempotencyKey lets nodes recognize a retry; empty if not needed
+ * @param durable whether it goes through the Raft log, and so is fastest on the leader
  */
-record ClientRequest(String method, String path, String body, String idempotencyKey) {
+record ClientRequest(
+    String method, String path, String body, String idempotencyKey, boolean durable) {
+
+  ClientRequest(String method, String path, String body, String idempotencyKey) {
+    this(method, path, body, idempotencyKey, !method.equals("GET"));
+  }
 
   static ClientRequest get(String path) {
     return new ClientRequest("GET", path, "", "");
@@ -22,7 +28,11 @@ record ClientRequest(String method, String path, String body, String idempotency
   }
 
   ClientRequest withIdempotencyKey(String key) {
-    return new ClientRequest(method, path, body, key);
+    return new ClientRequest(method, path, body, key, durable);
+  }
+
+  ClientRequest withDurable(boolean value) {
+    return new ClientRequest(method, path, body, idempotencyKey, value);
   }
 
   /** Encodes a path segment. */

@@ -88,7 +88,9 @@ public final class IdRequest {
   }
 
   ClientRequest call() {
-    return ClientRequest.post("/v1/generate", fields).withIdempotencyKey(idempotencyKey);
+    return ClientRequest.post("/v1/generate", fields)
+        .withIdempotencyKey(idempotencyKey)
+        .withDurable(fields.containsKey("ref") || !idempotencyKey.isEmpty());
   }
 
   @Override

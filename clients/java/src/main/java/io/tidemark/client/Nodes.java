@@ -17,6 +17,7 @@ final class Nodes {
   private static final long PAUSE_MILLIS_MAX = 5_000;
 
   private final List<Node> inOrder;
+  private final LeaderGuess leader;
   private final Transport transport;
   private volatile boolean closed;
 
@@ -24,7 +25,12 @@ final class Nodes {
     List<Node> shuffled = new ArrayList<>(nodes);
     Collections.shuffle(shuffled);
     this.inOrder = List.copyOf(shuffled);
+    this.leader = new LeaderGuess(inOrder);
     this.transport = transport;
+  }
+
+  LeaderGuess leader() {
+    return leader;
   }
 
   /** Returns the preferred node among those not tried yet; null if all were tried. */

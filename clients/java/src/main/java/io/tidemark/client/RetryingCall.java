@@ -41,8 +41,12 @@ final class RetryingCall<T> {
   private final CompletableFuture<T> result = new CompletableFuture<>();
 
   private final Set<Node> tried = new HashSet<>();
+  private long attemptStartNanos;
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private @Nullable TidemarkException problem;
+
+  /** Whether this attempt went to the presumed leader instead of the usual node. */
+  private boolean diverted;
 
   /** Whether any attempt so far may have taken effect. A later rejection doesn't change that. */
   private boolean outcomeUnknown;
@@ -78,12 +82,16 @@ final class RetryingCall<T> {
       fail(TidemarkException.refused(TidemarkException.CLOSED, "the client was closed"));
       return;
     }
-    Node node = nodes.choose(tried);
+    Node usual = nodes.choose(tried);
+    Node guess = call.durable() && tried.isEmpty() ? nodes.leader().node() : null;
+    Node node = guess == null ? usual : guess;
     if (node == null) {
       pause();
       return;
     }
     tried.add(node);
+    diverted = !node.equals(usual);
+    attemptStartNanos = System.nanoTime();
     var unused =
         transport
             .send(node, call, Math.max(1, millisLeft() / ATTEMPT_TIME_DIVISOR))
@@ -137,6 +145,10 @@ final class RetryingCall<T> {
         leave(node, noResponse(node, e.getMessage()));
         return;
       }
+      if (call.durable()) {
+        String leads = response.headers().firstValue(LeaderGuess.HEADER).orElse("");
+        nodes.leader().observe(node, leads, attemptStartNanos);
+      }
       result.complete(value);
       return;
     }
@@ -146,7 +158,12 @@ final class RetryingCall<T> {
       case ASK_ANOTHER -> leave(node, refusal.problem());
       case ASK_LATER -> {
         problem = refusal.problem();
-        pause();
+        nodes.leader().observe(node, "", attemptStartNanos);
+        if (diverted && status == 429) {
+          attempt(); // Rate quotas are per node.
+        } else {
+          pause();
+        }
       }
       case GIVE_UP -> fail(refusal.problem());
     }
@@ -172,6 +189,7 @@ final class RetryingCall<T> {
   /** Fails over to the next node. For reporting, an error response is preferred to no response. */
   private void leave(Node node, TidemarkException why) {
     nodes.markDown(node);
+    nodes.leader().observe(node, "", attemptStartNanos);
     TidemarkException last = problem;
     if (last == null || last.status() == 0 || sooner(why, last)) {
       problem = why;
