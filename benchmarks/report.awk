@@ -89,7 +89,7 @@ function durability(name) {
   if (group == "encryption") return name ~ /^uuid7/ ? "windows: fsync of one process, before they are issued from" : "fsync of one process"
   if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
-  if (name ~ /^etcd|callers$/) return "fsync of a majority of 3"
+  if (group == "paced" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
   if (name ~ /^PostgreSQL/) return "fsync of one process, once in 32 values"
@@ -176,6 +176,10 @@ END {
   compare("monotonic to etcd, 64 connections", "durable\tTidemark monotonic, 64 connections", "durable\tetcd put, 64 connections", 3, (long_warm ? 2.6 : 2) " or more")
   compare("monotonic to etcd, 256 connections", "durable\tTidemark monotonic, 256 connections", "durable\tetcd put, 256 connections", 3, (long_warm ? 4 : 3.5) " or more")
   compare("their p50 at one connection", "durable\tTidemark monotonic, 1 connections", "durable\tetcd put, 1 connections", 4, (long_warm ? 1.35 : 1.5) " or less")
+  for (i = 1; i <= 4; i++) {
+    of = (i % 2 ? ", all nodes, " : ", leader, ") (i <= 2 ? "from 60 s after the start" : "after full load")
+    compare("p50 of ten refs a second to etcd's" of, "paced\tTidemark" of, "paced\tetcd" of, 4, (i <= 2 ? 2.5 : 1.5) " or less")
+  }
   compare("requests with keys to monotonic, 64 connections", "durable\tTidemark with a key for each request, 64 connections", "durable\tTidemark monotonic, 64 connections", 3, "0.8 or more")
   compare("requests with keys, a full node to an empty one", "remembered\twith a key for each request, full node", "remembered\twith a key for each request, empty node", 3, "about 1")
   compare("transactions, a full node to an empty one", "remembered\ttransactions, full node", "remembered\ttransactions, empty node", 3, "about 1")
