@@ -127,6 +127,7 @@ final class TrainCommand implements Callable<Integer> {
     }
     call(client, "PUT", "/v1/namespaces/train", "{\"kind\":\"sequence\"}");
     call(client, "PUT", "/v1/namespaces/orderly", "{\"kind\":\"sequence\",\"mode\":\"monotonic\"}");
+    call(client, "PUT", "/v1/namespaces/invoices", "{\"kind\":\"sequence\",\"mode\":\"gapless\"}");
     for (int i = 0; i < ROUNDS; i++) {
       for (String format : List.of("uuid7", "uuid4", "ulid", "snowflake")) {
         call(client, "POST", "/generate", "{\"format\":\"%s\",\"count\":10}".formatted(format));
@@ -146,11 +147,12 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   private static void trainDocuments(ApiClient client, String name) {
-    call(client, "POST", "/generate", "{\"namespace\":\"orderly\",\"ref\":\"%s\"}".formatted(name));
+    call(
+        client, "POST", "/generate", "{\"namespace\":\"invoices\",\"ref\":\"%s\"}".formatted(name));
     client.call(
-        ApiCall.rawMutation("POST", "/generate", "{\"namespace\":\"orderly\"}")
+        ApiCall.rawMutation("POST", "/generate", "{\"namespace\":\"invoices\"}")
             .withHeader("Idempotency-Key", name));
-    call(client, "PUT", "/v1/transactions/" + name, "{\"reserve\":[{\"namespace\":\"orderly\"}]}");
+    call(client, "PUT", "/v1/transactions/" + name, "{\"reserve\":[{\"namespace\":\"invoices\"}]}");
     call(client, "POST", "/v1/transactions/" + name + "/commit", null);
   }
 
