@@ -15,13 +15,19 @@ import java.util.Properties;
 public record Build(String version, String commit) {
   private static final String RESOURCE = "build.properties";
 
+  private static final Build CURRENT = read();
+
+  public static Build current() {
+    return CURRENT;
+  }
+
   /**
    * Reads the properties that the build generated next to this class.
    *
    * @throws IllegalStateException if the resource is missing or incomplete, which only a broken
    *     build causes
    */
-  public static Build current() {
+  private static Build read() {
     Properties properties = new Properties();
     try (InputStream resource = Build.class.getResourceAsStream(RESOURCE)) {
       if (resource == null) {
