@@ -158,7 +158,8 @@ public final class Serving implements IdIssuing {
     this.encryption = encryption;
     SecureRandom random = new SecureRandom();
     this.log = member;
-    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, wall, nanos);
+    VoterClocks clocks =
+        new VoterClocks(name, peers::voterClocks, peers::heartbeatClocks, wall, nanos);
     ReadGate readGate = new ReadGate(state);
     this.proposer =
         new Proposer(

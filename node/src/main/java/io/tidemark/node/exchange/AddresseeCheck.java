@@ -41,6 +41,11 @@ final class AddresseeCheck implements ServerInterceptor {
             identity.sign(responseHeaders);
             super.sendHeaders(responseHeaders);
           }
+
+          @Override
+          public void sendMessage(A response) {
+            super.sendMessage(identity.clocks().addTo(response));
+          }
         };
     if (!PeerRpc.SERVICE.equals(call.getMethodDescriptor().getServiceName())) {
       return new RaftRequests<>(call, next.startCall(signed, headers));
@@ -145,6 +150,7 @@ final class AddresseeCheck implements ServerInterceptor {
         rejected = !accept(call, addressee, false);
       }
       if (!rejected) {
+        identity.clocks().readFrom(request);
         super.onMessage(request);
       }
     }

@@ -1,6 +1,7 @@
 package io.tidemark.node.exchange;
 
 import io.tidemark.core.value.NodeName;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +43,7 @@ public final class PeerIdentity {
   private static final Metadata.Key<String> STARTED_AT =
       Metadata.Key.of("tidemark-started-at-index", Metadata.ASCII_STRING_MARSHALLER);
 
+  private final HeartbeatClocks clocks;
   private final Runnable mismatchCounter;
   private final Map<Object, Long> reconnectedNanos = new ConcurrentHashMap<>();
   private final Set<String> logged = ConcurrentHashMap.newKeySet();
@@ -68,6 +70,12 @@ public final class PeerIdentity {
    * @param mismatchCounter runs for each mismatch; must not block
    */
   public PeerIdentity(NodeName name, Runnable mismatchCounter) {
+    this(name, new HeartbeatClocks(InstantSource.system(), System::nanoTime), mismatchCounter);
+  }
+
+  /** Creates the identity of a member, whose Raft messages carry clocks. */
+  public PeerIdentity(NodeName name, HeartbeatClocks clocks, Runnable mismatchCounter) {
+    this.clocks = clocks;
     this.self = new PeerId(name.value(), null);
     this.mismatchCounter = mismatchCounter;
   }
@@ -138,6 +146,10 @@ public final class PeerIdentity {
     if (server != null && mayReconnect(node)) {
       server.reconnect(node);
     }
+  }
+
+  public HeartbeatClocks clocks() {
+    return clocks;
   }
 
   PeerId self() {

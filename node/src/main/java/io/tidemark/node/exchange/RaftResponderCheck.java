@@ -2,6 +2,7 @@ package io.tidemark.node.exchange;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * credits an acknowledgement to the follower that it dialled, whichever node sent it.
  *
  * <p>Ratis has no hook for its client channels, so this interceptor is installed for all channels
- * of Ratis' private copy of gRPC.
+ * of Ratis' private copy of gRPC. It also passes the messages through {@link HeartbeatClocks}.
  *
  * @see PeerIdentity
  */
@@ -69,7 +70,8 @@ public final class RaftResponderCheck implements ClientInterceptor {
   /** All requests of one call have the same sender and addressee. */
   private static final class CheckedCall<Q, A> extends SimpleForwardingClientCall<Q, A> {
 
-    private volatile RaftRpcRequestProto request = RaftRpcRequestProto.getDefaultInstance();
+    private volatile @Nullable PeerId addressee;
+    private volatile @Nullable PeerIdentity sender;
 
     CheckedCall(ClientCall<Q, A> call) {
       super(call);
@@ -78,10 +80,12 @@ public final class RaftResponderCheck implements ClientInterceptor {
     @Override
     public void sendMessage(Q message) {
       RaftRpcRequestProto header = RaftMessages.requestHeader(message);
-      if (header != null) {
-        request = header;
+      if (header != null && addressee == null) {
+        sender = MEMBERS.get(PeerId.of(header.getRequestorId(), header.getRaftGroupId()));
+        addressee = PeerId.of(header.getReplyId(), header.getRaftGroupId());
       }
-      super.sendMessage(message);
+      PeerIdentity member = sender;
+      super.sendMessage(member == null ? message : member.clocks().addTo(message));
     }
 
     @Override
@@ -107,6 +111,10 @@ public final class RaftResponderCheck implements ClientInterceptor {
                   throw new WrongPeerException(addressee(), responder, false);
                 }
               }
+              PeerIdentity member = sender;
+              if (member != null) {
+                member.clocks().readFrom(message);
+              }
               super.onMessage(message);
             }
 
@@ -123,21 +131,17 @@ public final class RaftResponderCheck implements ClientInterceptor {
     }
 
     private PeerId addressee() {
-      return PeerId.of(request.getReplyId(), request.getRaftGroupId());
-    }
-
-    private @Nullable PeerIdentity sender() {
-      return MEMBERS.get(PeerId.of(request.getRequestorId(), request.getRaftGroupId()));
+      return Objects.requireNonNull(addressee, "a response before any request");
     }
 
     private PeerId responderOf(RaftRpcReplyProto response, Metadata headers) {
-      PeerIdentity sender = sender();
+      PeerIdentity sender = this.sender;
       PeerId named = sender == null ? null : sender.responderOf(headers);
       return named != null ? named : PeerId.of(response.getReplyId(), response.getRaftGroupId());
     }
 
     private void report(PeerId responder) {
-      PeerIdentity sender = sender();
+      PeerIdentity sender = this.sender;
       if (sender != null) {
         sender.reportMismatch(addressee(), responder);
         sender.reconnectRaft(addressee().node());

@@ -82,6 +82,7 @@ public final class LeaseService {
                   .formatted(context.tenant()),
               RETRY_AFTER_SECONDS));
     }
+    clocks.recent().join();
     if (state.ungated().readLocal(view -> isAboutToExpire(view, key, holder))) {
       clocks.refresh().join();
     }

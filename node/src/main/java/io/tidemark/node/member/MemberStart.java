@@ -5,6 +5,7 @@ import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.ExchangeServer;
+import io.tidemark.node.exchange.HeartbeatClocks;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.formation.ForeignCalls;
@@ -73,7 +74,10 @@ public final class MemberStart {
             config.peerTls(),
             () -> Instant.ofEpochMilli(ports.self().clockMillis()),
             ports.events()::peerMismatch);
-    this.peerIdentity = new PeerIdentity(config.name(), ports.events()::peerMismatch);
+    HeartbeatClocks clocks =
+        new HeartbeatClocks(
+            () -> Instant.ofEpochMilli(ports.self().clockMillis()), ports.nanoTicker());
+    this.peerIdentity = new PeerIdentity(config.name(), clocks, ports.events()::peerMismatch);
     this.foreignCalls = new ForeignCalls(config.name(), config.peers(), ports.nanoTicker());
     peerIdentity.onForeignCall(foreignCalls::record);
     transport.expect(config.name(), config.peers().getOrDefault(config.name(), config.raft()));

@@ -9,6 +9,7 @@ import io.tidemark.node.exchange.Applied;
 import io.tidemark.node.exchange.Drain;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
+import io.tidemark.node.exchange.HeartbeatClocks;
 import io.tidemark.node.exchange.Inquiry;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.PeerRpc;
@@ -26,6 +27,7 @@ import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.peer.PendingMember;
+import io.tidemark.node.peer.ReceivedClocks;
 import io.tidemark.node.peer.SnapshotResult;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +55,7 @@ final class PeerSurvey implements Peers {
 
   private final Division division;
   private final ExchangeClient client;
+  private final HeartbeatClocks clocks;
   private final PeerExchange local;
   private final Leadership leadership;
   private final Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers;
@@ -64,6 +67,7 @@ final class PeerSurvey implements Peers {
   PeerSurvey(
       Division division,
       ExchangeClient client,
+      HeartbeatClocks clocks,
       PeerExchange local,
       Leadership leadership,
       Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers,
@@ -71,6 +75,7 @@ final class PeerSurvey implements Peers {
     this.issuers = issuers;
     this.division = division;
     this.client = client;
+    this.clocks = clocks;
     this.local = local;
     this.leadership = leadership;
     this.nanoTicker = nanoTicker;
@@ -127,6 +132,11 @@ final class PeerSurvey implements Peers {
                       .exceptionally(thrown -> down(name, role, address, false)));
             });
     return all(statuses);
+  }
+
+  @Override
+  public Optional<ReceivedClocks> heartbeatClocks() {
+    return clocks.ofMajority(division.voters().keySet(), division.self());
   }
 
   @Override

@@ -169,6 +169,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         new PeerSurvey(
             division,
             client,
+            setup.peerIdentity().clocks(),
             exchange,
             leadership,
             () -> stateMachine.read(IssuerRecord::live),

@@ -30,6 +30,12 @@ public interface Peers {
   Map<NodeName, CompletableFuture<Long>> voterClocks(long timeoutMillis);
 
   /**
+   * Returns the other voters' clocks from Raft's recent messages, if a majority agrees with this
+   * node's.
+   */
+  Optional<ReceivedClocks> heartbeatClocks();
+
+  /**
    * Waits until members and issuers have applied a log index, and so have dropped the holdings that
    * it invalidates.
    *

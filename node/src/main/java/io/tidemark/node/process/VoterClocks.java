@@ -2,19 +2,23 @@ package io.tidemark.node.process;
 
 import io.tidemark.core.value.ClockReadings;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.peer.ReceivedClocks;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the other voters' clocks on demand, so that a log entry can carry them.
+ * Provides the other voters' clocks, so that a log entry can carry them. It requests them unless
+ * enough have arrived with Raft's messages.
  *
  * <p>A reading is never extrapolated. It is a time that the voter's clock has really reached, so no
  * clock of this node can move replicated time by itself. An idle node reads nothing, and a busy one
@@ -26,7 +30,8 @@ public final class VoterClocks {
   private static final long RENEW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Older readings are renewed before they are used. */
-  private static final long STALE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long STALE_NANOS =
+      TimeUnit.MILLISECONDS.toNanos(ReceivedClocks.AGE_MILLIS_MAX);
 
   /** How long a caller waits for slow voters. */
   private static final long WAIT_MILLIS_MAX = 500;
@@ -37,6 +42,7 @@ public final class VoterClocks {
 
   private final NodeName self;
   private final LongFunction<Map<NodeName, CompletableFuture<Long>>> request;
+  private final Supplier<Optional<ReceivedClocks>> received;
   private final InstantSource wall;
   private final LongSupplier nanos;
   private final Map<NodeName, Reading> latest = new ConcurrentHashMap<>();
@@ -54,16 +60,23 @@ public final class VoterClocks {
   public VoterClocks(
       NodeName self,
       LongFunction<Map<NodeName, CompletableFuture<Long>>> request,
+      Supplier<Optional<ReceivedClocks>> received,
       InstantSource wall,
       LongSupplier nanos) {
     this.self = self;
     this.request = request;
+    this.received = received;
     this.wall = wall;
     this.nanos = nanos;
   }
 
   /** Completes once the readings are recent, or the voters have had their time to respond. */
   public CompletableFuture<Void> recent() {
+    Optional<ReceivedClocks> enough = received.get();
+    if (enough.isPresent()) {
+      adopt(enough.get());
+      return CompletableFuture.completedFuture(null);
+    }
     CompletableFuture<Void> round;
     CompletableFuture<Void> ready;
     synchronized (this) {
@@ -139,11 +152,22 @@ public final class VoterClocks {
     var _ = CompletableFuture.allOf(stored).whenComplete((_, _) -> round.complete(null));
   }
 
-  private void store(NodeName node, Reading reading, CompletableFuture<Void> round) {
+  /** Dates the readings as early as they can be, so that they replace none from a later refresh. */
+  private void adopt(ReceivedClocks clocks) {
+    long earliest = nanos.getAsLong() - STALE_NANOS;
+    voters = clocks.voters();
+    clocks.otherMillis().forEach((node, millis) -> keepNewer(node, new Reading(millis, earliest)));
+  }
+
+  private void keepNewer(NodeName node, Reading reading) {
     latest.merge(
         node,
         reading,
         (old, next) -> next.requestedNanos() - old.requestedNanos() < 0 ? old : next);
+  }
+
+  private void store(NodeName node, Reading reading, CompletableFuture<Void> round) {
+    keepNewer(node, reading);
     ClockReadings read =
         new ClockReadings(voters, self, wall.millis(), readingsSince(reading.requestedNanos()));
     if (read.confirm(read.majorityMillis())) {

@@ -23,6 +23,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,8 @@ final class LeaseServiceTest {
           new ClientCommands(node.proposer, node.leaderTracker),
           node.state,
           node.context.shares(),
-          new VoterClocks(new NodeName("n1"), _ -> Map.of(), node.clock, node.ticker),
+          new VoterClocks(
+              new NodeName("n1"), _ -> Map.of(), Optional::empty, node.clock, node.ticker),
           new TestingTicker());
 
   /** A tenant may use half of the maximum number of pools. */

@@ -67,6 +67,9 @@ class RaftMemberTest {
     for (LocalNode node : cluster.nodes) {
       assertEquals(id, node.member().clusterId());
       requireCommits(node);
+      Awaitility.await()
+          .atMost(LocalCluster.WAIT_MAX)
+          .until(() -> node.member().peers().heartbeatClocks().isPresent());
     }
     assertEquals(
         List.of(1L, 2L, 3L),

@@ -119,4 +119,9 @@ public final class FakePeers implements Peers {
   public CompletableFuture<Void> reconnect() {
     return CompletableFuture.completedFuture(null);
   }
+
+  @Override
+  public Optional<ReceivedClocks> heartbeatClocks() {
+    return Optional.empty();
+  }
 }

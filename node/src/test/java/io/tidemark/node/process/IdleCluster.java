@@ -11,6 +11,7 @@ import io.tidemark.node.log.TestingTicker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -22,7 +23,7 @@ public final class IdleCluster implements StateReader {
       new TestingNode("n1", new FakeLog(ticker, "n1", "n2", "n3"), ticker, new TestingClock());
   public final List<TestingNode> nodes = List.of(n1, n1.sibling("n2"), n1.sibling("n3"));
   public final VoterClocks clocks =
-      new VoterClocks(new NodeName("n1"), _ -> readClocks(), n1.clock, ticker);
+      new VoterClocks(new NodeName("n1"), _ -> readClocks(), Optional::empty, n1.clock, ticker);
   public final Proposer proposer =
       new Proposer(
           new ClockCarryingLog(n1.log, clocks, ticker),

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.peer.ReceivedClocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +28,9 @@ final class VoterClocksTest {
   /** The responses of n2, one for each round. n3 never responds. */
   private final List<CompletableFuture<Long>> rounds = new ArrayList<>();
 
-  private final VoterClocks clocks = new VoterClocks(N1, this::request, wall, ticker);
+  private Optional<ReceivedClocks> received = Optional.empty();
+  private final VoterClocks clocks =
+      new VoterClocks(N1, this::request, () -> received, wall, ticker);
 
   private Map<NodeName, CompletableFuture<Long>> request(long timeoutMillis) {
     rounds.add(new CompletableFuture<>());
@@ -84,5 +89,23 @@ final class VoterClocksTest {
   void withoutAMajorityTheWaitEnds() {
     clocks.recent().join();
     assertEquals(Map.of(), clocks.readings());
+  }
+
+  @Test
+  void clocksFromRaftsMessagesSaveTheRoundTrip() {
+    received = Optional.of(new ReceivedClocks(Set.of(N1, N2, N3), Map.of(N2, NOW - 100)));
+    assertTrue(clocks.recent().isDone());
+    assertEquals(List.of(), rounds);
+    assertEquals(NOW - 100, clocks.majorityMillis());
+  }
+
+  @Test
+  void anEarlierHeartbeatDoesNotUndoARefresh() {
+    received = Optional.of(new ReceivedClocks(Set.of(N1, N2, N3), Map.of(N2, NOW - 100)));
+    var _ = clocks.refresh();
+    rounds.getLast().complete(NOW);
+    ticker.advanceMillis(5);
+    assertTrue(clocks.recent().isDone());
+    assertEquals(Map.of(N2, NOW), clocks.readings());
   }
 }

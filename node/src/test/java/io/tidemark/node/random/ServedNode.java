@@ -179,7 +179,7 @@ final class ServedNode {
     gaps = new GapService(commands, state, on.scans(), printing);
     compensations = new CompensationService(commands, state);
     destinations = new DestinationService(commands, state, random);
-    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, clock, nanos);
+    VoterClocks clocks = new VoterClocks(name, peers::voterClocks, Optional::empty, clock, nanos);
     leases = new LeaseService(commands, state, shares, clocks, nanos);
     events = new EventService(commands, state, (_, _, _) -> "", nanos);
     search = new SearchService(state, on.scans(), decoding, printing);
