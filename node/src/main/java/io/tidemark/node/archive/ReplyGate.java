@@ -50,7 +50,7 @@ public final class ReplyGate {
 
   /**
    * @param millis elapsed time
-   * @param completions delivers the replies, whose receivers may block to submit the next entry
+   * @param completions delivers the replies outside this gate's lock
    */
   ReplyGate(LongSupplier millis, Executor completions) {
     this.millis = millis;

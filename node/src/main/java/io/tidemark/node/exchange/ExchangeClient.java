@@ -147,7 +147,6 @@ public final class ExchangeClient implements AutoCloseable {
     channels.clear();
   }
 
-  /** Keeps gRPC's thread pool, because a response callback may submit an entry and block. */
   private ManagedChannel connect(HostPort peer) {
     return transport
         .configureClient(NettyChannelBuilder.forAddress(peer.host(), peer.port()))

@@ -77,10 +77,10 @@ final class IssuerBatches {
     Entry entry =
         new Entry(batch.stream().flatMap(request -> request.envelopes().stream()).toList());
     long timeoutMillis = batch.stream().mapToLong(Queued::timeoutMillis).max().orElseThrow();
-    // On threads of their own, because the log may block, and its callbacks must be short.
+    // Finishes on its own thread, because the log's callbacks must be short.
     var _ =
         CompletableFuture.completedFuture(entry)
-            .thenComposeAsync(all -> log.submit(all, timeoutMillis), Thread::startVirtualThread)
+            .thenCompose(all -> log.submit(all, timeoutMillis))
             .exceptionally(thrown -> new Submission.Unknown(thrown.toString()))
             .thenAcceptAsync(submission -> finish(batch, submission), Thread::startVirtualThread);
   }

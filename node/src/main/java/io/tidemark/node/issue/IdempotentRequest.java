@@ -111,7 +111,7 @@ final class IdempotentRequest {
     mayHaveEffect = true;
     return context
         .proposer()
-        .proposeAsync(step.command(), request.context())
+        .propose(step.command(), request.context())
         .thenCompose(
             proposal -> {
               if (proposal instanceof Proposal.Decided decided

@@ -75,7 +75,7 @@ public final class IssuerLease {
       long started = nanos.getAsLong();
       var _ =
           proposer
-              .proposeAsync(new IssuerCommand.Renew(), RequestContext.ofNode())
+              .propose(new IssuerCommand.Renew(), RequestContext.ofNode())
               .thenAccept(
                   proposal -> {
                     if (proposal instanceof Proposal.Decided(_, IssuerOutcome.Leased _, _)) {

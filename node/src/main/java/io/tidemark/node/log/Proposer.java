@@ -52,7 +52,7 @@ import org.slf4j.LoggerFactory;
  *       be treated as coming from a superseded process.
  * </ol>
  *
- * <p>Thread-safe. Futures complete on the log's threads.
+ * <p>Thread-safe. Proposing never blocks. Futures complete on the log's threads.
  */
 public final class Proposer {
 
@@ -145,13 +145,13 @@ public final class Proposer {
     return nonce == 0 ? nextNonce() : nonce;
   }
 
-  /** Proposes a command with a new nonce. May block, like {@link LogWriter#submit}. */
+  /** Proposes a command with a new nonce. */
   public CompletableFuture<Proposal> propose(Command command, RequestContext context) {
     return propose(command, nextNonce(), context);
   }
 
   /**
-   * Proposes a command. May block, like {@link LogWriter#submit}.
+   * Proposes a command.
    *
    * @param nonce from {@link #nextNonce}; a retry reuses the nonce of the earlier attempt
    * @param context the requester; {@link RequestContext#ofNode()} for the node's own commands
@@ -169,15 +169,6 @@ public final class Proposer {
   Entry entryOf(Command command, RequestContext context) {
     Pending pending = new Pending(command, nextNonce(), context);
     return new Entry(List.of(envelope(pending, incarnation, wall.millis())));
-  }
-
-  /** Proposes a command without ever blocking the caller, which submitting to the log may do. */
-  public CompletableFuture<Proposal> proposeAsync(Command command, RequestContext context) {
-    Pending pending = new Pending(command, nextNonce(), context);
-    if (queue(pending)) {
-      Thread.startVirtualThread(this::flush);
-    }
-    return pending.result;
   }
 
   /**

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node's access to the replicated log, wherever the leader is.
  *
- * <p>Thread-safe. Only {@link #submit} may block. Futures complete on the log's threads, so their
- * callbacks must be short.
+ * <p>Thread-safe; never blocks. Futures complete on the log's threads, so their callbacks must be
+ * short.
  */
 public interface ReplicatedLog extends LogWriter {
 

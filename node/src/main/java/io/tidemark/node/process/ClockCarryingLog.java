@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Adds the voters' clocks to every entry, so that replicated time is current when the entry is
- * applied. Only the first entries after a pause wait for the clocks to be read.
+ * applied. An entry waits only if there are no recent readings.
  */
 public final class ClockCarryingLog implements LogWriter {
 
@@ -40,13 +40,11 @@ public final class ClockCarryingLog implements LogWriter {
       return withClocks(entry, timeoutMillis);
     }
     long begun = nanos.getAsLong();
-    // On a thread of its own, because the log may block the submitter.
-    return recent.thenComposeAsync(
+    return recent.thenCompose(
         _ -> {
           long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begun);
           return withClocks(entry, Math.max(timeoutMillis - waitedMillis, timeoutMillis / 2));
-        },
-        Thread::startVirtualThread);
+        });
   }
 
   private CompletableFuture<Submission> withClocks(Entry entry, long timeoutMillis) {

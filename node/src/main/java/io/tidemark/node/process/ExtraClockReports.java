@@ -103,7 +103,7 @@ public final class ExtraClockReports {
   }
 
   private CompletableFuture<Proposal> report() {
-    return proposer.proposeAsync(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
+    return proposer.propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode());
   }
 
   /** Returns the earliest deadline of an open transaction, if it has passed. */

@@ -117,14 +117,7 @@ public final class MonotonicGenerator implements IdGenerator {
     AsyncRequest request = new AsyncRequest(count, context.nanos().getAsLong());
     requests.add(request);
     if (!replenishment.recheckIfInFlight()) {
-      // Not on the caller's thread, which serves connections: submitting to the log can block.
-      var _ =
-          CompletableFuture.runAsync(() -> reserveFor(request), Thread::startVirtualThread)
-              .exceptionally(
-                  thrown -> {
-                    request.ids.completeExceptionally(thrown);
-                    return null;
-                  });
+      reserveFor(request);
     }
     return request.ids;
   }

@@ -82,8 +82,7 @@ public final class Replenishment {
   }
 
   /**
-   * Starts a reservation unless one is in flight or has just failed. Doesn't wait for the result,
-   * but on the leader it takes the Raft server's lock.
+   * Starts a reservation unless one is in flight or has just failed. Doesn't wait for the result.
    */
   public void trigger() {
     long begun = context.nanos().getAsLong();
