@@ -157,6 +157,7 @@ final class IssuerIT {
     assertEquals(original.body(), replayed.body());
     assertEquals("traced", replayed.header("X-Request-Id"));
     assertEquals("1.1 " + second.name(), replayed.header("Via"));
+    assertEquals("false", replayed.header("Tidemark-Leader"));
     assertEquals(401, first.call("GET", "/v1/namespaces", Map.of(), null).status());
     assertEquals(
         503,
