@@ -15,7 +15,6 @@ import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Http2Connections;
-import io.tidemark.http.edge.LeaderHeader;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
@@ -163,7 +162,7 @@ public final class HttpServer {
       server.register(
           new GenerateRoute(
               content.node(),
-              () -> LeaderHeader.leads(content.node()),
+              content.node()::isLeader,
               context.getBean(RequestContexts.class),
               context.getBean(RequestIds.class),
               context.getBean(BlockingExecutor.class),

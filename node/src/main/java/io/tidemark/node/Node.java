@@ -283,6 +283,12 @@ public final class Node implements NodeServices {
   }
 
   @Override
+  public boolean isLeader() {
+    RaftMember running = member;
+    return running != null && self().equals(running.leader());
+  }
+
+  @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Serving open = servingIfInitialized();
     return open == null ? Result.failure(notReady()) : open.tryIssue(request, text);

@@ -19,6 +19,11 @@ public interface NodeServices extends IdIssuing, ClusterObservation {
   /** Returns this node's name. */
   NodeName self();
 
+  /** Returns whether this node considers itself the leader. Only a hint; never blocks. */
+  default boolean isLeader() {
+    return false;
+  }
+
   /**
    * Returns the services that are available only while the node is serving. Call it for every
    * request.

@@ -88,7 +88,7 @@ final class RouteInvoker {
     HttpMethod method = exchange.request().getMethod();
     return method == HttpMethod.GET || method == HttpMethod.HEAD
         ? encoded
-        : encoded.header(LeaderHeader.NAME, String.valueOf(LeaderHeader.leads(node)));
+        : encoded.header(LeaderHeader.NAME, String.valueOf(node.isLeader()));
   }
 
   private static boolean readsBody(MethodBasedRouteMatch<?, ?> route) {
