@@ -12,6 +12,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.Deadline;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -176,7 +177,7 @@ public final class ExchangeClient implements AutoCloseable {
 
     <Q, A> CompletableFuture<Received<A>> send(PeerRpc<Q, A> method, Q request) {
       CompletableFuture<Received<A>> response = new CompletableFuture<>();
-      ClientCall<Q, A> call = channel.newCall(method.descriptor(), options);
+      ClientCall<Q, A> call = newCall(method);
       Metadata headers = new Metadata();
       headers.put(PeerId.ADDRESSEE, addressee);
       call.start(new Receiver<>(call, response), headers);
@@ -184,6 +185,19 @@ public final class ExchangeClient implements AutoCloseable {
       call.sendMessage(request);
       call.halfClose();
       return response;
+    }
+
+    /**
+     * gRPC would cancel the call together with the request that this thread is serving. But a call
+     * may work for others too, like an entry with the commands of several issuers.
+     */
+    private <Q, A> ClientCall<Q, A> newCall(PeerRpc<Q, A> method) {
+      Context served = Context.ROOT.attach();
+      try {
+        return channel.newCall(method.descriptor(), options);
+      } finally {
+        Context.ROOT.detach(served);
+      }
     }
 
     <A> CompletableFuture<A> verify(Received<A> response) {

@@ -31,6 +31,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +90,16 @@ class ExchangeTest {
       assertEquals(PENDING, call(PeerRpc.PENDING, new Pending.Request("c", 9)).member());
       assertEquals(Optional.empty(), call(PeerRpc.PENDING, new Pending.Request("c", 1)).member());
       assertEquals(VITALS, call(PeerRpc.STATUS, new Inquiry.Request("c")).vitals());
+    }
+  }
+
+  @Test
+  void aCallOutlivesTheRequestThatItsThreadServes() throws Exception {
+    try (ExchangeServer _ = serve(new EchoExchange());
+        Context.CancellableContext served = Context.current().withCancellation()) {
+      served.cancel(null);
+      assertEquals(
+          "c", served.call(() -> call(PeerRpc.STATUS, new Inquiry.Request("c"))).clusterId());
     }
   }
 
