@@ -16,10 +16,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -63,16 +59,6 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   private final AddressBook addresses;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong nextCallId = new AtomicLong(1);
-
-  /** Ratis blocks a writer while it stores a term or a vote. The thread ends when it is idle. */
-  private final Executor writer =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new LinkedBlockingQueue<>(),
-          Thread.ofPlatform().daemon().name("tidemark-submit").factory());
 
   /**
    * @param server must be started
@@ -208,12 +194,11 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
   }
 
   /**
-   * Appends to the log, in the order of the calls and without blocking. If this node is not the
-   * leader, the future fails or the reply contains an exception.
+   * Appends to the log, and may block; see {@link SubmitQueue}. If this node is not the leader, the
+   * future fails or the reply contains an exception.
    */
   CompletableFuture<RaftClientReply> write(Message message) {
-    return CompletableFuture.completedFuture(message)
-        .thenComposeAsync(entry -> submit(entry, RaftClientRequest.writeRequestType()), writer);
+    return submit(message, RaftClientRequest.writeRequestType());
   }
 
   /**

@@ -94,8 +94,8 @@ final class PendingSubmissions {
   }
 
   /**
-   * Completes on a separate thread, because dependent actions submit the next entry. The polling
-   * thread also handles step-down and reconnects, and must never be blocked.
+   * Completes on a separate thread, because the callbacks of a whole batch follow. The polling
+   * thread also handles step-down and reconnects, and must not be delayed.
    */
   private static boolean abandon(InFlight request, String detail) {
     var _ =

@@ -20,10 +20,10 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Submits entries to the local Raft server and classifies the result. Only an entry that Ratis
- * rejects before appending it is {@link Submission.Refused}. {@code NotLeaderException} does not
- * qualify: Ratis also returns it for entries that a deposed leader has already appended, and that
- * its successor may still commit.
+ * Submits entries to the local Raft server and classifies the result. Only an entry that is
+ * rejected before Ratis appends it is {@link Submission.Refused}. {@code NotLeaderException} does
+ * not qualify: Ratis also returns it for entries that a deposed leader has already appended, and
+ * that its successor may still commit.
  *
  * <p>Every reply passes through here on the leader, whichever node proposed the entry. So this is
  * where replies wait for the archive.
@@ -40,12 +40,14 @@ final class Submitter {
   private final PendingSubmissions pending;
   private final ReplyGate gate;
   private final LongSupplier nanos;
+  private final SubmitQueue queue;
 
   Submitter(Division division, PendingSubmissions pending, ReplyGate gate, LongSupplier nanos) {
     this.division = division;
     this.pending = pending;
     this.gate = gate;
     this.nanos = nanos;
+    this.queue = new SubmitQueue(nanos);
   }
 
   /**
@@ -54,8 +56,7 @@ final class Submitter {
    */
   CompletableFuture<Submission> submit(byte[] entry, long timeoutMillis) {
     if (!division.isLeaderReady()) {
-      return CompletableFuture.completedFuture(
-          new Submission.Refused("node %s is not the leader".formatted(division.self())));
+      return notLeader();
     }
     Submission refusal = gate.isGated() ? gate.refusal() : null;
     if (refusal != null && !isExempt(entry)) {
@@ -67,11 +68,25 @@ final class Submitter {
                 timeoutMillis - Math.min(GATE_MARGIN_MILLIS, timeoutMillis / 4));
     return pending.track(
         division.self(),
-        division
-            .write(Message.valueOf(ByteString.copyFrom(entry)))
-            .thenCompose(reply -> onceArchived(toSubmission(reply), entry, deadlineNanos))
+        queue
+            .add(() -> append(entry, deadlineNanos), timeoutMillis)
             .exceptionally(thrown -> new Submission.Unknown(reason(thrown))),
         timeoutMillis);
+  }
+
+  /** Checks the role again, because Ratis' own rejection would leave the outcome unknown. */
+  private CompletableFuture<Submission> append(byte[] entry, long deadlineNanos) {
+    if (!division.isLeaderReady()) {
+      return notLeader();
+    }
+    return division
+        .write(Message.valueOf(ByteString.copyFrom(entry)))
+        .thenCompose(reply -> onceArchived(toSubmission(reply), entry, deadlineNanos));
+  }
+
+  private CompletableFuture<Submission> notLeader() {
+    return CompletableFuture.completedFuture(
+        new Submission.Refused("node %s is not the leader".formatted(division.self())));
   }
 
   private CompletableFuture<Submission> onceArchived(
