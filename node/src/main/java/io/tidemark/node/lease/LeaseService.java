@@ -82,9 +82,11 @@ public final class LeaseService {
                   .formatted(context.tenant()),
               RETRY_AFTER_SECONDS));
     }
-    clocks.recent().join();
-    if (state.ungated().readLocal(view -> isAboutToExpire(view, key, holder))) {
-      clocks.refresh().join();
+    if (state.ungated().readLocal(view -> isHeldByAnother(view, key, holder))) {
+      clocks.recent().join(); // An idle node has no readings to judge the expiry by.
+      if (state.ungated().readLocal(view -> isAboutToExpire(view, key))) {
+        clocks.refresh().join();
+      }
     }
     var command = new LeaseCommand.Acquire(lease, holder, life.toMillis());
     var leased = commands.untilDecided(context, command, LeaseOutcome.Leased.class).outcome();
@@ -180,12 +182,15 @@ public final class LeaseService {
         && remainingMillis(view, lease) <= 0;
   }
 
-  /** Returns whether outdated clock readings could make another holder's lease appear unexpired. */
-  private boolean isAboutToExpire(View view, NamespaceKey key, String holder) {
+  private static boolean isHeldByAnother(View view, NamespaceKey key, String holder) {
     LeaseRecord lease = held(view, key);
-    return lease != null
-        && !lease.holder().equals(holder)
-        && remainingMillis(view, lease) <= ClockReadings.TOLERANCE_MILLIS;
+    return lease != null && !lease.holder().equals(holder);
+  }
+
+  /** Returns whether outdated clock readings could make the lease appear unexpired. */
+  private boolean isAboutToExpire(View view, NamespaceKey key) {
+    LeaseRecord lease = held(view, key);
+    return lease != null && remainingMillis(view, lease) <= ClockReadings.TOLERANCE_MILLIS;
   }
 
   private Optional<Held> shown(View view, NamespaceKey key) {
