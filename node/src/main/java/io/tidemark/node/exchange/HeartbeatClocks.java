@@ -24,7 +24,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
  * clocks that arrive. An entry can then usually be dated without a round trip.
  *
  * <p>A message may have been delayed for any time, so a reading counts only while it is close to
- * this node's own clock. Thread-safe.
+ * this node's own clock. A reading from the previous minute doesn't count either: a period may have
+ * begun since, and a job that starts at midnight expects the new day's numbers. Thread-safe.
  */
 public final class HeartbeatClocks {
   /** A protobuf field that Ratis doesn't define. It and earlier versions of Tidemark ignore it. */
@@ -44,12 +45,14 @@ public final class HeartbeatClocks {
   /** Returns the other voters' recent clocks, if they make a majority with this node's own. */
   public Optional<ReceivedClocks> ofMajority(Set<NodeName> voters, NodeName self) {
     long now = wall.millis();
+    long minuteStart = now - now % TimeUnit.MINUTES.toMillis(1);
     long oldestNanos = nanos.getAsLong() - TimeUnit.MILLISECONDS.toNanos(AGE_MILLIS_MAX);
     Map<NodeName, Long> recent = new HashMap<>();
     for (NodeName voter : voters) {
       Reading reading = voter.equals(self) ? null : latest.get(voter.value());
       if (reading != null
           && reading.receivedNanos() - oldestNanos >= 0
+          && reading.millis() >= minuteStart
           && Math.abs(reading.millis() - now) <= AGE_MILLIS_MAX) {
         recent.put(voter, reading.millis());
       }

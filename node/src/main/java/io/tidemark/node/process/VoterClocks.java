@@ -56,6 +56,7 @@ public final class VoterClocks {
    * Creates a reader that has no readings yet.
    *
    * @param request requests the clock of every voter, given a timeout in milliseconds
+   * @param received the clocks from Raft's recent messages; empty if they are too few
    */
   public VoterClocks(
       NodeName self,

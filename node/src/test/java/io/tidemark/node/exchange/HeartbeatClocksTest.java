@@ -3,7 +3,6 @@ package io.tidemark.node.exchange;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.peer.ReceivedClocks;
 import java.io.IOException;
@@ -23,11 +22,13 @@ final class HeartbeatClocksTest {
   private static final NodeName N2 = new NodeName("n2");
   private static final NodeName N3 = new NodeName("n3");
   private static final NodeName N4 = new NodeName("n4");
-  private static final long NOW = TestingClock.START_MILLIS;
+  private static final long MIDNIGHT = Instant.parse("2030-01-01T00:00:00Z").toEpochMilli();
+  private static final long NOW = MIDNIGHT - 30_000;
 
   private final TestingTicker ticker = new TestingTicker();
-  private final TestingClock wall = new TestingClock();
-  private final HeartbeatClocks clocks = new HeartbeatClocks(wall, ticker);
+  private long ownMillis = NOW;
+  private final HeartbeatClocks clocks =
+      new HeartbeatClocks(() -> Instant.ofEpochMilli(ownMillis), ticker);
 
   @Test
   void requestsAndResponsesCarryTheSendersClock() throws IOException {
@@ -62,6 +63,15 @@ final class HeartbeatClocksTest {
     assertEquals(Optional.of(Map.of(N2, NOW)), majorityOf(N1, N2, N3));
     ticker.advanceMillis(1);
     assertEquals(Optional.empty(), majorityOf(N1, N2, N3));
+  }
+
+  @Test
+  void aReadingFromBeforeMidnightDatesNoEntryAfterIt() throws IOException {
+    ownMillis = MIDNIGHT + 5;
+    receiveHeartbeat(N2, MIDNIGHT - 1);
+    assertEquals(Optional.empty(), majorityOf(N1, N2, N3));
+    receiveHeartbeat(N2, MIDNIGHT);
+    assertEquals(Optional.of(Map.of(N2, MIDNIGHT)), majorityOf(N1, N2, N3));
   }
 
   @Test
