@@ -102,7 +102,7 @@ public final class MemberStart {
     DataDirectory directory = null;
     boolean started = false;
     try {
-      RaftMember.Setup setup;
+      MemberSetup setup;
       try (ExchangeServer server = bind(exchange);
           ExchangeClient client = new ExchangeClient(transport, peerIdentity)) {
         directory = DataDirectory.open(config.dataDir(), config.name());
@@ -148,7 +148,7 @@ public final class MemberStart {
     }
   }
 
-  private RaftMember.Setup prepare(
+  private MemberSetup prepare(
       DataDirectory directory, StartExchange exchange, ExchangeClient client)
       throws IOException, StartRefusedException, InterruptedException {
     SecondClusterGuard guard =
@@ -242,7 +242,7 @@ public final class MemberStart {
           log.last());
     }
     log.repair();
-    return new RaftMember.Setup(
+    return new MemberSetup(
         config, ports, directory, progressStore, addresses, transport, peerIdentity, guard);
   }
 

@@ -3,48 +3,34 @@ package io.tidemark.node.member;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Entry;
-import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.node.archive.ArchiveFeed;
 import io.tidemark.node.archive.Archiver;
 import io.tidemark.node.archive.ReplyGate;
 import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.config.Limit;
-import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.RaftResponderCheck;
-import io.tidemark.node.feed.ChangeFeed;
 import io.tidemark.node.feed.IssuerFeedService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
-import io.tidemark.node.member.read.AppliedWaits;
 import io.tidemark.node.member.read.CatchUp;
 import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.member.read.ReadPoints;
-import io.tidemark.node.member.start.AddressBook;
 import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.SecondClusterGuard;
 import io.tidemark.node.member.start.SkipAgreement;
-import io.tidemark.node.member.start.TransportReport;
-import io.tidemark.node.member.watch.CertificateWatch;
-import io.tidemark.node.member.watch.ConnectionWatch;
-import io.tidemark.node.member.watch.LeaderWatch;
-import io.tidemark.node.member.watch.MajorityWatch;
-import io.tidemark.node.member.watch.PeerProgressWatch;
-import io.tidemark.node.member.watch.RollCall;
 import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.process.DiskWatch;
-import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.DataKeyStatus;
 import io.tidemark.replica.ReplicaStateMachine;
@@ -52,16 +38,11 @@ import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.snapshot.LogicalBackup;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,23 +52,10 @@ public final class RaftMember implements LocalMember, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(RaftMember.class);
 
-  private static final long POLL_MILLIS = 100;
-  private static final long PROGRESS_MILLIS = 1_000;
-  private static final long MOVE_MILLIS = 500;
-  private static final long CERTIFICATE_MILLIS = 86_400_000;
-
-  /**
-   * Ratis waits 3 s for the old connection to close before it opens a new one, which then needs
-   * time for a response.
-   */
-  private static final long RECONNECT_MILLIS = 5_000;
-
-  private static final long CLOSE_MILLIS_MAX = 5_000;
-
   private final DataDirectory directory;
   private final MemberFiles files;
   private final PeerProgressStore progressStore;
-  private final RaftServer server;
+  private final LocalRaft raft;
   private final ReplicaStateMachine stateMachine;
   private final ExchangeClient client;
   private final CheckpointExchange checkpoints;
@@ -101,51 +69,12 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   private final IssuerFeedService issuers;
   private final Archiver archiver;
   private final ReplyGate gate;
-  private final LeaderWatch leaders;
-  private final MajorityWatch majority;
-  private final ConnectionWatch connections;
-  private final RollCallProbes rollCallProbes;
-  private final RollCall rollCall;
-  private final SecondClusterGuard guard;
-  private final FaultHandler faults;
-  private final PeerProgressWatch progress;
-  private final AddressUpdate addressUpdate;
+  private final MemberWatches watches;
   private final PeerTransport transport;
   private final PeerIdentity peerIdentity;
-  private final CertificateWatch certificate;
-  private final ScheduledExecutorService timer;
   private volatile EncryptionKeyReporter keyReporter = EncryptionKeyReporter.STARTING;
 
-  /**
-   * Everything that is needed to start a member.
-   *
-   * @param directory must have an identity; the member takes ownership of it
-   */
-  record Setup(
-      NodeConfig config,
-      MemberPorts ports,
-      DataDirectory directory,
-      PeerProgressStore progressStore,
-      AddressBook addresses,
-      PeerTransport transport,
-      PeerIdentity peerIdentity,
-      SecondClusterGuard guard) {
-
-    Identity identity() {
-      return directory.identity().orElseThrow();
-    }
-  }
-
-  private RaftMember(
-      Setup setup,
-      RaftServer server,
-      ReplicaStateMachine stateMachine,
-      MemberExchange exchange,
-      AppliedWaits waits,
-      MembershipWatch membership,
-      ChangeFeed feed,
-      ArchiveFeed archive)
-      throws IOException {
+  private RaftMember(MemberSetup setup, LocalRaft raft) throws IOException {
     this.directory = setup.directory();
     this.files =
         new MemberFiles(
@@ -153,14 +82,13 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             directory.replica().resolve("snapshots"),
             setup.ports().self().clockMillis());
     this.progressStore = setup.progressStore();
-    this.server = server;
-    this.stateMachine = stateMachine;
+    this.raft = raft;
+    this.stateMachine = raft.stateMachine();
     this.client = new ExchangeClient(setup.transport(), setup.peerIdentity());
     this.division =
-        new Division(server, RaftServers.groupIdOf(setup.identity()), setup.addresses());
-    this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
+        new Division(raft.server(), RaftServers.groupIdOf(setup.identity()), setup.addresses());
     this.pending = new PendingSubmissions(setup.ports().nanoTicker());
-    this.gate = archive.gate();
+    this.gate = raft.archive().gate();
     Submitter submitter = new Submitter(division, pending, gate, setup.ports().nanoTicker());
     this.route = new LogRoute(division, submitter, client, pending);
     this.leadership =
@@ -170,28 +98,18 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             division,
             client,
             setup.peerIdentity().clocks(),
-            exchange,
+            raft.exchange(),
             leadership,
             () -> stateMachine.read(IssuerRecord::live),
             setup.ports().nanoTicker());
     this.peers = survey;
-    CatchUp catchUp = new CatchUp(waits, () -> stateMachine.applied().index(), division::catchUp);
+    CatchUp catchUp =
+        new CatchUp(raft.waits(), () -> stateMachine.applied().index(), division::catchUp);
     ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = new ReadPoints(rounds::round);
-    this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
-    long electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
-    this.majority = new MajorityWatch(division, electionMillisMax);
-    this.connections =
-        new ConnectionWatch(
-            division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().nanoTicker());
-    this.rollCallProbes =
-        new RollCallProbes(division, new ExchangeClient(setup.transport(), setup.peerIdentity()));
-    this.rollCall =
-        new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());
-    this.guard = setup.guard();
-    this.faults = setup.ports().faults();
-    guard.raftStarted(() -> stateMachine.read(view -> view.cluster().epoch() > 1));
+    InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
+    this.watches = new MemberWatches(setup, division, stateMachine, wall);
     this.changes =
         new MemberChanges(
             division,
@@ -222,111 +140,59 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.config(),
             this,
             stateMachine::read,
-            feed,
+            raft.feed(),
             setup.identity().rootKey() != null,
             () -> setup.ports().self().notReadyReason().isEmpty(),
             setup.ports().nanoTicker());
-    InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
     DiskWatch disk =
         new DiskWatch(peers, this, setup.config().limits().get(Limit.DISK_RESERVE_BYTES));
     this.archiver =
         new Archiver(
             setup.config(),
-            new RaftArchiveHost(division, this, submitter, survey, exchange, wall),
-            archive,
+            new RaftArchiveHost(division, this, submitter, survey, raft.exchange(), wall),
+            raft.archive(),
             new BackupWorkspace(
                 stateMachine::openBackup,
                 directory.root().resolve("archive-work"),
                 disk::reserveBytes),
             wall,
             setup.ports().random());
-    exchange.open(
-        new MemberExchange.Running(
-            division,
-            submitter,
-            indexes,
-            catchUp,
-            leadership,
-            changes,
-            membership,
-            new OnDemandSnapshots(
-                new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
-            checkpoints,
-            reload -> keyReporter.report(reload),
-            issuers,
-            archiver));
+    raft.exchange()
+        .open(
+            new MemberExchange.Running(
+                division,
+                submitter,
+                indexes,
+                catchUp,
+                leadership,
+                changes,
+                raft.membership(),
+                new OnDemandSnapshots(
+                    new ReplicaSnapshotSource(stateMachine, files), setup.ports().nanoTicker()),
+                checkpoints,
+                reload -> keyReporter.report(reload),
+                issuers,
+                archiver));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
-    this.certificate = new CertificateWatch(division.self(), transport, wall);
-    this.progress = new PeerProgressWatch(stateMachine::read, division::heldIndexes, progressStore);
-    this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("tidemark-member").factory());
   }
 
   /** Starts Raft. The port must be free and the storage must exist. */
-  static RaftMember start(Setup setup) throws IOException {
-    AppliedWaits waits = new AppliedWaits();
-    ChangeFeed feed = new ChangeFeed(setup.ports().listener());
-    ArchiveFeed archive =
-        new ArchiveFeed(
-            setup.config().archive() != null,
-            setup.ports().nanoTicker(),
-            Thread::startVirtualThread);
-    MembershipWatch membership =
-        new MembershipWatch(
-            setup.directory(), setup.addresses(), setup.ports().faults(), setup.transport());
-    ReplicaStateMachine stateMachine =
-        new ReplicaStateMachine(
-            setup.directory().replica(),
-            setup.ports().stores(),
-            setup.ports().masterKeys(),
-            RaftServers.snapshotBounds(setup.config().limits(), setup.ports().random()),
-            setup.ports().faults(),
-            new WakingListener(feed, waits, membership, archive),
-            setup.ports().events());
-    archive.readFrom(stateMachine::read);
-    MemberExchange exchange =
-        new MemberExchange(
-            setup.directory(),
-            setup.config().httpAddress().toString(),
-            new TransportReport(setup.ports().self(), setup.transport()),
-            setup.ports().drainControl(),
-            setup.progressStore(),
-            SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null),
-            setup.ports().masterKeys());
-    RaftResponderCheck.register(setup.peerIdentity());
-    RaftServer server = RaftServers.build(setup, stateMachine, exchange);
-    setup
-        .peerIdentity()
-        .setRaft(
-            new RaftPeers(
-                server,
-                RaftServers.groupIdOf(setup.identity()),
-                setup.identity().members().index()));
+  static RaftMember start(MemberSetup setup) throws IOException {
+    LocalRaft raft = LocalRaft.create(setup);
     boolean started = false;
     try {
-      start(server);
-      RaftMember member =
-          new RaftMember(setup, server, stateMachine, exchange, waits, membership, feed, archive);
-      member.scheduleChecks();
+      raft.start();
+      RaftMember member = new RaftMember(setup, raft);
+      member.watches.start(member.pending, member.archiver);
       started = true;
       return member;
     } finally {
       if (!started) {
         RaftResponderCheck.unregister(setup.peerIdentity());
-        stateMachine.expectClose();
-        server.close();
+        raft.stateMachine().expectClose();
+        raft.server().close();
       }
-    }
-  }
-
-  /** Converts Ratis' unchecked startup failures to an {@link IOException}. */
-  private static void start(RaftServer server) throws IOException {
-    try {
-      server.start();
-    } catch (CompletionException | IllegalStateException e) {
-      throw new IOException("Raft can't start", e);
     }
   }
 
@@ -338,8 +204,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
    * @see SecondClusterGuard
    */
   public void requireOnlyCluster() throws StartRefusedException, InterruptedException {
-    guard.listenBeforeServing();
-    Recurring.run(timer, "watch for another cluster", POLL_MILLIS, () -> guard.poll(faults));
+    watches.requireOnlyCluster();
   }
 
   /** Returns the cluster's random id. */
@@ -461,12 +326,12 @@ public final class RaftMember implements LocalMember, AutoCloseable {
 
   @Override
   public long leaderlessSinceNanos() {
-    return leaders.leaderlessSinceNanos();
+    return watches.leaderlessSinceNanos();
   }
 
   /** Returns whether the Raft server is running. A long process pause closes it permanently. */
   public boolean isRunning() {
-    return server.getLifeCycleState().isRunning() && division.isAlive();
+    return raft.server().getLifeCycleState().isRunning() && division.isAlive();
   }
 
   /** Returns this node's Raft state, for metrics. */
@@ -504,17 +369,12 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   public void close() {
     archiver.close();
     stateMachine.expectClose();
-    timer.shutdownNow();
+    watches.close();
     client.close();
-    rollCallProbes.client().close();
     checkpoints.close();
     RaftResponderCheck.unregister(peerIdentity);
-    Thread closing =
-        Thread.ofPlatform().daemon().name("tidemark-raft-close").start(this::closeRaft);
     try {
-      if (!closing.join(Duration.ofMillis(CLOSE_MILLIS_MAX))) {
-        LOG.warn("Raft did not close within {} ms", CLOSE_MILLIS_MAX);
-      }
+      raft.stop();
       progressStore.save();
       directory.close();
     } catch (InterruptedException e) {
@@ -524,27 +384,5 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     } finally {
       pending.abandonAll();
     }
-  }
-
-  private void closeRaft() {
-    try {
-      server.close();
-    } catch (IOException e) {
-      LOG.warn("the Raft server did not close cleanly", e);
-    }
-  }
-
-  /** Schedules the periodic checks. */
-  private void scheduleChecks() {
-    Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
-    Recurring.run(
-        timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
-    Recurring.run(timer, "run the archive", POLL_MILLIS, archiver::poll);
-    Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::poll);
-    Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
-    Recurring.run(timer, "call the other members", POLL_MILLIS, rollCall::poll);
-    Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
-    Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
-    Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
   }
 }

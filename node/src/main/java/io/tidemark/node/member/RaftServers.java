@@ -43,7 +43,7 @@ final class RaftServers {
 
   /** Builds, but does not start, a server on existing storage. It also serves the peer exchange. */
   static RaftServer build(
-      RaftMember.Setup setup, ReplicaStateMachine stateMachine, PeerExchange exchange)
+      MemberSetup setup, ReplicaStateMachine stateMachine, PeerExchange exchange)
       throws IOException {
     Identity identity = setup.identity();
     Parameters parameters = new Parameters();
@@ -79,7 +79,7 @@ final class RaftServers {
     return RaftGroupId.valueOf(UUID.fromString(identity.clusterId()));
   }
 
-  private static RaftProperties propertiesOf(RaftMember.Setup setup) {
+  private static RaftProperties propertiesOf(MemberSetup setup) {
     NodeLimits limits = setup.config().limits();
     RaftProperties properties =
         new RaftSettings(

@@ -1,0 +1,101 @@
+package io.tidemark.node.member;
+
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.node.archive.Archiver;
+import io.tidemark.node.config.Limit;
+import io.tidemark.node.exchange.ExchangeClient;
+import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.member.start.SecondClusterGuard;
+import io.tidemark.node.member.watch.CertificateWatch;
+import io.tidemark.node.member.watch.ConnectionWatch;
+import io.tidemark.node.member.watch.LeaderWatch;
+import io.tidemark.node.member.watch.MajorityWatch;
+import io.tidemark.node.member.watch.PeerProgressWatch;
+import io.tidemark.node.member.watch.RollCall;
+import io.tidemark.node.schedule.Recurring;
+import io.tidemark.replica.ReplicaStateMachine;
+import java.time.InstantSource;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** A member's periodic checks, which share one thread. Thread-safe. */
+final class MemberWatches implements AutoCloseable {
+
+  private static final long POLL_MILLIS = 100;
+  private static final long PROGRESS_MILLIS = 1_000;
+  private static final long MOVE_MILLIS = 500;
+  private static final long CERTIFICATE_MILLIS = 86_400_000;
+
+  /**
+   * Ratis waits 3 s for the old connection to close before it opens a new one, which then needs
+   * time for a response.
+   */
+  private static final long RECONNECT_MILLIS = 5_000;
+
+  private final Division division;
+  private final LeaderWatch leaders;
+  private final MajorityWatch majority;
+  private final ConnectionWatch connections;
+  private final RollCallProbes rollCallProbes;
+  private final RollCall rollCall;
+  private final SecondClusterGuard guard;
+  private final FaultHandler faults;
+  private final PeerProgressWatch progress;
+  private final AddressUpdate addressUpdate;
+  private final CertificateWatch certificate;
+  private final ScheduledExecutorService timer;
+
+  MemberWatches(
+      MemberSetup setup, Division division, ReplicaStateMachine stateMachine, InstantSource wall) {
+    this.division = division;
+    this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
+    this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
+    long electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
+    this.majority = new MajorityWatch(division, electionMillisMax);
+    this.connections =
+        new ConnectionWatch(
+            division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().nanoTicker());
+    this.rollCallProbes =
+        new RollCallProbes(division, new ExchangeClient(setup.transport(), setup.peerIdentity()));
+    this.rollCall =
+        new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());
+    this.guard = setup.guard();
+    this.faults = setup.ports().faults();
+    guard.raftStarted(() -> stateMachine.read(view -> view.cluster().epoch() > 1));
+    this.certificate = new CertificateWatch(division.self(), setup.transport(), wall);
+    this.progress =
+        new PeerProgressWatch(stateMachine::read, division::heldIndexes, setup.progressStore());
+    this.timer =
+        Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("tidemark-member").factory());
+  }
+
+  void start(PendingSubmissions pending, Archiver archiver) {
+    Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
+    Recurring.run(
+        timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
+    Recurring.run(timer, "run the archive", POLL_MILLIS, archiver::poll);
+    Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::poll);
+    Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
+    Recurring.run(timer, "call the other members", POLL_MILLIS, rollCall::poll);
+    Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
+    Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
+    Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
+  }
+
+  /** See {@link RaftMember#requireOnlyCluster}. */
+  void requireOnlyCluster() throws StartRefusedException, InterruptedException {
+    guard.listenBeforeServing();
+    Recurring.run(timer, "watch for another cluster", POLL_MILLIS, () -> guard.poll(faults));
+  }
+
+  long leaderlessSinceNanos() {
+    return leaders.leaderlessSinceNanos();
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    rollCallProbes.client().close();
+  }
+}
