@@ -1,0 +1,268 @@
+package io.tidemark.node;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.tidemark.core.access.RootKey;
+import io.tidemark.core.fault.FaultHandler;
+import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.access.AccessBootstrap;
+import io.tidemark.node.access.AccessComponents;
+import io.tidemark.node.access.guard.GuardedCompensations;
+import io.tidemark.node.access.guard.GuardedIssuing;
+import io.tidemark.node.access.guard.GuardedTransactions;
+import io.tidemark.node.archive.admin.ArchiveService;
+import io.tidemark.node.backup.BackupService;
+import io.tidemark.node.backup.ScheduledBackup;
+import io.tidemark.node.compensation.CompensationComponents;
+import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.compensation.DestinationService;
+import io.tidemark.node.config.Limit;
+import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.config.UpgradeMode;
+import io.tidemark.node.decode.DecodingService;
+import io.tidemark.node.document.DocumentIssuing;
+import io.tidemark.node.document.DocumentService;
+import io.tidemark.node.encryption.EncryptionComponents;
+import io.tidemark.node.event.BackupRecorder;
+import io.tidemark.node.event.EventService;
+import io.tidemark.node.gap.GapService;
+import io.tidemark.node.imports.ImportService;
+import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.line.LineService;
+import io.tidemark.node.log.ClientCommands;
+import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.log.LeaderTracker;
+import io.tidemark.node.log.Proposer;
+import io.tidemark.node.log.ReadGate;
+import io.tidemark.node.log.ReplicatedLog;
+import io.tidemark.node.log.ScanThread;
+import io.tidemark.node.log.StateReader;
+import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.mark.MarkService;
+import io.tidemark.node.member.LocalMember;
+import io.tidemark.node.meter.ArchiveMeters;
+import io.tidemark.node.namespace.NamespaceService;
+import io.tidemark.node.namespace.SequenceForecast;
+import io.tidemark.node.operate.LimitService;
+import io.tidemark.node.operate.MembershipService;
+import io.tidemark.node.operate.OperationsService;
+import io.tidemark.node.operate.StateSurvey;
+import io.tidemark.node.operate.UpgradeService;
+import io.tidemark.node.outbound.OutboundTrust;
+import io.tidemark.node.peer.Peers;
+import io.tidemark.node.process.ClockCarryingLog;
+import io.tidemark.node.process.ClockReports;
+import io.tidemark.node.process.DiskWatch;
+import io.tidemark.node.process.ExtraClockReports;
+import io.tidemark.node.process.HeldLevel;
+import io.tidemark.node.process.LevelAnnouncement;
+import io.tidemark.node.process.Registration;
+import io.tidemark.node.process.VoterClocks;
+import io.tidemark.node.search.SearchService;
+import io.tidemark.node.service.IdIssuing;
+import io.tidemark.node.service.IdIssuing.BlockingRunner;
+import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.transaction.TransactionService;
+import io.tidemark.replica.Trial;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Wires the components and services of a serving node. {@link Serving} starts and stops them. */
+final class ServingComponents {
+
+  /** The directory for the temporary files of backups. */
+  private static final String BACKUP_WORK = "backup";
+
+  final SequencePrinting printing;
+  final TenantShares shares;
+  final DiskWatch disk;
+  final Proposer proposer;
+  final Registration registration;
+  final AccessBootstrap accessBootstrap;
+  final ClockReports clockReports;
+  final ExtraClockReports extraReports;
+  final Issuance issuance;
+  final AccessComponents access;
+  final CompensationComponents compensations;
+  final IdIssuing guarded;
+  final ServiceSet services;
+  final ScanThread scans = new ScanThread();
+  final StateSurvey survey;
+  final @Nullable ScheduledExecutorService backupThread;
+
+  private final LocalMember member;
+  private final ReplicatedLog log;
+  private final EncryptionComponents encryption;
+  private final InstantSource wall;
+  private final LongSupplier nanos;
+
+  ServingComponents(
+      NodeConfig config,
+      LocalMember member,
+      EncryptionComponents encryption,
+      AppliedWatch applied,
+      Environment environment,
+      ScheduledExecutorService scheduler) {
+    NodeLimits limits = config.limits();
+    Peers peers = member.peers();
+    RootKey rootKey = member.rootKey();
+    NodeName name = config.name();
+    MeterRegistry registry = environment.registry();
+    FaultHandler faults = environment.faults();
+    this.wall = environment.wall();
+    this.nanos = environment.nanos();
+    this.member = member;
+    StateReader state = member;
+    this.encryption = encryption;
+    SecureRandom random = new SecureRandom();
+    this.log = member;
+    VoterClocks clocks =
+        new VoterClocks(name, peers::voterClocks, peers::heartbeatClocks, wall, nanos);
+    ReadGate readGate = new ReadGate(state);
+    this.proposer =
+        new Proposer(
+            readGate.watching(new ClockCarryingLog(log, clocks, nanos)),
+            name,
+            wall,
+            limits,
+            faults,
+            random.nextLong() >>> 2);
+    this.extraReports =
+        new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
+    this.registration =
+        new Registration(
+            proposer,
+            scheduler,
+            member.processNonce(),
+            ClusterSecret.of(generateSecret(random)),
+            config.upgrade() == UpgradeMode.MANUAL
+                ? new HeldLevel(log, state, scheduler)
+                : LevelAnnouncement.LATEST);
+    this.accessBootstrap = new AccessBootstrap(rootKey, proposer, state, scheduler);
+    this.clockReports = new ClockReports(proposer, wall, limits);
+    this.printing =
+        new SequencePrinting(
+            config.name(),
+            () -> state.read(view -> view.cluster().epoch()),
+            random::nextLong,
+            () -> state.read(view -> Optional.ofNullable(view.cluster().secret())));
+    this.issuance =
+        new Issuance(
+            environment,
+            limits,
+            limits.get(Limit.HOLD_MILLIS_MAX),
+            log,
+            proposer,
+            new KnownState(state),
+            printing);
+    LeaderTracker leaderTracker = issuance.leaderTracker();
+    ClientCommands commands =
+        new ClientCommands(
+            proposer, leaderTracker, entry -> state.read(view -> Trial.apply(view, entry)));
+    this.disk = new DiskWatch(peers, state, limits.get(Limit.DISK_RESERVE_BYTES));
+    this.access =
+        new AccessComponents(
+            config,
+            commands,
+            log,
+            peers,
+            state,
+            rootKey != null,
+            leaderTracker,
+            issuance.confirmation(),
+            random,
+            nanos,
+            wall);
+    this.compensations =
+        new CompensationComponents(
+            config.name(),
+            log,
+            commands,
+            state,
+            scheduler,
+            new OutboundTrust(config.outboundCaFile()),
+            wall,
+            issuance.periodClock()::majorityMillis,
+            nanos);
+    this.shares =
+        new TenantShares(
+            state,
+            nanos,
+            count -> Thread.ofPlatform().daemon().name("tidemark-count").start(count));
+    ClusterState cluster = new ClusterState(state, log, leaderTracker).behind(readGate, proposer);
+    this.services = createServices(config, commands, cluster, clocks, random);
+    this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
+    ArchiveMeters.register(registry, state, member.archive(), wall);
+    applied.setAuthorizer(access.authorizer());
+    IdIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
+    this.guarded = issuance.metered(new GuardedIssuing(documents, access.authorizer()));
+    this.backupThread = ScheduledBackup.begin(config, state, services.backups(), wall, registry);
+  }
+
+  private ServiceSet createServices(
+      NodeConfig config,
+      ClientCommands commands,
+      ClusterState cluster,
+      VoterClocks clocks,
+      SecureRandom random) {
+    NodeLimits limits = config.limits();
+    Peers peers = member.peers();
+    LeaderTracker leaderTracker = issuance.leaderTracker();
+
+    DecodingService decoding = new DecodingService(cluster, printing);
+    TransactionService transactions =
+        new TransactionService(
+            commands, cluster, shares, disk, printing, random::nextLong, this::issueUnguarded);
+    // Operators need these services while the archive is down, and they hand out no IDs.
+    ClusterState ungated = cluster.ungated();
+    ArchiveService archive = new ArchiveService(commands, ungated, member.archive(), nanos);
+    return new ServiceSet(
+        new NamespaceService(commands, peers, cluster, scans, limits, wall, printing),
+        new MarkService(commands, peers, cluster, wall, printing),
+        new LineService(cluster, scans, printing),
+        decoding,
+        new DocumentService(commands, cluster, printing),
+        new ImportService(commands, cluster, shares, disk, printing),
+        new GuardedTransactions(transactions, access.authorizer()),
+        new GapService(commands, cluster, scans, printing),
+        new LeaseService(commands, cluster, shares, clocks, nanos),
+        new EventService(commands, cluster, access.tokens()::signCheckpoint, nanos),
+        new SearchService(cluster, scans, decoding, printing),
+        new OperationsService(
+            commands, log, peers, leaderTracker, nanos, limits.get(Limit.DRAIN_MILLIS_MAX)),
+        new UpgradeService(commands, ungated, peers),
+        new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
+        new LimitService(commands, ungated),
+        archive,
+        encryption.service(commands, cluster, peers, disk::reserveBytes, archive::appliedStatus),
+        new BackupService(
+            ungated,
+            member::openBackup,
+            config.dataDir().resolve(BACKUP_WORK),
+            disk::reserveBytes,
+            new BackupRecorder(commands, nanos)),
+        access.accessControl(),
+        access.tokens(),
+        access.tokenIssuers(),
+        new GuardedCompensations(
+            new CompensationService(commands, cluster), transactions, access.authorizer()),
+        new DestinationService(commands, cluster, random));
+  }
+
+  private IssuedIds issueUnguarded(IssueRequest request) {
+    return issuance.service().issue(request, BlockingRunner.CALLING_THREAD).join().orThrow();
+  }
+
+  private static byte[] generateSecret(SecureRandom random) {
+    byte[] bytes = new byte[ClusterSecret.BYTES];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+}
