@@ -33,7 +33,7 @@ public final class EntryReplay {
     LogPosition position = entry.position();
     return switch (entry.kind()) {
       case COMMANDS ->
-          Replica.applyCommands(tables, position, entry.key(), keys.decode(entry.bytes()));
+          EntryApplier.applyCommands(tables, position, entry.key(), keys.decode(entry.bytes()));
       case CONFIGURATION -> {
         ReplicatedState.changeMembers(
             tables, position, RecordEncoding.decodeMembership(entry.bytes()));

@@ -1,24 +1,12 @@
 package io.tidemark.replica;
 
-import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.archive.ArchiveRecord;
-import io.tidemark.core.command.Entry;
-import io.tidemark.core.command.Reply;
-import io.tidemark.core.encryption.EncryptionRules;
-import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.Fault;
-import io.tidemark.core.fault.LaterLevelException;
 import io.tidemark.core.state.ClusterRecord;
-import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
-import io.tidemark.core.value.Membership;
-import io.tidemark.crypto.DecryptionException;
-import io.tidemark.crypto.EncryptedEntry;
 import io.tidemark.crypto.MasterKeys;
-import io.tidemark.crypto.MissingKeyException;
-import io.tidemark.encoding.UnsupportedVersionException;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.DivergenceMarker;
 import io.tidemark.replica.disk.DurabilityMarker;
@@ -28,23 +16,17 @@ import io.tidemark.replica.disk.ReplicaDirectory;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.replica.disk.StartCheck;
-import io.tidemark.replica.disk.StoredConfiguration;
 import io.tidemark.replica.transfer.CheckpointReceiver;
 import io.tidemark.replica.transfer.CheckpointSender;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +37,6 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Every startup discards the live store and rebuilds it from the newest verified snapshot. A
  *       missing or corrupt file aborts startup.
- *   <li>Entries are applied atomically, exactly once, and in log order.
- *   <li>An entry that can't be applied halts this node; nothing is applied after it.
  *   <li>The apply thread never writes snapshots.
  *   <li>A snapshot is only reported once it is verified and durable.
  * </ol>
@@ -79,22 +59,19 @@ final class Replica {
   private final SnapshotSchedule schedule;
   private final SnapshotWriter writer;
   private final SnapshotLoader loader;
+  private final EntryApplier applier;
   private final Scrubber scrubber;
   private final CheckpointSender sender;
   private final CheckpointReceiver receiver;
-  private volatile LogPosition applied = LogPosition.NOTHING;
   private volatile @Nullable Opened opened;
-
-  /** Only used by the apply thread. */
-  private boolean appliedSinceStart;
 
   /** Whether the newest snapshot was checked at feature level 6. Only used by the apply thread. */
   private boolean migrationChecked;
 
   /** The state that is available once Ratis has opened its storage. */
-  private record Opened(
+  record Opened(
       String clusterId,
-      RaftFiles raft,
+      RaftFileSync fileSync,
       DurabilityMarkerFile markerFile,
       SkippedEntries skips,
       DataKeyChange keyChange) {}
@@ -122,9 +99,12 @@ final class Replica {
             events,
             System::nanoTime);
     this.schedule =
-        new SnapshotSchedule(bounds, snapshots, sender, () -> applied.index(), faults, events);
+        new SnapshotSchedule(bounds, snapshots, sender, () -> applied().index(), faults, events);
     this.writer = new SnapshotWriter(live, snapshots, directory.outgoing(), schedule, keys);
     this.loader = new SnapshotLoader(directory, snapshots, live, schedule, masters);
+    this.applier =
+        new EntryApplier(
+            live, keys, loader, schedule, writer, faults, conflicts, listener, this::opened);
     this.receiver =
         new CheckpointReceiver(
             snapshots.checkpoints(), writer::deleteUnusedFilesSoon, events, System::nanoTime);
@@ -150,7 +130,7 @@ final class Replica {
           opened =
               new Opened(
                   clusterId,
-                  raft,
+                  new RaftFileSync(raft, markerFile, writer, faults),
                   markerFile,
                   skips,
                   new DataKeyChange(this, directory, live, schedule, raft, skips));
@@ -209,181 +189,6 @@ final class Replica {
   }
 
   /**
-   * Applies the commands of an entry.
-   *
-   * @param entryBytes the entry's size in the log
-   * @param stored the commands as the log stores them
-   */
-  List<Reply> apply(
-      LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
-    if (opened().skips().skipped().contains(position)) {
-      LOG.warn(
-          "entry {} is skipped, as all members have agreed: none of its commands are applied",
-          position);
-      advance(position);
-      return List.of();
-    }
-    return faults.apply(position, () -> applyAndNotify(position, entryBytes, stored, decoded));
-  }
-
-  private List<Reply> applyAndNotify(
-      LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
-    WrappedKey key = EncryptedEntry.keyOf(stored.asReadOnlyByteBuffer());
-    Entry entry;
-    List<Reply> replies;
-    try {
-      entry = decoded.get();
-      opened().skips().retry(position);
-      if (key != null && keys.current() == null && live.key() == null) {
-        loader.encrypt(keys.unwrap(key));
-      }
-      replies = live.write(tables -> applyCommands(tables, position, key, entry));
-    } catch (RuntimeException e) {
-      recordFailure(position, e);
-      throw e;
-    } catch (IOException e) {
-      throw new UncheckedIOException("the replica's files can't be written", e);
-    }
-    conflicts.check(replies);
-    keys.applied(key, replies);
-    keyChange().applied(key);
-    listener.applied(position, entry, replies);
-    listener.logged(() -> AppliedEntry.commands(position, stored.toByteArray()), replies);
-    schedule.executed(entry.envelopes().size());
-    afterApply(position, entryBytes);
-    return replies;
-  }
-
-  /**
-   * Applies an entry's commands, for the live store and for a replay alike.
-   *
-   * @param key what the entry was encrypted with; null for none
-   */
-  static List<Reply> applyCommands(
-      Tables tables, LogPosition position, @Nullable WrappedKey key, Entry entry) {
-    if (key != null) {
-      EncryptionRules.adopt(tables, key);
-    }
-    return ReplicatedState.apply(tables, position, entry);
-  }
-
-  /**
-   * Records the failure, so that an entry which fails on every member can be skipped. Failures of
-   * the store and of decryption don't qualify. Neither do entries from a later version, which may
-   * have applied them and responded.
-   */
-  private void recordFailure(LogPosition position, RuntimeException thrown) {
-    if (thrown instanceof StoreFailedException
-        || thrown instanceof DecryptionException
-        || thrown instanceof MissingKeyException
-        || thrown instanceof UncheckedIOException
-        || thrown instanceof LaterLevelException
-        || thrown instanceof UnsupportedVersionException) {
-      return;
-    }
-    try {
-      opened().skips().fail(position);
-    } catch (IOException e) {
-      LOG.warn("could not record the failure of entry {}", position, e);
-    }
-  }
-
-  /** Applies an entry that has no commands. */
-  void advance(LogPosition position) {
-    change(AppliedEntry.empty(position), tables -> ReplicatedState.advance(tables, position));
-  }
-
-  /** Applies a membership change. */
-  void changeMembers(LogPosition position, Membership members) {
-    change(
-        AppliedEntry.configuration(position, members),
-        tables -> ReplicatedState.changeMembers(tables, position, members));
-    confirmConfiguration(position);
-    listener.membersChanged(live.read(View::cluster));
-  }
-
-  private void change(AppliedEntry entry, Consumer<Tables> change) {
-    LogPosition position = entry.position();
-    faults.apply(
-        position,
-        () -> {
-          live.write(
-              tables -> {
-                change.accept(tables);
-                return position;
-              });
-          listener.logged(() -> entry, List.of());
-          afterApply(position, 0);
-          return position;
-        });
-  }
-
-  private void afterApply(LogPosition position, int entryBytes) {
-    schedule.applied(position.index(), entryBytes);
-    keyChange().advanced(position);
-    publishApplied(position);
-    if (!appliedSinceStart) {
-      appliedSinceStart = true;
-      writer.record(opened().markerFile(), last -> last.withApplied(position));
-    }
-  }
-
-  /** Publishes the position first, so that threads woken by the listener see it. */
-  private void publishApplied(LogPosition position) {
-    applied = position;
-    listener.advanced(position);
-  }
-
-  /**
-   * Makes this member's vote durable before it acknowledges anything to the leader it voted for.
-   */
-  void syncVote() {
-    onRaftFiles("the vote", RaftFiles::fsyncDirectory);
-  }
-
-  /** Fsyncs the directory entries of new log segments before their contents are acknowledged. */
-  void syncSegments() {
-    onRaftFiles("a segment of the log", RaftFiles::fsyncNewSegments);
-  }
-
-  /** Notes that the log is about to be truncated from this index. */
-  void replaceFrom(long index) {
-    opened().raft().replaceFrom(index);
-  }
-
-  /**
-   * Verifies and fsyncs Ratis' configuration file. Ratis only logs a failure to write it, and does
-   * not fsync its directory.
-   */
-  private void confirmConfiguration(LogPosition position) {
-    onRaftFiles(
-        "the configuration of index " + position.index(),
-        raft -> {
-          StoredConfiguration stored = raft.configuration();
-          if (stored.index() < position.index()) {
-            throw new IOException("raft-meta.conf does not hold it; check the disk");
-          }
-          raft.fsyncDirectory();
-          StoredConfiguration confirmed = stored.at(position.index());
-          writer.record(opened().markerFile(), last -> last.withConfiguration(confirmed));
-        });
-  }
-
-  private void onRaftFiles(String what, RaftFilesStep step) {
-    try {
-      step.run(opened().raft());
-    } catch (IOException e) {
-      throw faults.halt(
-          Fault.Cause.LOG_FAILED, "%s was not stored: %s".formatted(what, e.getMessage()), e);
-    }
-  }
-
-  @FunctionalInterface
-  private interface RaftFilesStep {
-    void run(RaftFiles raft) throws IOException;
-  }
-
-  /**
    * Reports a finished snapshot, or else starts one in the background if one is due.
    *
    * @return the index up to which the log may be purged, if a snapshot finished since the last
@@ -404,7 +209,7 @@ final class Replica {
     } catch (RuntimeException e) {
       throw faults.halt(FaultLatch.causeOf(e), "rewriting the store failed: " + e.getMessage(), e);
     }
-    return schedule.poll(applied.index(), () -> writer.begin(opened().markerFile()));
+    return schedule.poll(applied().index(), () -> writer.begin(opened().markerFile()));
   }
 
   /**
@@ -427,12 +232,20 @@ final class Replica {
 
   /** Returns the position of the last applied entry. */
   LogPosition applied() {
-    return applied;
+    return applier.applied();
   }
 
   /** Scrubs the history now, on the calling thread. */
   void scrub() {
     scrubber.scrub();
+  }
+
+  EntryApplier applier() {
+    return applier;
+  }
+
+  RaftFileSync fileSync() {
+    return opened().fileSync();
   }
 
   ReplicaKeys keys() {
@@ -468,8 +281,8 @@ final class Replica {
       files.keyChange().reset();
     }
     live.close();
-    if (files != null && faults.isHealthy() && applied.index() >= 0) {
-      files.markerFile().update(last -> last.withApplied(applied));
+    if (files != null && faults.isHealthy() && applied().index() >= 0) {
+      files.markerFile().update(last -> last.withApplied(applied()));
     }
   }
 
@@ -494,7 +307,7 @@ final class Replica {
     live.read(view -> Optional.ofNullable(ArchiveRecord.of(view))).ifPresent(conflicts::check);
     schedule.loaded(position.index());
     listener.stateReplaced(cluster);
-    publishApplied(position);
+    applier.publishApplied(position);
   }
 
   private Opened opened() {

@@ -329,8 +329,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     LogPosition position = new LogPosition(logEntry.getTerm(), logEntry.getIndex());
     ByteString stored = logEntry.getStateMachineLogEntry().getLogData();
     List<Reply> replies =
-        replica.apply(
-            position, logEntry.getSerializedSize(), stored, () -> entryOf(transaction, stored));
+        replica
+            .applier()
+            .apply(
+                position, logEntry.getSerializedSize(), stored, () -> entryOf(transaction, stored));
     updateLastAppliedTermIndex(termIndex(position));
     // Ratis caches every response for a while, even on members with no client waiting for it.
     return CompletableFuture.completedFuture(
@@ -362,9 +364,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     LogPosition position = new LogPosition(term, index);
     Membership members = configurations.take(position);
     if (members == null) {
-      replica.advance(position);
+      replica.applier().advance(position);
     } else {
-      replica.changeMembers(position, members);
+      replica.applier().changeMembers(position, members);
     }
     updateLastAppliedTermIndex(termIndex(position));
   }
@@ -395,14 +397,14 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   /** Called by the log before it treats written entries as durable. */
   @Override
   public CompletableFuture<Void> flush(long logIndex) {
-    replica.syncSegments();
+    replica.fileSync().syncSegments();
     return CompletableFuture.completedFuture(null);
   }
 
   /** Called by the log before it replaces entries with those of another leader. */
   @Override
   public CompletableFuture<Void> truncate(long logIndex) {
-    replica.replaceFrom(logIndex);
+    replica.fileSync().replaceFrom(logIndex);
     return CompletableFuture.completedFuture(null);
   }
 
@@ -421,7 +423,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
-    replica.syncVote();
+    replica.fileSync().syncVote();
     events.leaderChanged(nodeOf(newLeaderId));
   }
 

@@ -501,7 +501,7 @@ class BackupTest {
           entryKey == null
               ? ByteString.EMPTY
               : ByteString.copyFrom(EncryptedEntry.encrypt(new byte[0], entryKey));
-      replica.apply(new LogPosition(0, index), 0, stored, () -> new Entry(envelopes));
+      replica.applier().apply(new LogPosition(0, index), 0, stored, () -> new Entry(envelopes));
     }
   }
 }

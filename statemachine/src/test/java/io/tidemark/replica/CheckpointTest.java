@@ -317,7 +317,7 @@ class CheckpointTest {
 
   private void takeSnapshots(int count) throws Exception {
     for (int i = 0; i < count; i++) {
-      replica.advance(new LogPosition(0, ++index));
+      replica.applier().advance(new LogPosition(0, ++index));
       replica.takeSnapshotNow().get();
     }
   }
@@ -376,6 +376,7 @@ class CheckpointTest {
         new Envelope(
             NODE, incarnation, 1_800_000_000_000L, ++index, TenantId.DEFAULT, "", "", 1, command);
     return replica
+        .applier()
         .apply(new LogPosition(0, index), 0, ByteString.EMPTY, () -> new Entry(List.of(envelope)))
         .getFirst()
         .outcome();

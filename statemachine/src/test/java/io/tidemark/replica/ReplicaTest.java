@@ -100,7 +100,7 @@ class ReplicaTest {
     listener.whileReported(() -> seen.add(replica.applied()));
     LogPosition position = new LogPosition(1, 0);
 
-    replica.apply(position, 0, ByteString.EMPTY, () -> Proposal.registration(1));
+    replica.applier().apply(position, 0, ByteString.EMPTY, () -> Proposal.registration(1));
 
     assertEquals(List.of(LogPosition.NOTHING), seen);
     assertEquals(position, replica.applied());
@@ -115,8 +115,10 @@ class ReplicaTest {
           reported.add(position);
         });
 
-    replica.apply(new LogPosition(1, 0), 0, ByteString.EMPTY, () -> Proposal.registration(1));
-    replica.advance(new LogPosition(1, 1));
+    replica
+        .applier()
+        .apply(new LogPosition(1, 0), 0, ByteString.EMPTY, () -> Proposal.registration(1));
+    replica.applier().advance(new LogPosition(1, 1));
 
     assertEquals(List.of(new LogPosition(1, 0), new LogPosition(1, 1)), reported);
   }
@@ -128,7 +130,10 @@ class ReplicaTest {
 
     assertThrows(
         IllegalStateException.class,
-        () -> replica.apply(next(), 0, ByteString.EMPTY, () -> EntryEncoding.decode(later)));
+        () ->
+            replica
+                .applier()
+                .apply(next(), 0, ByteString.EMPTY, () -> EntryEncoding.decode(later)));
 
     assertTrue(faults.all().getFirst().detail().endsWith("upgrade this node"));
     assertEquals(Optional.empty(), SkippedEntries.open(directory.root()).failed());
@@ -257,7 +262,10 @@ class ReplicaTest {
   void aConfigurationThatRatisCouldNotStoreHalts() {
     assertThrows(
         IllegalStateException.class,
-        () -> replica.changeMembers(next(), Membership.ofVoters(Set.of(new NodeName("n1")))));
+        () ->
+            replica
+                .applier()
+                .changeMembers(next(), Membership.ofVoters(Set.of(new NodeName("n1")))));
     assertEquals(1, faults.all().size());
     assertTrue(faults.all().getFirst().detail().contains("raft-meta.conf"));
   }
@@ -265,14 +273,14 @@ class ReplicaTest {
   @Test
   void aSegmentsDirectoryEntryIsFsyncedOnceBeforeItsEntriesAreAcknowledged() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
-    replica.syncSegments();
+    replica.fileSync().syncSegments();
     fsynced.clear();
     Path open = Files.createFile(current.resolve("log_inprogress_0"));
-    replica.syncSegments();
-    replica.syncSegments();
+    replica.fileSync().syncSegments();
+    replica.fileSync().syncSegments();
     assertEquals(List.of(current), fsynced);
     Files.move(open, current.resolve("log_0-9"));
-    replica.syncSegments();
+    replica.fileSync().syncSegments();
     assertEquals(List.of(current, current), fsynced);
   }
 
@@ -280,27 +288,27 @@ class ReplicaTest {
   void aSegmentThatReplacesOneOfTheSameNameIsFsyncedToo() throws Exception {
     Path current = storage.getStorageDir().getCurrentDir().toPath();
     Path open = Files.createFile(current.resolve("log_inprogress_10"));
-    replica.syncSegments();
-    replica.replaceFrom(10);
-    replica.syncSegments();
+    replica.fileSync().syncSegments();
+    replica.fileSync().replaceFrom(10);
+    replica.fileSync().syncSegments();
     Files.delete(open);
     Files.createFile(open);
     fsynced.clear();
-    replica.syncSegments();
+    replica.fileSync().syncSegments();
     assertEquals(List.of(current), fsynced);
   }
 
   @Test
   void everyVoteIsFsynced() {
-    replica.syncVote();
-    replica.syncVote();
+    replica.fileSync().syncVote();
+    replica.fileSync().syncVote();
     assertEquals(2, fsynced.size());
   }
 
   @Test
   void aFailedDirectoryFsyncHalts() {
     diskFails = true;
-    assertThrows(IllegalStateException.class, replica::syncVote);
+    assertThrows(IllegalStateException.class, replica.fileSync()::syncVote);
     assertEquals(List.of(Fault.Cause.LOG_FAILED), faults.causes());
   }
 
@@ -316,12 +324,14 @@ class ReplicaTest {
   }
 
   private void apply(Entry entry) {
-    replica.apply(next(), 0, ByteString.copyFrom(EntryEncoding.encode(entry)), () -> entry);
+    replica
+        .applier()
+        .apply(next(), 0, ByteString.copyFrom(EntryEncoding.encode(entry)), () -> entry);
   }
 
   private void advance(long entries) {
     for (long i = 0; i < entries; i++) {
-      replica.advance(next());
+      replica.applier().advance(next());
     }
   }
 

@@ -1,0 +1,207 @@
+package io.tidemark.replica;
+
+import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Reply;
+import io.tidemark.core.encryption.EncryptionRules;
+import io.tidemark.core.encryption.WrappedKey;
+import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.Membership;
+import io.tidemark.crypto.DecryptionException;
+import io.tidemark.crypto.EncryptedEntry;
+import io.tidemark.crypto.MissingKeyException;
+import io.tidemark.encoding.UnsupportedVersionException;
+import io.tidemark.store.StoreFailedException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies log entries to the live store of a {@link Replica}.
+ *
+ * <ol>
+ *   <li>Entries are applied atomically, exactly once, and in log order.
+ *   <li>An entry that can't be applied halts this node; nothing is applied after it.
+ * </ol>
+ *
+ * <p>One thread at a time applies. Any thread may read the position.
+ */
+final class EntryApplier {
+
+  private static final Logger LOG = LoggerFactory.getLogger(EntryApplier.class);
+
+  private final LiveStore live;
+  private final ReplicaKeys keys;
+  private final SnapshotLoader loader;
+  private final SnapshotSchedule schedule;
+  private final SnapshotWriter writer;
+  private final FaultLatch faults;
+  private final ConflictHalt conflicts;
+  private final AppliedListener listener;
+  private final Supplier<Replica.Opened> opened;
+  private volatile LogPosition applied = LogPosition.NOTHING;
+
+  /** Only used by the apply thread. */
+  private boolean appliedSinceStart;
+
+  EntryApplier(
+      LiveStore live,
+      ReplicaKeys keys,
+      SnapshotLoader loader,
+      SnapshotSchedule schedule,
+      SnapshotWriter writer,
+      FaultLatch faults,
+      ConflictHalt conflicts,
+      AppliedListener listener,
+      Supplier<Replica.Opened> opened) {
+    this.live = live;
+    this.keys = keys;
+    this.loader = loader;
+    this.schedule = schedule;
+    this.writer = writer;
+    this.faults = faults;
+    this.conflicts = conflicts;
+    this.listener = listener;
+    this.opened = opened;
+  }
+
+  /** Returns the position of the last applied entry. */
+  LogPosition applied() {
+    return applied;
+  }
+
+  /**
+   * Applies the commands of an entry.
+   *
+   * @param entryBytes the entry's size in the log
+   * @param stored the commands as the log stores them
+   */
+  List<Reply> apply(
+      LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
+    if (opened.get().skips().skipped().contains(position)) {
+      LOG.warn(
+          "entry {} is skipped, as all members have agreed: none of its commands are applied",
+          position);
+      advance(position);
+      return List.of();
+    }
+    return faults.apply(position, () -> applyAndNotify(position, entryBytes, stored, decoded));
+  }
+
+  private List<Reply> applyAndNotify(
+      LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
+    WrappedKey key = EncryptedEntry.keyOf(stored.asReadOnlyByteBuffer());
+    Entry entry;
+    List<Reply> replies;
+    try {
+      entry = decoded.get();
+      opened.get().skips().retry(position);
+      if (key != null && keys.current() == null && live.key() == null) {
+        loader.encrypt(keys.unwrap(key));
+      }
+      replies = live.write(tables -> applyCommands(tables, position, key, entry));
+    } catch (RuntimeException e) {
+      recordFailure(position, e);
+      throw e;
+    } catch (IOException e) {
+      throw new UncheckedIOException("the replica's files can't be written", e);
+    }
+    conflicts.check(replies);
+    keys.applied(key, replies);
+    opened.get().keyChange().applied(key);
+    listener.applied(position, entry, replies);
+    listener.logged(() -> AppliedEntry.commands(position, stored.toByteArray()), replies);
+    schedule.executed(entry.envelopes().size());
+    afterApply(position, entryBytes);
+    return replies;
+  }
+
+  /**
+   * Applies an entry's commands, for the live store and for a replay alike.
+   *
+   * @param key what the entry was encrypted with; null for none
+   */
+  static List<Reply> applyCommands(
+      Tables tables, LogPosition position, @Nullable WrappedKey key, Entry entry) {
+    if (key != null) {
+      EncryptionRules.adopt(tables, key);
+    }
+    return ReplicatedState.apply(tables, position, entry);
+  }
+
+  /**
+   * Records the failure, so that an entry which fails on every member can be skipped. Failures of
+   * the store and of decryption don't qualify. Neither do entries from a later version, which may
+   * have applied them and responded.
+   */
+  private void recordFailure(LogPosition position, RuntimeException thrown) {
+    if (thrown instanceof StoreFailedException
+        || thrown instanceof DecryptionException
+        || thrown instanceof MissingKeyException
+        || thrown instanceof UncheckedIOException
+        || thrown instanceof LaterLevelException
+        || thrown instanceof UnsupportedVersionException) {
+      return;
+    }
+    try {
+      opened.get().skips().fail(position);
+    } catch (IOException e) {
+      LOG.warn("could not record the failure of entry {}", position, e);
+    }
+  }
+
+  /** Applies an entry that has no commands. */
+  void advance(LogPosition position) {
+    change(AppliedEntry.empty(position), tables -> ReplicatedState.advance(tables, position));
+  }
+
+  /** Applies a membership change. */
+  void changeMembers(LogPosition position, Membership members) {
+    change(
+        AppliedEntry.configuration(position, members),
+        tables -> ReplicatedState.changeMembers(tables, position, members));
+    opened.get().fileSync().confirmConfiguration(position);
+    listener.membersChanged(live.read(View::cluster));
+  }
+
+  private void change(AppliedEntry entry, Consumer<Tables> change) {
+    LogPosition position = entry.position();
+    faults.apply(
+        position,
+        () -> {
+          live.write(
+              tables -> {
+                change.accept(tables);
+                return position;
+              });
+          listener.logged(() -> entry, List.of());
+          afterApply(position, 0);
+          return position;
+        });
+  }
+
+  private void afterApply(LogPosition position, int entryBytes) {
+    schedule.applied(position.index(), entryBytes);
+    opened.get().keyChange().advanced(position);
+    publishApplied(position);
+    if (!appliedSinceStart) {
+      appliedSinceStart = true;
+      writer.record(opened.get().markerFile(), last -> last.withApplied(position));
+    }
+  }
+
+  /** Publishes the position first, so that threads woken by the listener see it. */
+  void publishApplied(LogPosition position) {
+    applied = position;
+    listener.advanced(position);
+  }
+}
