@@ -13,6 +13,8 @@ import io.tidemark.tools.output.NewRoute;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -113,10 +115,30 @@ final class StatusOutput {
     }
     for (String id : status.destroyableMasterKeys()) {
       lines.add(
-          "No member needs master key %s. You can destroy it once you keep no backup or disabled archive made under it."
+          "No member needs master key %s. You can destroy it once you keep no backup or former archive made under it."
+              .formatted(id));
+    }
+    for (String id : keptForArchive(status)) {
+      lines.add(
+          "No member needs master key %s, but keep a copy: the archive may need it, even if disabled."
               .formatted(id));
     }
     return lines;
+  }
+
+  /** Returns the keys that no member uses or lists first, and that still aren't destroyable. */
+  private static List<String> keptForArchive(EncryptionStatus status) {
+    if (!status.complete()) {
+      return List.of();
+    }
+    Set<String> kept = new TreeSet<>();
+    status.nodes().forEach(node -> kept.addAll(node.masterKeysAvailable()));
+    for (EncryptionNode node : status.nodes()) {
+      node.masterKeysInUse().forEach(kept::remove);
+      node.masterKeysAvailable().stream().findFirst().ifPresent(kept::remove);
+    }
+    status.destroyableMasterKeys().forEach(kept::remove);
+    return List.copyOf(kept);
   }
 
   private static String describe(ArchiveEncryption archive) {
@@ -125,7 +147,7 @@ final class StatusOutput {
       return "It is not known which keys the archive needs, so keep them all. See: tidemark archive"
           + " status";
     }
-    return "Master keys that the archive needs: %s.%s"
+    return "Master keys that the archive is known to need: %s.%s"
         .formatted(
             ids(archive.masterKeysInUse()),
             clear ? " It has unencrypted objects until their retention ends." : "");

@@ -58,11 +58,23 @@ final class EncryptionKeyChangeCommandsTest {
   }
 
   @Test
+  void theStatusSaysWhyAnUnusedMasterKeyIsNotDestroyable() {
+    try (FakeNode node = FakeNode.answering(200, DONE.replace("[\"m1\"]", "[]"))) {
+      String out = run(node, "encryption status").out();
+      assertEquals(
+          List.of(
+              "No member needs master key m1, but keep a copy: the archive may need it, even if"
+                  + " disabled."),
+          out.lines().filter(line -> line.startsWith("No member")).toList());
+    }
+  }
+
+  @Test
   void theStatusCountsTheArchive() {
     String archive = "\"archive\":{\"clear_data\":true,\"master_keys_in_use\":[\"m2\"]},";
     try (FakeNode node = FakeNode.answering(200, "{" + archive + DONE.substring(1))) {
       String out = run(node, "encryption status").out();
-      assertTrue(out.contains("the archive needs: m2. It has unencrypted objects"), out);
+      assertTrue(out.contains("is known to need: m2. It has unencrypted objects"), out);
     }
   }
 

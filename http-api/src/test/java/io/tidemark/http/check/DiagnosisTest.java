@@ -139,7 +139,7 @@ final class DiagnosisTest {
     writer.error = error;
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkArchive(
-        ArchiveReport.of(new ArchiveService.Status(mode, null, false, 0, writer.status())));
+        ArchiveReport.of(new ArchiveService.Status(mode, null, true, false, 0, writer.status())));
     assertEquals(
         severity,
         diagnosis.findings().findings().stream()

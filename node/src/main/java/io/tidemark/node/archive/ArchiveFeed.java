@@ -8,15 +8,16 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.encryption.EncryptionRecord;
+import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationOutcome;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.window.WindowOutcome;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.replica.AppliedEntry;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,17 +31,19 @@ public final class ArchiveFeed {
   /** Half a minute at full load, and hours of a quiet cluster. */
   private static final long BACKLOG_BYTES_MAX = 64 << 20;
 
-  private static final int KEY_CHANGES_MAX = 100;
-
   private final boolean buffering;
   private final LongSupplier nanos;
   private final ReplyGate gate;
   private final Backlog backlog =
       new Backlog(Math.min(BACKLOG_BYTES_MAX, Runtime.getRuntime().maxMemory() / 12));
 
-  /** The id of the master key after each key change that this process has applied, by index. */
-  private final NavigableMap<Long, String> keyChanges = new ConcurrentSkipListMap<>();
+  /** For each master key's id, the index of the last entry seen to need it. */
+  private final Map<String, Long> lastKeyUses = new ConcurrentHashMap<>();
 
+  /** This process has seen every entry after this index. */
+  private volatile long loadedIndex = Long.MAX_VALUE;
+
+  private volatile long lastKeyChangeIndex = -1;
   private volatile @Nullable StateReader state;
   private volatile @Nullable ArchiveRecord record;
   private volatile @Nullable String masterKeyId;
@@ -62,8 +65,14 @@ public final class ArchiveFeed {
     state = replica;
   }
 
+  /** Takes note of a state that was loaded from a snapshot at this index. */
+  public void stateReplaced(long index) {
+    loadedIndex = index;
+    refresh();
+  }
+
   /** Reads the archive's record, the master key and the secret from the applied state. */
-  public void refresh() {
+  void refresh() {
     gate.setGated(
         Objects.requireNonNull(state)
             .read(
@@ -89,16 +98,20 @@ public final class ArchiveFeed {
         refresh();
       } else if (outcome
           instanceof EncryptionOutcome.EncryptionKeyChanged(EncryptionRecord changed)) {
-        keyChanges.put(entry.get().position().index(), changed.key().masterKeyId());
-        if (keyChanges.size() > KEY_CHANGES_MAX) {
-          keyChanges.pollFirstEntry();
-        }
+        lastKeyChangeIndex = entry.get().position().index();
+        lastKeyUses.put(changed.key().masterKeyId(), lastKeyChangeIndex);
         refresh();
       }
       urgent = urgent || gate.isGated() || !isRoutine(outcome);
     }
     if (buffering && enabled() != null) {
-      backlog.add(ArchivedEntry.of(entry.get(), replies, secret), urgent, elapsedMillis());
+      AppliedEntry applied = entry.get();
+      // An entry that was in flight during a key change follows it under the former key.
+      WrappedKey key = applied.key();
+      if (key != null) {
+        lastKeyUses.put(key.masterKeyId(), applied.position().index());
+      }
+      backlog.add(ArchivedEntry.of(applied, replies, secret), urgent, elapsedMillis());
       if (urgent && gate.isGated()) {
         LockSupport.unpark(writer);
       }
@@ -127,16 +140,29 @@ public final class ArchiveFeed {
 
   /** Returns whether the keys have changed since a base, and the archive has the latest change. */
   boolean hasNewKeys(BaseRef base, long archivedIndex) {
-    return keyChanges.higherKey(archivedIndex) == null
-        && (keyChanges.higherKey(base.index()) != null
-            || !Objects.equals(base.masterKeyId(), masterKeyId));
+    long changeIndex = lastKeyChangeIndex;
+    return changeIndex <= archivedIndex
+        && (changeIndex > base.index() || !Objects.equals(base.masterKeyId(), masterKeyId));
   }
 
-  /** Returns the master keys of a base and of the entries after it. */
+  /** Returns the master keys of a base and of the entries seen after it. */
   Stream<String> masterKeysSince(BaseRef base) {
     return Stream.concat(
         Stream.of(base.masterKeyId(), masterKeyId).filter(Objects::nonNull),
-        keyChanges.tailMap(base.index()).values().stream());
+        lastKeyUses.entrySet().stream()
+            .filter(use -> use.getValue() > base.index())
+            .map(Map.Entry::getKey));
+  }
+
+  /**
+   * Returns whether this process has seen every entry after a base. A base before the fence is a
+   * former cluster's, so its index is of another log.
+   */
+  boolean hasSeenAllSince(BaseRef base) {
+    ArchiveRecord current = record;
+    return current != null
+        && base.firstSegment() > current.chain().fence()
+        && base.index() >= loadedIndex;
   }
 
   /** Sets the thread to wake when a reply waits for the archive. */

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param upload the base that is being written
  * @param error why the last attempt failed; null after a success
  * @param putFailures the failed attempts of this process to write to the archive
- * @param masterKeys the ids of the master keys that retained objects need
+ * @param masterKeys the ids of the master keys that retained objects are known to need
+ * @param masterKeysComplete whether they need no others; null from a version that doesn't report it
  * @param plaintext whether any retained object is not encrypted
  */
 public record ArchiveStatus(
@@ -33,6 +34,7 @@ public record ArchiveStatus(
     @Nullable String error,
     long putFailures,
     List<String> masterKeys,
+    @Nullable Boolean masterKeysComplete,
     boolean plaintext) {
 
   /** A complete base backup of the state at a log index. */
@@ -44,6 +46,6 @@ public record ArchiveStatus(
   /** Returns the status of a node that doesn't write the archive. */
   public static ArchiveStatus idle(String node, @Nullable String location, long putFailures) {
     return new ArchiveStatus(
-        node, location, false, -1, 0, 0, 0, null, null, null, putFailures, List.of(), false);
+        node, location, false, -1, 0, 0, 0, null, null, null, putFailures, List.of(), false, false);
   }
 }

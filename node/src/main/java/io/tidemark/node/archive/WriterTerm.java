@@ -279,6 +279,7 @@ final class WriterTerm implements ArchiveWriter.Leader {
         error(),
         store.failures(),
         bases.stream().flatMap(feed::masterKeysSince).distinct().sorted().toList(),
+        last != null && bases.stream().allMatch(feed::hasSeenAllSince),
         bases.stream().anyMatch(base -> base.masterKeyId() == null));
   }
 

@@ -1,6 +1,5 @@
 package io.tidemark.node.encryption;
 
-import io.tidemark.core.archive.ArchiveMode;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.encryption.EncryptionOutcome;
 import io.tidemark.core.encryption.EncryptionRecord;
@@ -282,11 +281,11 @@ public final class EncryptionService {
     }
 
     /**
-     * After a restart, the leader knows only the keys of the bases. So while a base predates the
-     * current key, the entries after it may need any key that was used in between.
+     * Only a writer that knows the key of every retained object can rule out former keys. A
+     * disabled archive has no writer, but can still be restored.
      */
     private boolean archiveMayNeedFormerKeys() {
-      if (archive.mode() == ArchiveMode.OFF) {
+      if (!archive.everEnabled()) {
         return false;
       }
       ArchiveStatus writer = archive.writer();
@@ -294,6 +293,7 @@ public final class EncryptionService {
           || writer == null
           || !archive.isRestorable()
           || writer.plaintext()
+          || !Objects.equals(writer.masterKeysComplete(), true)
           || !writer.masterKeys().equals(List.of(key.masterKeyId()));
     }
 

@@ -32,7 +32,7 @@ record WakingListener(
   @Override
   public void stateReplaced(ClusterRecord cluster) {
     next.stateReplaced(cluster);
-    archive.refresh();
+    archive.stateReplaced(cluster.applied().index());
     membership.onMembership(cluster);
   }
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.function.Executable;
 /** The service runs on n1. Members follow a change only when the test says so. */
 final class EncryptionServiceTest {
   private ArchiveService.Status archive =
-      new ArchiveService.Status(ArchiveMode.OFF, null, false, 0, null);
+      new ArchiveService.Status(ArchiveMode.OFF, null, false, false, 0, null);
 
   private static final RequestContext CONTEXT = RequestContext.ofNode();
   private static final MasterKey OLD = MasterKey.generate();
@@ -193,11 +193,7 @@ final class EncryptionServiceTest {
 
   @Test
   void aFormerMasterKeyIsKeptWhileTheArchiveMayNeedIt() {
-    encrypted();
-    giveNewKey();
-    rotate(KeyKind.MASTER);
-    n1.follow(key());
-    n2.follow(key());
+    completeRotation();
     assertEquals(List.of(), destroyableWith(null));
     FakeArchiveControl writer = new FakeArchiveControl();
     writer.masterKeys = List.of(OLD.id(), NEW.id());
@@ -209,8 +205,43 @@ final class EncryptionServiceTest {
     assertEquals(List.of(OLD.id()), destroyableWith(writer.status()));
   }
 
+  @Test
+  void aFormerMasterKeyIsKeptUnlessTheWriterKnowsAllKeys() {
+    completeRotation();
+    FakeArchiveControl writer = new FakeArchiveControl();
+    writer.masterKeys = List.of(NEW.id());
+    writer.masterKeysComplete = false;
+    assertEquals(List.of(), destroyableWith(writer.status()));
+    writer.masterKeysComplete = null;
+    assertEquals(List.of(), destroyableWith(writer.status()));
+  }
+
+  @Test
+  void aFormerMasterKeyIsKeptForADisabledArchive() {
+    ArchiveService archives =
+        new ArchiveService(
+            new ClientCommands(node.proposer(), node.tracker()),
+            new ClusterState(node, node.log(), node.tracker()),
+            new FakeArchiveControl(),
+            node.ticker());
+    assertFalse(archives.status().everEnabled());
+    archives.enable(CONTEXT, ArchiveMode.ASYNC);
+    completeRotation();
+    archive = archives.setMode(CONTEXT, ArchiveMode.OFF, true);
+    assertEquals(ArchiveMode.OFF, archive.mode());
+    assertEquals(List.of(), status().destroyableMasterKeys());
+  }
+
+  private void completeRotation() {
+    encrypted();
+    giveNewKey();
+    rotate(KeyKind.MASTER);
+    n1.follow(key());
+    n2.follow(key());
+  }
+
   private List<String> destroyableWith(@Nullable ArchiveStatus writer) {
-    archive = new ArchiveService.Status(ArchiveMode.ASYNC, null, false, 0, writer);
+    archive = new ArchiveService.Status(ArchiveMode.ASYNC, null, true, false, 0, writer);
     return status().destroyableMasterKeys();
   }
 

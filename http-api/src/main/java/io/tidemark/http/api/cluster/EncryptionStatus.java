@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param masterKeyId the current master key; null if the cluster is not encrypted
  * @param dataKeyId the current data key; null if the cluster is not encrypted
  * @param destroyableMasterKeys the master keys that members have, but neither they nor the archive
- *     need; empty until the change is complete. Backups that were made under them still need them
+ *     need; empty until the change is complete, and while the archive's keys are uncertain or it
+ *     has been disabled. Backups that were made under them still need them
  * @param nodes every voter and listener, and a node that is being added
  * @param archive absent if the archive is off
  */

@@ -52,6 +52,7 @@ public final class ArchiveService {
    * The archive's setting and progress.
    *
    * @param pendingMode takes effect once the archive knows of the change
+   * @param everEnabled whether objects may exist, because disabling deletes none
    * @param forced whether the cluster has ever left sync mode by force
    * @param index the log index at which the setting was read
    * @param writer null if the archive is off, or no leader reports on it
@@ -59,6 +60,7 @@ public final class ArchiveService {
   public record Status(
       ArchiveMode mode,
       @Nullable ArchiveMode pendingMode,
+      boolean everEnabled,
       boolean forced,
       long index,
       @Nullable ArchiveStatus writer) {
@@ -168,12 +170,13 @@ public final class ArchiveService {
 
   private Status statusOf(@Nullable ArchiveRecord archive, long index) {
     if (archive == null) {
-      return new Status(ArchiveMode.OFF, null, false, index, null);
+      return new Status(ArchiveMode.OFF, null, false, false, index, null);
     }
     ArchiveRecord.Pending pending = archive.pending();
     return new Status(
         archive.mode(),
         pending == null ? null : pending.mode(),
+        /* everEnabled= */ true,
         archive.forced(),
         index,
         archive.isEnabled() ? writer().orElse(null) : null);

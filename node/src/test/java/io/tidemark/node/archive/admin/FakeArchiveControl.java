@@ -14,6 +14,7 @@ public final class FakeArchiveControl implements ArchiveControl {
   public volatile long lagMillis;
   public volatile @Nullable String error;
   public volatile List<String> masterKeys = List.of();
+  public volatile @Nullable Boolean masterKeysComplete = true;
 
   /** Fails every request that needs other nodes. */
   public volatile @Nullable Problem problem;
@@ -33,6 +34,7 @@ public final class FakeArchiveControl implements ArchiveControl {
         error,
         3,
         masterKeys,
+        masterKeysComplete,
         masterKeys.isEmpty());
   }
 
