@@ -161,7 +161,12 @@ final class LayeringTest {
           .should()
           .dependOnClassesThat(
               not(
-                  resideInAnyPackage("java..", "javax.net.ssl", "org.jspecify.annotations", CLIENT)
+                  resideInAnyPackage(
+                          "java..",
+                          "javax.crypto..",
+                          "javax.net.ssl",
+                          "org.jspecify.annotations",
+                          CLIENT)
                       .or(PRIMITIVES)));
 
   @ArchTest
