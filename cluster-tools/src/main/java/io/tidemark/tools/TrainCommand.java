@@ -50,14 +50,14 @@ final class TrainCommand implements Callable<Integer> {
     readServerCommand();
     try (DemoDirectory directory = DemoDirectory.open(null);
         TrainingCluster cluster = new TrainingCluster(start, directory.path())) {
-      ExitCode result = train(cluster);
+      ExitCode result = cluster.start() ? trainAll(cluster.endpoints()) : ExitCode.FAILED;
       if (result == ExitCode.OK) {
         result = trainAll(List.of(cluster.startIssuer()));
       }
       if (result == ExitCode.OK) {
         takeSnapshots(new ApiClient(cluster.endpoints()));
-        cluster.stop();
-        result = train(cluster); // Also train a restart from a checkpoint.
+        // Also train a restart from a checkpoint.
+        result = cluster.restartWithTls() ? trainAll(cluster.endpoints()) : ExitCode.FAILED;
       }
       return result.code();
     }
@@ -67,10 +67,6 @@ final class TrainCommand implements Callable<Integer> {
     for (String member : List.of("n1", "n2")) {
       call(client, "POST", "/v1/cluster/members/%s/snapshot".formatted(member), null);
     }
-  }
-
-  private static ExitCode train(TrainingCluster cluster) throws IOException, InterruptedException {
-    return cluster.start() ? trainAll(cluster.endpoints()) : ExitCode.FAILED;
   }
 
   /** Runs the server command up to the point where it would start the node. */

@@ -12,9 +12,13 @@ import io.tidemark.node.config.NodeConfig.StartOptions;
 import io.tidemark.node.config.NodeConfigLoader;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.config.PeerTls;
+import io.tidemark.node.config.PeerTlsMode;
+import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.config.UpgradeMode;
 import io.tidemark.node.config.Zones;
 import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.tls.CertificateAuthority;
+import io.tidemark.node.tls.PemText;
 import io.tidemark.server.Member;
 import io.tidemark.server.ServingMember;
 import io.tidemark.tools.client.Endpoint;
@@ -24,6 +28,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPair;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +42,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Two members in this process, on free ports. Many of a server's classes handle peer traffic, so a
@@ -47,7 +56,10 @@ final class TrainingCluster implements AutoCloseable {
   private static final long START_SECONDS_MAX = 90;
 
   private final Member.Start start;
-  private final List<NodeConfig> configs;
+  private final Path directory;
+  private final TreeMap<NodeName, HostPort> httpAddresses = new TreeMap<>();
+  private final TreeMap<NodeName, HostPort> peers = new TreeMap<>();
+  private final MasterKeyConfig keys;
   private final ExecutorService threads = Executors.newFixedThreadPool(NODES);
   private final List<Member> members = new ArrayList<>();
 
@@ -58,51 +70,72 @@ final class TrainingCluster implements AutoCloseable {
    */
   TrainingCluster(Member.Start start, Path directory) throws IOException {
     this.start = start;
+    this.directory = directory;
     List<HostPort> addresses = freeAddresses();
-    TreeMap<NodeName, HostPort> peers = new TreeMap<>();
     for (int i = 0; i < NODES; i++) {
-      peers.put(new NodeName("n" + (i + 1)), addresses.get(NODES + i));
+      NodeName name = new NodeName("n" + (i + 1));
+      httpAddresses.put(name, addresses.get(i));
+      peers.put(name, addresses.get(NODES + i));
     }
     Path keyFile =
         Files.writeString(directory.resolve("master.key"), MasterKey.generate().reveal());
-    MasterKeyConfig keys = new MasterKeyConfig(keyFile, null);
-    List<NodeConfig> all = new ArrayList<>();
-    peers.forEach(
-        (name, raft) ->
-            all.add(
-                new NodeConfig(
-                    name,
-                    directory.resolve(name.toString()),
-                    ClientPorts.of(addresses.get(all.size())),
-                    raft,
-                    peers,
-                    StartOptions.DEFAULT,
-                    NodeLimits.DEFAULT,
-                    /* backup= */ null,
-                    PeerTls.OFF,
-                    UpgradeMode.AUTOMATIC,
-                    /* outboundCaFile= */ null,
-                    keys,
-                    Zones.NONE,
-                    null)));
-    this.configs = all;
+    this.keys = new MasterKeyConfig(keyFile, null);
+  }
+
+  private NodeConfig config(NodeName name, PeerTls tls) {
+    return new NodeConfig(
+        name,
+        directory.resolve(name.toString()),
+        ClientPorts.of(Objects.requireNonNull(httpAddresses.get(name))),
+        Objects.requireNonNull(peers.get(name)),
+        peers,
+        StartOptions.DEFAULT,
+        NodeLimits.DEFAULT,
+        /* backup= */ null,
+        tls,
+        UpgradeMode.AUTOMATIC,
+        /* outboundCaFile= */ null,
+        keys,
+        Zones.NONE,
+        null);
   }
 
   /** Returns the members' HTTP endpoints. */
   List<Endpoint> endpoints() {
-    return configs.stream()
-        .map(config -> Endpoint.parse(config.ports().http().toString()))
-        .toList();
+    return httpAddresses.values().stream().map(http -> Endpoint.parse(http.toString())).toList();
   }
 
-  /**
-   * Starts all members with their existing data, if any.
-   *
-   * @return whether all of them started
-   */
+  /** Starts all members without peer TLS, and returns whether all of them started. */
   boolean start() throws InterruptedException {
+    return startAll(_ -> PeerTls.OFF);
+  }
+
+  /** Restarts all members with peer TLS, and returns whether all of them started. */
+  boolean restartWithTls() throws IOException, InterruptedException {
+    stop();
+    Instant now = Instant.now();
+    CertificateAuthority authority = CertificateAuthority.create(now, Duration.ofDays(2));
+    Path trusted =
+        Files.writeString(directory.resolve("authority.crt"), PemText.of(authority.certificate()));
+    for (NodeName name : peers.keySet()) {
+      KeyPair pair = CertificateAuthority.newKey();
+      X509Certificate certificate =
+          authority.issue(name, pair.getPublic(), now, Duration.ofDays(1));
+      Files.writeString(tlsFiles(name).certificate(), PemText.of(certificate));
+      Files.writeString(tlsFiles(name).key(), PemText.of(pair.getPrivate()));
+    }
+    return startAll(name -> new PeerTls(PeerTlsMode.REQUIRED, tlsFiles(name), trusted));
+  }
+
+  private TlsFiles tlsFiles(NodeName name) {
+    return new TlsFiles(directory.resolve(name + ".crt"), directory.resolve(name + ".key"));
+  }
+
+  private boolean startAll(Function<NodeName, PeerTls> tls) throws InterruptedException {
     List<Callable<Member>> starts = new ArrayList<>();
-    configs.forEach(config -> starts.add(() -> start.start(config)));
+    for (NodeName name : peers.keySet()) {
+      starts.add(() -> start.start(config(name, tls.apply(name))));
+    }
     for (Future<Member> started : threads.invokeAll(starts, START_SECONDS_MAX, TimeUnit.SECONDS)) {
       if (started.state() == Future.State.SUCCESS) {
         members.add(started.resultNow());
@@ -112,7 +145,7 @@ final class TrainingCluster implements AutoCloseable {
   }
 
   /** Stops the members one at a time. */
-  void stop() {
+  private void stop() {
     members.forEach(Member::drain);
     members.clear();
   }
@@ -146,10 +179,15 @@ final class TrainingCluster implements AutoCloseable {
    */
   Endpoint startIssuer() throws IOException, InterruptedException, StartRefusedException {
     HostPort http = freeAddresses().getFirst();
-    NodeConfig voter = configs.getFirst();
+    Map.Entry<NodeName, HostPort> voter = peers.firstEntry();
     Map<String, String> flags =
         Map.of(
-            "name", "issuer", "http", http.toString(), "peers", voter.name() + "=" + voter.raft());
+            "name",
+            "issuer",
+            "http",
+            http.toString(),
+            "peers",
+            voter.getKey() + "=" + voter.getValue());
     LoadedIssuerConfig loaded = NodeConfigLoader.loadIssuer("", flags, Map.of());
     IssuerConfig config = Objects.requireNonNull(loaded.config(), loaded.messages().toString());
     // It stops first, while it can still return its IDs.
