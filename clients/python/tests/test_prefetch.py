@@ -44,3 +44,13 @@ def test_a_refusal_reaches_the_caller_and_the_source_recovers(node, client):
         next(ids)
     node.script()
     assert next(ids) == "1"
+
+
+def test_the_last_ids_of_a_sequence_are_served(node, client):
+    exhausted = problem(507, "sequence_exhausted")
+    node.script(exhausted, exhausted, {"ids": ["8", "9"]}, exhausted)
+    ids = client.prefetch("orders")
+    assert [next(ids), next(ids)] == ["8", "9"]
+    assert [request.body["count"] for request in node.requests[:3]] == [10, 5, 2]
+    with pytest.raises(RefusedError, match="sequence_exhausted"):
+        next(ids)

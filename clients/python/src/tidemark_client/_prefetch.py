@@ -4,13 +4,13 @@ import math
 import threading
 import time
 from collections import deque
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Iterator, Sequence
 from dataclasses import dataclass
 
 from . import _wire as wire
 from ._cluster import Cluster
 from ._enums import ErrorCode
-from ._errors import UnavailableError
+from ._errors import TidemarkError, UnavailableError
 from ._forks import PerProcess
 from ._runtime import Event, run_blocking
 
@@ -20,6 +20,7 @@ _BATCH_MAX = 10_000
 _BATCH_SECONDS = 2.0
 # A refill's deadline starts just after its caller's, and its error says more than a timeout.
 _GRACE_SECONDS = 0.1
+_FEWER_LEFT = (ErrorCode.SEQUENCE_EXHAUSTED, ErrorCode.LIMIT_REACHED)
 
 
 @dataclass
@@ -76,11 +77,9 @@ class _Buffer:
         busy = time.monotonic() - self._filled_at < min(_BATCH_SECONDS, self._max_age)
         count = min(2 * self._batch, _BATCH_MAX) if busy else max(self._batch // 2, _BATCH_MIN)
         try:
-            body = wire.body(namespace=wire.text(self._namespace), count=count)
-            request = wire.Request("POST", "/v1/generate", body, plain=True)
-            ids = await self._cluster.call(request, wire.ids)
+            ids = await self._fetch_up_to(count)
             with self._lock:
-                self._batch = count
+                self._batch = max(len(ids), _BATCH_MIN)
                 self._filled_at = time.monotonic()
                 self._ids.extend((self._filled_at, id) for id in ids)
         except Exception as error:
@@ -89,6 +88,19 @@ class _Buffer:
             with self._lock:
                 self._refill = None
             refill.done.set()
+
+    async def _fetch_up_to(self, count: int) -> Sequence[str]:
+        """Asks for fewer IDs if the sequence or a quota doesn't have `count` left."""
+        end = time.monotonic() + self._cluster.deadline
+        while True:
+            body = wire.body(namespace=wire.text(self._namespace), count=count)
+            request = wire.Request("POST", "/v1/generate", body, plain=True)
+            try:
+                return await self._cluster.call(request, wire.ids, end)
+            except TidemarkError as error:
+                if count == 1 or error.code not in _FEWER_LEFT:
+                    raise
+            count //= 2
 
 
 class _Source:
