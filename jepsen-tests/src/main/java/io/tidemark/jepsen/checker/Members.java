@@ -3,15 +3,20 @@ package io.tidemark.jepsen.checker;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.jepsen.history.Operation;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that an added node appears in every later member list, on any node, until its removal is
  * requested, and vice versa. Assumes that one operator adds and removes a single node.
+ *
+ * <p>A node lists the members without a quorum, so its list may be stale while a fault affects it.
  */
 public final class Members implements Checker {
   private final Map<Integer, Long> statesAtRequest = new HashMap<>();
+  private final Set<String> affected = new HashSet<>();
   private final Verdict.Findings findings = new Verdict.Findings("members");
   private String name = "";
 
@@ -35,8 +40,15 @@ public final class Members implements Checker {
       case "add-member" -> change(operation, true);
       case "remove-member" -> change(operation, false);
       case "members" -> read(operation);
+      case "fault", "wounded" -> markAffected(operation.value().path("nodes"));
+      case "recovered" -> affected.clear();
       default -> {}
     }
+  }
+
+  private void markAffected(JsonNode nodes) {
+    affected.clear();
+    nodes.forEach(node -> affected.add(node.asText()));
   }
 
   private void change(Operation operation, boolean becomes) {
@@ -51,7 +63,9 @@ public final class Members implements Checker {
 
   private void read(Operation operation) {
     if (operation.type() == Operation.Type.INVOKE) {
-      statesAtRequest.put(operation.process(), state);
+      if (!affected.contains(operation.node())) {
+        statesAtRequest.put(operation.process(), state);
+      }
       return;
     }
     Long since = statesAtRequest.remove(operation.process());

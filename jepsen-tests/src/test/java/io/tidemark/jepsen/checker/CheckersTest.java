@@ -364,6 +364,21 @@ final class CheckersTest {
     expect(Validity.UNKNOWN, new Members(), history());
   }
 
+  @Test
+  void aMemberListMayBeStaleOnlyWhileAFaultAffectsItsNode() {
+    String stale = "'n1','n4'";
+    expect(Validity.VALID, new Members(), listed(removedWhileIsolating("n2"), stale));
+    expect(Validity.INVALID, new Members(), listed(removedWhileIsolating("n3"), stale));
+    expect(
+        Validity.INVALID,
+        new Members(),
+        listed(removedWhileIsolating("n2").nemesis("recovered", "{}"), stale));
+  }
+
+  private static HistoryBuilder removedWhileIsolating(String node) {
+    return joinedAndListed("'n1','n4'").nemesis("wounded", "{'nodes':['%s']}".formatted(node));
+  }
+
   // ---- revoked ----
 
   private static HistoryBuilder usedAfter(long seconds, String node, String keyOfUse) {
