@@ -21,6 +21,9 @@ final class Launch {
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.add("@" + home.resolve("conf/jvm.options"));
     words.add("@" + home.resolve("conf/jvm-server.options"));
+    // A mutant can't use the AOT cache, and most of its short life is startup.
+    words.add("-XX:TieredStopAtLevel=1");
+    words.add("-XX:-BytecodeVerificationRemote");
     words.add("-Dtidemark.home=" + home);
     words.add("-cp");
     words.add(
