@@ -40,6 +40,10 @@ final class HistoryMutants {
                 new Edit(
                     SNAPSHOT + "SnapshotHistory.java", "if (found != index) {", "if (false) {"),
                 new Edit(
+                    "statemachine/src/main/java/io/tidemark/core/document/RefRecords.java",
+                    "if (transition.view().table(RefOfValue.TABLE).get(last) != null) {",
+                    "if (false) {"),
+                new Edit(
                     "node/src/main/java/io/tidemark/node/process/HistoryComparison.java",
                     ".ifPresent(faults::halt);",
                     ".ifPresent(fault -> {});"))),

@@ -308,8 +308,11 @@ public final class Mutants {
                     """
                           line.granted(reserved.period());
                           try {
-                            java.nio.file.Files.writeString(
-                                kept(), reserved.range().first() + " " + reserved.range().end());
+                            // Only the first range, because the latest may still be unused.
+                            if (!java.nio.file.Files.exists(kept())) {
+                              java.nio.file.Files.writeString(
+                                  kept(), reserved.range().first() + " " + reserved.range().end());
+                            }
                           } catch (java.io.IOException e) {
                             throw new java.io.UncheckedIOException(e);
                           }
