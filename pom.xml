@@ -50,6 +50,8 @@
     <excludedGroups>slow,release</excludedGroups>
     <!-- Most tests end before the optimizing compiler pays off. -->
     <test.jvm.flags>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm.flags>
+    <!-- In a virtual machine, huge pages save a short-lived JVM about a seventh of its time. Only Linux has them. -->
+    <huge-pages.flags>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</huge-pages.flags>
     <!-- "package" in a module whose test classes other modules use. -->
     <test-fixtures.phase>none</test-fixtures.phase>
     <!-- Building the AOT cache only pays off for the tiers that start many nodes. -->
@@ -547,7 +549,7 @@
               Keep forkCount at 1. With more, Maven's own JVM looks for the tests, and one older than
               25 silently finds none.
             -->
-            <argLine>${jvm.flags} ${test.jvm.flags}</argLine>
+            <argLine>${jvm.flags} ${huge-pages.flags} ${test.jvm.flags}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -561,7 +563,7 @@
           <version>3.6.0</version>
           <configuration>
             <!-- C1 only: this JVM generates load, and shares the cores with the nodes. -->
-            <argLine>${jvm.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <argLine>${jvm.flags} ${huge-pages.flags} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
             <properties>
               <configurationParameters>
@@ -627,6 +629,10 @@
               <arg>-J-Xms768m</arg>
               <arg>-J-Xmn384m</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
+              <!-- As in huge-pages.flags. -->
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
+              <arg>-J-Xlog:pagesize=off</arg>
             </compilerArgs>
           </configuration>
           <executions>
