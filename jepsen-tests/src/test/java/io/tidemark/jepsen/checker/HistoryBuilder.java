@@ -1,5 +1,7 @@
 package io.tidemark.jepsen.checker;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -15,6 +17,15 @@ final class HistoryBuilder {
 
   private final List<Operation> operations = new ArrayList<>();
   private long nanos;
+
+  static HistoryBuilder history() {
+    return new HistoryBuilder();
+  }
+
+  static void expect(Verdict.Validity expected, Checker checker, HistoryBuilder history) {
+    Verdict verdict = history.checkedBy(checker);
+    assertEquals(expected, verdict.validity(), verdict::toString);
+  }
 
   HistoryBuilder invoke(int process, String node, String f, String value) {
     return add(process, Operation.Type.INVOKE, f, node, value, null);
