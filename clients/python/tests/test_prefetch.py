@@ -46,6 +46,14 @@ def test_a_refusal_reaches_the_caller_and_the_source_recovers(node, client):
     assert next(ids) == "1"
 
 
+def test_the_rest_of_a_daily_quota_is_served(node, client):
+    reached = problem(429, "limit_reached", retryable=True, retry_after="3600")
+    node.script(reached, reached, {"ids": ["8", "9"]}, reached)
+    ids = client.prefetch("orders")
+    assert [next(ids), next(ids)] == ["8", "9"]
+    assert [request.body["count"] for request in node.requests[:3]] == [10, 5, 2]
+
+
 def test_the_last_ids_of_a_sequence_are_served(node, client):
     exhausted = problem(507, "sequence_exhausted")
     node.script(exhausted, exhausted, {"ids": ["8", "9"]}, exhausted)
