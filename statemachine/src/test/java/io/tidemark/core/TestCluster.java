@@ -13,8 +13,10 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
+import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IncarnationNumber;
@@ -41,6 +43,7 @@ public final class TestCluster {
 
   public static final String ID = "4d0c1f5e-8d7b-4e2a-9c3f-0123456789ab";
   public static final long BEGIN_MILLIS = 1_800_000_000_000L;
+  private static final long HOUR_MILLIS = 3_600_000;
 
   public final MemoryStore store = new MemoryStore();
   private long nowMillis = BEGIN_MILLIS;
@@ -79,6 +82,17 @@ public final class TestCluster {
               new IncarnationCommand.ReportClock()));
     }
     assertEquals(nowMillis, cluster().replicatedTimeMillis());
+  }
+
+  /** Advances served time by more than this, an hour at a time. None of it counts as an outage. */
+  public void serveMoreThan(long millis) {
+    for (long passed = 0; passed <= millis; passed += HOUR_MILLIS) {
+      AgeRecord age =
+          find(view -> view.table(AgeRecord.TABLE).get(OneRow.KEY)).orElse(new AgeRecord(0));
+      passMillis(HOUR_MILLIS);
+      store.writeOnly(tables -> tables.table(AgeRecord.TABLE).put(OneRow.KEY, age));
+      passMillis(1);
+    }
   }
 
   /** Starts a process of the node: registers a new incarnation. */

@@ -376,15 +376,11 @@ final class CompensationRulesTest {
   void aTransactionIsRetainedUntilItsStepsAreCompensated() {
     String saga = open("a", REFUND);
     voidTransaction("a");
-    long minutes = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
-    for (long minute = 0; minute <= minutes; minute++) {
-      cluster.passMillis(MINUTE);
-    }
+    long retention = TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS;
+    cluster.serveMoreThan(retention);
     assertEquals(List.of(1), due());
     storedAfter(n1, new Dismiss(saga, 1, "the transaction has been deleted"));
-    for (long minute = 0; minute <= 2 * minutes; minute++) {
-      cluster.passMillis(MINUTE);
-    }
+    cluster.serveMoreThan(2 * retention);
     for (TableId<?, ?> table :
         List.of(TransactionRecord.TABLE, CompensationRecord.TABLE, CompensationTurn.TABLE)) {
       assertEquals(0L, cluster.find(view -> view.table(table).rows()).orElseThrow(), table::name);

@@ -285,10 +285,7 @@ final class TransactionRulesTest {
       assertEquals(value <= 3 ? "a" : "", found);
     }
     storedAfter(n1, TestCommands.voidTransaction("a", ""));
-    long days = (TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS) / MINUTE;
-    for (long minute = 0; minute <= days; minute++) {
-      cluster.passMillis(MINUTE);
-    }
+    cluster.serveMoreThan(TransactionRecord.KEPT_MILLIS_MAX + TransactionRecord.KEPT_MILLIS);
     for (TableId<?, ?> table :
         List.of(TransactionRecord.TABLE, TransactionDeadline.TABLE, TransactionOfValues.TABLE)) {
       assertEquals(0L, cluster.find(view -> view.table(table).rows()).orElseThrow(), table::name);
