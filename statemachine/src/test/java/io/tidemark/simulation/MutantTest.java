@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the checker itself: the expected invariant must detect every broken variant. */
-@Tag("slow")
+@Tag("release")
 class MutantTest {
 
   private static final int SEEDS_MAX = 2_000;

@@ -46,6 +46,7 @@ class SpecificationTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("release")
   void removingARuleCausesAViolation(BrokenModel model) throws Exception {
     ModelVerdict verdict = measured(model, model.module(), broken(model));
 
