@@ -40,7 +40,16 @@ public final class Network implements AutoCloseable {
         .map(line -> line.split(" ", 2)[0])
         .filter(name -> name.startsWith(PREFIX + "-"))
         .filter(name -> !isOwned(name))
-        .forEach(name -> Shell.run("ip", "netns", "delete", name));
+        .forEach(Network::removeLeftover);
+  }
+
+  /** A node that was paused when its run died can't notice that its input is closed. */
+  private static void removeLeftover(String namespace) {
+    Shell.run("ip", "netns", "pids", namespace)
+        .lines()
+        .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+        .forEach(ProcessHandle::destroyForcibly);
+    Shell.run("ip", "netns", "delete", namespace);
   }
 
   private static boolean isOwned(String namespace) {
