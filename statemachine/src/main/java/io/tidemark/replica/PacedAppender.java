@@ -160,7 +160,7 @@ final class PacedAppender extends GrpcLogAppender {
     }
   }
 
-  /** Called when a member reads. */
+  /** Called when a member requests the commit index. */
   @Override
   public void triggerHeartbeat() {
     super.triggerHeartbeat();

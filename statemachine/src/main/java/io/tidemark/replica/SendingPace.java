@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  *   <li>The followers that formed the last commit's majority never wait.
  *   <li>No follower waits longer than the pause, measured from its last message. This bounds the
  *       extra commit latency if a follower in the majority fails.
- *   <li>No follower waits while members are reading, because a read needs all committed entries.
+ *   <li>No follower waits while a member lacks a commit that it needs for a read.
  * </ol>
  *
  * <p>Thread-safe.

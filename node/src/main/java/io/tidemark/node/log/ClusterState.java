@@ -13,8 +13,8 @@ import java.util.function.Supplier;
  * How services read the replicated state. Thread-safe.
  *
  * <p>A linearizable read blocks until the request deadline at most, and fails with {@code
- * NO_QUORUM} if no majority confirms it. A query may refuse its request by throwing a {@link
- * ProblemException}.
+ * NO_QUORUM} if no majority confirms it or this node is behind. A query may refuse its request by
+ * throwing a {@link ProblemException}.
  *
  * <p>While the archive is in sync mode, a read also waits at the {@link ReadGate}, whether its
  * query returns or refuses. That includes local reads. {@link #ungated} makes an exception.

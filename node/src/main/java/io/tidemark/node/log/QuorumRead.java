@@ -46,7 +46,6 @@ public final class QuorumRead {
       LockSupport.parkNanos(RETRY_NANOS);
     }
     return Problem.unavailable(
-        Problem.Code.NO_QUORUM,
-        "no majority of the members confirmed the read: %s".formatted(detail));
+        Problem.Code.NO_QUORUM, "this node can't confirm that its state is current: " + detail);
   }
 }

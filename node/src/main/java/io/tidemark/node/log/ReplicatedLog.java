@@ -17,7 +17,7 @@ public interface ReplicatedLog extends LogWriter {
    * Starts a linearizable read, which completes once this node has applied everything that was
    * committed before the call. Concurrent calls share one round.
    *
-   * @return the applied position, or {@link ReadPoint.Unreachable} if no quorum confirmed in time
+   * @return the applied position, or {@link ReadPoint.Unreachable} if that did not happen in time
    */
   CompletableFuture<ReadPoint> readPoint(long timeoutMillis);
 

@@ -104,7 +104,11 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.ports().nanoTicker());
     this.peers = survey;
     CatchUp catchUp =
-        new CatchUp(raft.waits(), () -> stateMachine.applied().index(), division::catchUp);
+        new CatchUp(
+            raft.waits(),
+            () -> stateMachine.applied().index(),
+            division::commitIndex,
+            division::catchUp);
     ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = new ReadPoints(rounds::round);

@@ -58,6 +58,10 @@ public final class AppliedWaits {
     return waiting > 0;
   }
 
+  synchronized boolean isAnyWaitingAbove(long index) {
+    return waits.higherKey(index) != null;
+  }
+
   @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity on purpose.
   private void removeIfTimedOut(boolean reached, long index, CompletableFuture<Boolean> future) {
     if (reached) {

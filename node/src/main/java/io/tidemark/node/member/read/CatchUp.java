@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Waits until this node has applied a committed index. A follower normally learns of a commit only
- * with the leader's next entry or heartbeat, so this class polls the leader while any caller is
- * waiting. Thread-safe.
+ * with the leader's next entry or heartbeat, so this class polls the leader until this node knows
+ * that every awaited index is committed. Thread-safe.
  */
 public final class CatchUp {
 
@@ -18,7 +18,8 @@ public final class CatchUp {
 
   private final AppliedWaits waits;
   private final LongSupplier appliedIndex;
-  private final Runnable pollLeader;
+  private final LongSupplier commitIndex;
+  private final Leader leader;
 
   /** Avoids the common pool, because Ratis appends entries on its few threads. */
   private final Executor later =
@@ -29,16 +30,16 @@ public final class CatchUp {
 
   /**
    * @param appliedIndex this node's applied index, including entries without commands
+   * @param commitIndex the highest index that this node knows to be committed
    * @param leader polled for its commit index; completion only means that something may have been
    *     applied
    */
-  @SuppressWarnings("FutureReturnValueIgnored")
-  public // The effect of the request arrives through the log.
-  CatchUp(AppliedWaits waits, LongSupplier appliedIndex, Leader leader) {
+  public CatchUp(
+      AppliedWaits waits, LongSupplier appliedIndex, LongSupplier commitIndex, Leader leader) {
     this.waits = waits;
     this.appliedIndex = appliedIndex;
-    this.pollLeader =
-        () -> leader.requestCommitIndex().whenComplete((response, thrown) -> publishAppliedIndex());
+    this.commitIndex = commitIndex;
+    this.leader = leader;
   }
 
   /** Makes the leader send its commit index. */
@@ -63,9 +64,18 @@ public final class CatchUp {
     waits.applied(appliedIndex.getAsLong());
   }
 
+  /** A request can cost a round of heartbeats, which would only slow down applying a backlog. */
+  private void poll() {
+    if (waits.isAnyWaitingAbove(commitIndex.getAsLong())) {
+      var _ = leader.requestCommitIndex().whenComplete((response, thrown) -> publishAppliedIndex());
+    } else {
+      publishAppliedIndex();
+    }
+  }
+
   private void pollWhileWaiting() {
     if (waits.isAnyWaiting()) {
-      pollLeader.run();
+      poll();
       later.execute(this::pollWhileWaiting);
       return;
     }

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadPoints {
 
+  private static final ReadPoint TIMED_OUT =
+      new ReadPoint.Unreachable("no majority responded in time, or the node is still catching up");
+
   private final Supplier<CompletableFuture<ReadPoint>> round;
   private @Nullable CompletableFuture<ReadPoint> running;
   private @Nullable CompletableFuture<ReadPoint> next;
@@ -42,12 +45,7 @@ public final class ReadPoints {
     if (first) {
       run(joined);
     }
-    return joined
-        .copy()
-        .completeOnTimeout(
-            new ReadPoint.Unreachable("no quorum confirmed within %d ms".formatted(timeoutMillis)),
-            timeoutMillis,
-            TimeUnit.MILLISECONDS);
+    return joined.copy().completeOnTimeout(TIMED_OUT, timeoutMillis, TimeUnit.MILLISECONDS);
   }
 
   private void run(CompletableFuture<ReadPoint> waiting) {

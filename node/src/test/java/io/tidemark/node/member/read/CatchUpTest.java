@@ -1,5 +1,6 @@
 package io.tidemark.node.member.read;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,9 +19,9 @@ class CatchUpTest {
 
   @Test
   void anAppliedIndexNeedsNoWait() {
-    CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
+    CatchUp catchUp = new CatchUp(waits, applied::get, applied::get, this::silence);
     assertTrue(catchUp.await(5, 1_000).join());
-    assertTrue(requested.get() == 0);
+    assertEquals(0, requested.get());
   }
 
   @Test
@@ -28,6 +29,7 @@ class CatchUpTest {
     CatchUp catchUp =
         new CatchUp(
             waits,
+            applied::get,
             applied::get,
             () -> {
               if (requested.incrementAndGet() == 3) {
@@ -39,8 +41,31 @@ class CatchUpTest {
   }
 
   @Test
+  void aCommittedBacklogIsAwaitedWithoutPollingTheLeader() {
+    CatchUp catchUp = new CatchUp(waits, applied::get, () -> 9, this::silence);
+    CompletableFuture<Boolean> ninth = catchUp.await(9, 30_000);
+    assertFalse(ninth.isDone());
+
+    applied.set(9);
+    assertTrue(ninth.join());
+    assertEquals(0, requested.get());
+  }
+
+  @Test
+  void anIndexBeyondTheBacklogResumesThePolling() {
+    CatchUp catchUp = new CatchUp(waits, applied::get, () -> 9, this::silence);
+    CompletableFuture<Boolean> ninth = catchUp.await(9, 30_000);
+    CompletableFuture<Boolean> tenth = catchUp.await(10, 30_000);
+    Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> requested.get() > 0);
+
+    waits.applied(10);
+    assertTrue(ninth.join());
+    assertTrue(tenth.join());
+  }
+
+  @Test
   void anAppliedEntryWakesWaitersForItsIndexOrALowerOne() {
-    CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
+    CatchUp catchUp = new CatchUp(waits, applied::get, applied::get, this::silence);
     CompletableFuture<Boolean> sixth = catchUp.await(6, 30_000);
     CompletableFuture<Boolean> eighth = catchUp.await(8, 30_000);
     waits.applied(7);
@@ -52,7 +77,7 @@ class CatchUpTest {
 
   @Test
   void aTimeoutStopsThePolling() {
-    CatchUp catchUp = new CatchUp(waits, applied::get, this::silence);
+    CatchUp catchUp = new CatchUp(waits, applied::get, applied::get, this::silence);
     assertFalse(catchUp.await(6, 50).join());
     assertFalse(waits.isAnyWaiting());
     AtomicInteger last = new AtomicInteger(requested.get());
