@@ -11,6 +11,7 @@ import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.Probe.ObservedProgress;
+import io.tidemark.node.member.TestPorts;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.HistoryReport;
@@ -21,7 +22,6 @@ import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.tls.PeerTransport;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,6 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -47,14 +46,7 @@ class ExchangeTest {
 
   private final ExchangeClient client =
       new ExchangeClient(PeerTransport.plaintext(), identity("n2"));
-  private HostPort address;
-
-  @BeforeEach
-  void findPort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      address = new HostPort("127.0.0.1", free.getLocalPort());
-    }
-  }
+  private final HostPort address = new HostPort("127.0.0.1", TestPorts.next());
 
   @AfterEach
   void close() {

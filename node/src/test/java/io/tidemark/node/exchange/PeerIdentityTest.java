@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.member.TestPorts;
 import io.tidemark.node.tls.PeerTransport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -73,7 +74,7 @@ class PeerIdentityTest {
   private final List<String> reconnected = new CopyOnWriteArrayList<>();
   private volatile long admittedAtIndex = 10;
   private Server server;
-  private HostPort address = new HostPort("127.0.0.1", 1);
+  private final HostPort address = new HostPort("127.0.0.1", TestPorts.next());
 
   @BeforeEach
   void register() {
@@ -140,6 +141,7 @@ class PeerIdentityTest {
     serve(Version.OLD, "n5", OURS);
     assertTrue(applied(N5).reached());
     server.shutdownNow().awaitTermination();
+    TestPorts.awaitFree(address.port());
     serve(Version.OLD, "n2", OURS);
     Awaitility.await()
         .until(
@@ -260,8 +262,7 @@ class PeerIdentityTest {
 
   private void serve(Version version, String name, String clusterId) throws IOException {
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(
-            new InetSocketAddress("127.0.0.1", server == null ? 0 : address.port()));
+        NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", address.port()));
     PeerExchange exchange = new NamedExchange(name, clusterId);
     if (version == Version.OLD) {
       builder.addService(ExchangeService.definition(exchange));
@@ -273,7 +274,6 @@ class PeerIdentityTest {
       ExchangeService.addTo(builder, exchange, receiverTransport, identity);
     }
     server = builder.addService(new Follower(name, clusterId)).build().start();
-    address = new HostPort("127.0.0.1", server.getPort());
   }
 
   private final class FakeRaft implements PeerIdentity.Raft {

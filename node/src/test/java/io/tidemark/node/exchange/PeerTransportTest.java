@@ -9,10 +9,10 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.member.TestPorts;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.node.tls.TestingAuthority;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -56,14 +56,11 @@ class PeerTransportTest {
   @TempDir Path root;
   private final List<AutoCloseable> open = new ArrayList<>();
   private TestingAuthority authority;
-  private HostPort address;
+  private final HostPort address = new HostPort("127.0.0.1", TestPorts.next());
 
   @BeforeEach
   void prepare() throws IOException {
     authority = new TestingAuthority(root.resolve("certs"));
-    try (ServerSocket free = new ServerSocket(0)) {
-      address = new HostPort("127.0.0.1", free.getLocalPort());
-    }
   }
 
   @AfterEach

@@ -285,6 +285,7 @@ class RaftMemberTest {
     form(3);
     LocalNode old = cluster.node(3);
     old.close();
+    TestPorts.awaitFree(old.config.raft().port());
     Set<String> unknown = ConcurrentHashMap.newKeySet();
     Server server =
         NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", old.config.raft().port()))

@@ -4,9 +4,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.node.member.TestPorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,16 +17,13 @@ final class LocalMinio implements AutoCloseable {
   private static final String SCRIPT = "../packaging/minio";
 
   private final Process process;
-  private final String address;
+  private final String address = "127.0.0.1:" + TestPorts.next();
 
   /** Skips the test if MinIO can't be had, except in CI. */
   LocalMinio(Path directory) throws IOException, InterruptedException {
     boolean installed = new ProcessBuilder(SCRIPT, "path").start().waitFor() == 0;
     assumeTrue(installed || System.getenv("CI") != null, "install minio or micromamba");
     useStaticCredentials();
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = "127.0.0.1:" + free.getLocalPort();
-    }
     Path log = directory.resolve("log");
     process =
         new ProcessBuilder(SCRIPT, "serve", directory.toString(), address, BUCKET)
