@@ -250,8 +250,9 @@ public final class Node {
   private Process start(
       String host, Path directory, int portsLater, String peers, List<String> more, Path output) {
     List<String> command = new ArrayList<>(network.on(host));
-    // Linux shares the CPU equally between sessions (see autogroup in sched(7)). In a common one,
-    // the single thread of a starting node competes with every thread of the busy nodes.
+    // Linux shares the CPU equally between sessions, if autogroup is on and they are in the root
+    // CPU cgroup (see sched(7)). Otherwise the single thread of a starting node competes with every
+    // thread of the busy nodes.
     command.add("setsid");
     command.addAll(Launch.words(plan));
     command.addAll(
