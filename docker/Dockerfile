@@ -73,7 +73,7 @@ USER 65532:65532
 VOLUME /var/lib/tidemark
 EXPOSE 8080 7400
 STOPSIGNAL SIGTERM
-HEALTHCHECK --interval=10s --timeout=3s --start-period=60s --retries=3 \
+HEALTHCHECK --interval=10s --timeout=10s --start-period=60s --retries=3 \
   CMD ["/opt/tidemark/runtime/bin/java", "@/opt/tidemark/conf/probe", "liveness"]
 ENTRYPOINT ["/opt/tidemark/runtime/bin/java", "@/opt/tidemark/conf/server", "-jar", "/opt/tidemark/tidemark"]
 CMD ["server"]

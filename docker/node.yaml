@@ -25,7 +25,7 @@ services:
       # Compose reports an unhealthy container but never kills it, so the check can test readiness.
       test: ["CMD", "/opt/tidemark/runtime/bin/java", "@/opt/tidemark/conf/probe", "readiness"]
       interval: 10s
-      timeout: 3s
+      timeout: 10s # Includes the start of a JVM. The probe itself waits 2 s for a response.
       retries: 2
       start_period: 60s
     logging:
