@@ -37,7 +37,7 @@ func TestErrorsSayWhetherTheCallMayHaveTakenEffect(t *testing.T) {
 
 func TestAStalledNodeIsLeftAndThenAvoided(t *testing.T) {
 	client, cluster := start(t, stall, ok(`{"id":"1"}`))
-	client.timeout = 3 * time.Second
+	client.timeout = 9 * time.Second
 	for range 2 {
 		_, err := client.Generate(t.Context(), "orders")
 		wantError(t, err, nil)

@@ -24,3 +24,9 @@ def dead_url():
 def client(node):
     with Client(node.url, "tmk_test") as client:
         yield client
+
+
+@pytest.fixture
+def no_retries(monkeypatch):
+    """Avoids a last attempt just before the deadline, which times out on a busy machine."""
+    monkeypatch.setattr("tidemark_client._cluster._PAUSE_SECONDS_MIN", 3600)

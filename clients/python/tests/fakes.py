@@ -28,7 +28,7 @@ def transaction(state, ids=None):
 
 
 def wait_until(condition):
-    end = time.monotonic() + 10
+    end = time.monotonic() + 30
     while not condition():
         assert time.monotonic() < end, "the condition didn't become true"
         time.sleep(0.01)

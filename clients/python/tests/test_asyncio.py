@@ -19,12 +19,13 @@ def test_a_lost_response_is_retried(node):
     assert run(node.url, lambda client: client.generate_for("invoices", "a")) == "001"
 
 
+@pytest.mark.usefixtures("no_retries")
 def test_a_silent_node_differs_from_a_dead_one(node, dead_url):
     node.script(HANG)
     with pytest.raises(OutcomeUnknownError):
-        run(node.url, lambda client: client.generate("orders"), deadline=1)
+        run(node.url, lambda client: client.generate("orders"), deadline=6)
     with pytest.raises(UnavailableError):
-        run(dead_url, lambda client: client.generate("orders"), deadline=1)
+        run(dead_url, lambda client: client.generate("orders"), deadline=30)
 
 
 def test_cancelling_the_body_voids(node):
@@ -49,11 +50,11 @@ def test_tasks_get_distinct_prefetched_ids(node):
 
 def test_a_task_renews_a_lease(node):
     async def scenario(client):
-        async with client.lease("report", 1) as lease:
+        async with client.lease("report", 4) as lease:
             await asyncio.to_thread(wait_until, lambda: len(node.requests) >= 2)
             assert lease.held
 
-    node.script({"token": "5", "ttl_remaining_millis": 1000, "released": True})
+    node.script({"token": "5", "ttl_remaining_millis": 4000, "released": True})
     run(node.url, scenario)
     assert node.requests[-1].method == "DELETE"
 

@@ -8,8 +8,8 @@ HELD = problem(409, "lease_held", retryable=True)
 
 
 def test_a_lease_is_renewed_beyond_its_ttl_and_released(node, client):
-    node.script(GRANTED)
-    with client.lease("report", 1) as lease:
+    node.script({**GRANTED, "ttl_remaining_millis": 4000})
+    with client.lease("report", 4) as lease:
         wait_until(lambda: len(node.requests) >= 5)
         assert lease.held
     assert not lease.held

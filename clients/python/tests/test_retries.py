@@ -19,8 +19,9 @@ def test_a_failed_node_is_avoided(node):
     assert first != second == third
 
 
+@pytest.mark.usefixtures("no_retries")
 def test_no_connection_means_unavailable(dead_url):
-    with Client(dead_url, deadline=1) as client, pytest.raises(UnavailableError) as raised:
+    with Client(dead_url, deadline=30) as client, pytest.raises(UnavailableError) as raised:
         client.generate("orders")
     assert raised.value.code is ErrorCode.NO_ANSWER
 

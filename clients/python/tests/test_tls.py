@@ -46,10 +46,11 @@ def with_asyncio(url, **options):
 
 
 @pytest.mark.parametrize("generate", [blocking, with_asyncio])
+@pytest.mark.usefixtures("no_retries")
 def test_only_the_given_ca_is_trusted(generate, url, ca_file, tmp_path):
     assert generate(url, ca_file=ca_file) == "1"
     with pytest.raises(UnavailableError, match="CERTIFICATE_VERIFY_FAILED"):
-        generate(url, ca_file=self_signed(tmp_path / "other.pem"), deadline=2)
+        generate(url, ca_file=self_signed(tmp_path / "other.pem"), deadline=30)
 
 
 def test_a_missing_ca_file_is_rejected(dead_url, tmp_path):

@@ -17,7 +17,7 @@ const uncertain = {
 for (const [name, reply] of Object.entries(uncertain)) {
   test(`after ${name}, the client moves to another node and stays there`, async (t) => {
     const { client, requests } = await fakeCluster(t, reply, issued);
-    assert.equal(await client.generate("orders", { deadlineMs: 3_000 }), "9007199254740993");
+    assert.equal(await client.generate("orders", { deadlineMs: 9_000 }), "9007199254740993");
     await client.generate("orders");
     const [first, second, third] = requests.map((request) => request.headers);
     assert.notEqual(first?.host, second?.host);

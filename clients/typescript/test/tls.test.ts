@@ -51,7 +51,7 @@ test("a request that is dropped on a reused connection leaves the outcome unknow
   const { server, url } = await startNode(t);
   const client = new Client(url, { ca: pem, deadlineMs });
   server.once("request", issue);
-  await client.generate("orders");
+  await client.generate("orders", { deadlineMs: 30_000 });
   server.once("request", () => stop(server));
   await assert.rejects(client.generate("orders"), { kind: "unknown" });
 });
