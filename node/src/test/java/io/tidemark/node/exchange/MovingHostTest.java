@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.member.TestPorts;
 import io.tidemark.node.tls.PeerTransport;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -109,12 +110,8 @@ class MovingHostTest {
   }
 
   private static ExchangeServer serve() throws Exception {
-    HostPort address;
-    try (ServerSocket free = listen()) {
-      address = new HostPort(LOOPBACK, free.getLocalPort());
-    }
     return ExchangeServer.start(
-        address,
+        new HostPort(LOOPBACK, TestPorts.next()),
         new ExchangeTest.EchoExchange(),
         PeerTransport.plaintext(),
         ExchangeTest.identity("n1"));

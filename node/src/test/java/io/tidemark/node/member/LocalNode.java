@@ -28,6 +28,7 @@ import io.tidemark.replica.StoreFactory;
 import io.tidemark.store.MemoryStore;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -37,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /** One node on loopback in this JVM, which a test can start and stop. */
@@ -152,6 +154,15 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   public CompletableFuture<Submission> submit(Command command) {
     return member().submit(entry(command), SUBMIT_MILLIS);
+  }
+
+  /** Submits an idempotent command until it commits, because an election may intervene. */
+  Submission.Committed commit(Command command) {
+    return (Submission.Committed)
+        Awaitility.await()
+            .atMost(LocalCluster.WAIT_MAX)
+            .pollDelay(Duration.ZERO)
+            .until(() -> submit(command).get(), Submission.Committed.class::isInstance);
   }
 
   Entry entry(Command command) {

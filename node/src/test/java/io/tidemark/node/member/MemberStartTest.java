@@ -16,7 +16,6 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.identity.StartRefusedException.Kind;
-import io.tidemark.node.log.Submission;
 import io.tidemark.node.member.start.PeerProgressStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -258,9 +257,7 @@ class MemberStartTest {
     copy(node.config.dataDir().resolve("replica"), root.resolve("replica"));
     cluster.startAll();
     for (int i = 0; i < 20; i++) {
-      assertInstanceOf(
-          Submission.Committed.class,
-          cluster.leader().submit(new IncarnationCommand.ReportClock()).get());
+      cluster.leader().commit(new IncarnationCommand.ReportClock());
     }
     requireSeen(node);
     cluster.close();

@@ -375,8 +375,13 @@ class MembershipTest {
     return new MemberChange(change.action(), change.node(), change.address(), change.by(), index);
   }
 
+  /** Repeats the request for as long as the response asks a client to. */
   private Result change(MemberChange change) {
-    return request(change).join();
+    return Awaitility.await()
+        .atMost(LocalCluster.WAIT_MAX)
+        .until(
+            () -> request(change).join(),
+            result -> result.verdict() != Verdict.RUNNING && result.verdict() != Verdict.NO_LEADER);
   }
 
   private CompletableFuture<Result> request(MemberChange change) {

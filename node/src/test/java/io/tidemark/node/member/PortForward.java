@@ -17,6 +17,7 @@ final class PortForward implements AutoCloseable {
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
 
   PortForward(HostPort from, HostPort to) throws IOException {
+    TestPorts.awaitFree(from.port());
     listener = new ServerSocket(from.port(), 50, InetAddress.getByName(from.host()));
     accepting = CompletableFuture.runAsync(() -> accept(to), Thread::startVirtualThread);
   }

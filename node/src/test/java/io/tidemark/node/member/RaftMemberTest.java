@@ -205,7 +205,9 @@ class RaftMemberTest {
   void aLeaderHandsOverToAnotherVoter() throws Exception {
     form(3);
     LocalNode leader = cluster.leader();
-    assertTrue(leader.member().leaveLeadership(5_000).get());
+    Awaitility.await()
+        .atMost(LocalCluster.WAIT_MAX)
+        .until(() -> leader.member().leaveLeadership(5_000).get());
     Awaitility.await().until(() -> !leader.name.equals(leader.member().leader()));
     assertTrue(leader.member().leaveLeadership(5_000).get());
   }
@@ -271,13 +273,10 @@ class RaftMemberTest {
     return node.submit(new IncarnationCommand.ReportClock()).get() instanceof Submission.Committed;
   }
 
-  private static LogPosition requireCommits(LocalNode node) throws Exception {
-    Submission submission = node.submit(new IncarnationCommand.ReportClock()).get();
-    if (submission instanceof Submission.Committed committed) {
-      assertEquals(node.incarnation(), committed.replies().getFirst().incarnation());
-      return committed.position();
-    }
-    throw new AssertionError(node.name + ": " + submission);
+  private static LogPosition requireCommits(LocalNode node) {
+    Submission.Committed committed = node.commit(new IncarnationCommand.ReportClock());
+    assertEquals(node.incarnation(), committed.replies().getFirst().incarnation());
+    return committed.position();
   }
 
   @Test

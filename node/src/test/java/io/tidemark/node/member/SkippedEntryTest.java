@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.command.Command;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -16,7 +17,6 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.identity.StartRefusedException;
-import io.tidemark.node.log.Submission;
 import io.tidemark.node.log.TestCommands;
 import io.tidemark.node.member.start.ProbeRounds;
 import io.tidemark.node.member.start.SkipAgreement;
@@ -57,8 +57,8 @@ class SkippedEntryTest {
     cluster = new LocalCluster(root, 3);
     cluster.nodes.forEach(node -> node.stores = directory -> new PoisonedStore());
     cluster.startAll();
-    assertInstanceOf(Submission.Committed.class, put(cluster.leader(), "good").get());
-    var _ = put(cluster.leader(), PoisonedStore.POISON.value());
+    cluster.leader().commit(put("good"));
+    var _ = cluster.leader().submit(put(PoisonedStore.POISON.value()));
     restartUntilAllFailed();
     cluster.close();
     cluster.nodes.forEach(node -> node.faults.clear());
@@ -91,7 +91,7 @@ class SkippedEntryTest {
     for (LocalNode node : cluster.nodes) {
       cluster.awaitRegistered(node);
     }
-    assertInstanceOf(Submission.Committed.class, put(cluster.leader(), "better").get());
+    cluster.leader().commit(put("better"));
     awaitEqual();
 
     // A node that replays the log later skips the entry too, without the setting or its own record.
@@ -178,10 +178,9 @@ class SkippedEntryTest {
     return NodeConfigs.with(node.config, "skipEntry", Optional.empty());
   }
 
-  private static CompletableFuture<Submission> put(LocalNode node, String name) {
-    return node.submit(
-        TestCommands.putNamespace(
-            new NamespaceName(name), NamespaceRule.of(Kind.UUID4), Precondition.none()));
+  private static Command put(String name) {
+    return TestCommands.putNamespace(
+        new NamespaceName(name), NamespaceRule.of(Kind.UUID4), Precondition.none());
   }
 
   /**
