@@ -112,7 +112,7 @@ final class TrainCommand implements Callable<Integer> {
           new InetSocketAddress(endpoint.base().getHost(), endpoint.base().getPort()),
           "/health/liveness");
     } catch (IOException e) {
-      // A busy machine may time out. The probe's classes are loaded anyway.
+      // A busy machine may time out. The node still loads the classes of its health route.
       System.err.println("the health probe failed: " + e);
     }
   }
