@@ -55,6 +55,9 @@ public final class TestRun {
 
   private static final int DISK_MEBIBYTES = 192;
 
+  /** The first requests of every workload at once overload new JVMs that share two slow cores. */
+  private static final Duration RAMP_UP_PER_CLIENT = Duration.ofMillis(400);
+
   /** How long clients continue after the last recovery, so that they see what the fault broke. */
   private static final Duration AFTER_LAST_FAULT = Duration.ofSeconds(3);
 
@@ -250,6 +253,9 @@ public final class TestRun {
       Node elsewhere = nodes.get((i + 1) % nodes.size());
       Session session = new Session(history, node, elsewhere, random.split(), i, all);
       clients.add(start(history, "client-" + i, () -> runClient(workload, session)));
+      if (plan.workload().equals(Workloads.ALL)) {
+        Db.pause(RAMP_UP_PER_CLIENT);
+      }
     }
   }
 
