@@ -1,5 +1,7 @@
 package io.tidemark.node.member;
 
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -30,6 +32,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -158,11 +161,18 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   /** Submits an idempotent command until it commits, because an election may intervene. */
   Submission.Committed commit(Command command) {
-    return (Submission.Committed)
+    Submission submission =
         Awaitility.await()
             .atMost(LocalCluster.WAIT_MAX)
             .pollDelay(Duration.ZERO)
-            .until(() -> submit(command).get(), Submission.Committed.class::isInstance);
+            .until(() -> submit(command).get(), result -> !mayBeAnElection(result));
+    return assertInstanceOf(Submission.Committed.class, submission, submission::toString);
+  }
+
+  private static boolean mayBeAnElection(Submission result) {
+    return result instanceof Submission.Unknown
+        || (result instanceof Submission.Refused(String detail)
+            && detail.toLowerCase(Locale.ROOT).contains("leader"));
   }
 
   Entry entry(Command command) {
