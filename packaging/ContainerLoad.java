@@ -115,7 +115,7 @@ final class ContainerLoad {
         case "end" -> {
           System.out.printf(
               "MEASURED all_ids=%d all_failed=%d all_repeated=%d%n", seen.size(), failed, repeated);
-          return wasWell();
+          return verify();
         }
         default -> throw new IOException("what is '%s'?".formatted(line));
       }
@@ -147,7 +147,18 @@ final class ContainerLoad {
     System.out.println("ok");
   }
 
-  private synchronized boolean wasWell() {
+  /** Prints each kind of error that occurred, and returns whether there was none. */
+  private synchronized boolean verify() {
+    faults.forEach(System.err::println);
+    if (repeated > 0) {
+      System.err.println(repeated + " IDs were issued twice");
+    }
+    if (failed > 0) {
+      System.err.println(failed + " requests failed on targets that had to serve them");
+    }
+    if (seen.isEmpty()) {
+      System.err.println("no ID was issued");
+    }
     return failed == 0 && repeated == 0 && !seen.isEmpty();
   }
 
