@@ -18,6 +18,7 @@ import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
@@ -30,7 +31,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -193,7 +193,7 @@ final class GenerateService {
                   callback.accept(
                       failure == null
                           ? reply(envelope, parsed, result, context.alloc())
-                          : fault(envelope, causeOf(failure)));
+                          : fault(envelope, Causes.unwrap(failure)));
                   return true;
                 },
                 context.executor())
@@ -208,7 +208,9 @@ final class GenerateService {
       ChannelHandlerContext context, RequestEnvelope envelope, Throwable thrown) {
     if (context.channel().isOpen()) {
       LOG.warn(
-          "request {} got no response; closing its connection", envelope.id(), causeOf(thrown));
+          "request {} got no response; closing its connection",
+          envelope.id(),
+          Causes.unwrap(thrown));
       var _ = context.close();
     }
     return false;
@@ -232,12 +234,6 @@ final class GenerateService {
           }
         },
         Result::failure);
-  }
-
-  private static Throwable causeOf(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
   }
 
   private HttpReply reply(

@@ -5,19 +5,18 @@ import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.config.NodeConfig;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.random.RandomGenerator;
@@ -177,7 +176,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
                 ? StoreProbe.check(store.get(), record().orElseThrow(), feed::elapsedMillis)
                 : StoreProbe.race(store.get(), race);
           } catch (IOException | InterruptedException e) {
-            return StoreProbe.Result.failed(describe(e));
+            return StoreProbe.Result.failed(Causes.message(e));
           } finally {
             probes.release();
           }
@@ -190,7 +189,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     try {
       return EnableCheck.run(host, store.get(), record().orElse(null));
     } catch (IOException e) {
-      throw EnableCheck.unusable(self, describe(e));
+      throw EnableCheck.unusable(self, Causes.message(e));
     }
   }
 
@@ -212,7 +211,8 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
       return host.leaderStatus().join();
     } catch (CompletionException e) {
       throw ProblemException.unavailable(
-          Problem.Code.NO_QUORUM, "no leader has reported the archive's status: " + describe(e));
+          Problem.Code.NO_QUORUM,
+          "no leader has reported the archive's status: " + Causes.message(e));
     }
   }
 
@@ -232,11 +232,5 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
 
   static ThreadFactory threads(String job) {
     return Thread.ofPlatform().daemon().name("tidemark-archive-" + job).factory();
-  }
-
-  static String describe(Throwable thrown) {
-    boolean wrapper = thrown instanceof CompletionException || thrown instanceof ExecutionException;
-    Throwable cause = wrapper && thrown.getCause() != null ? thrown.getCause() : thrown;
-    return Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
   }
 }

@@ -4,6 +4,7 @@ import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.io.IOException;
@@ -67,7 +68,7 @@ final class EnableCheck {
       throw ProblemException.unavailable(
           Problem.Code.ARCHIVE_UNAVAILABLE,
           "every voter must test the archive's store, but %s did not finish: %s"
-              .formatted(voter, Archiver.describe(e)));
+              .formatted(voter, Causes.message(e)));
     }
     if (result.error() != null) {
       throw unusable(voter, result.error());

@@ -3,6 +3,7 @@ package io.tidemark.node.archive;
 import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.failure.Causes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -63,7 +64,7 @@ public final class StoreProbe {
         wins += created.get() ? 1 : 0;
       }
     } catch (ExecutionException e) {
-      throw new IOException(Archiver.describe(e), e);
+      throw new IOException(Causes.message(e), e);
     }
     byte[] content =
         store

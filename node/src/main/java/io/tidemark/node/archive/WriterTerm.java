@@ -6,6 +6,7 @@ import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.backup.BackupWorkspace;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.schedule.Recurring;
 import java.io.Closeable;
 import java.io.IOException;
@@ -146,10 +147,10 @@ final class WriterTerm implements ArchiveWriter.Leader {
     if (isCurrent()) {
       store.countFailure();
       if (previous == null) {
-        LOG.warn("this node can't write {}, and keeps trying: {}", what, Archiver.describe(e));
+        LOG.warn("this node can't write {}, and keeps trying: {}", what, Causes.message(e));
       }
     }
-    return Archiver.describe(e);
+    return Causes.message(e);
   }
 
   private void release() throws IOException {

@@ -1,7 +1,7 @@
 package io.tidemark.node.exchange;
 
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.tls.PeerTransport;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
@@ -87,13 +87,7 @@ public final class ExchangeService {
   }
 
   private static Exception failure(Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
-    return Status.INTERNAL
-        .withDescription(String.valueOf(cause.getMessage()))
-        .withCause(cause)
-        .asException();
+    Throwable cause = Causes.unwrap(thrown);
+    return Status.INTERNAL.withDescription(Causes.message(cause)).withCause(cause).asException();
   }
 }

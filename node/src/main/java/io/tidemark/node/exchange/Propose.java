@@ -3,6 +3,7 @@ package io.tidemark.node.exchange;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.encoding.ReplyEncoding;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.log.Submission;
 import java.net.ConnectException;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class Propose {
    * failed or a wrong node rejected it. After any other failure its outcome is unknown.
    */
   public static Submission failed(String receiver, Throwable thrown) {
-    String detail = "%s did not respond: %s".formatted(receiver, thrown.getMessage());
+    String detail = "%s did not respond: %s".formatted(receiver, Causes.message(thrown));
     for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConnectException
           || (cause instanceof WrongPeerException wrong && wrong.wasRejected())) {

@@ -14,6 +14,7 @@ import io.tidemark.node.exchange.IssuerPoll;
 import io.tidemark.node.exchange.IssuerPropose;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Propose;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.Submission;
@@ -164,8 +165,7 @@ public final class RemoteLog implements ReplicatedLog {
         .call(voter, PeerRpc.ISSUER_POLL, request, POLL_MILLIS_MAX)
         .exceptionally(
             thrown ->
-                IssuerPoll.Response.of(
-                    IssuerPoll.Verdict.UNREACHABLE, String.valueOf(thrown.getMessage())))
+                IssuerPoll.Response.of(IssuerPoll.Verdict.UNREACHABLE, Causes.message(thrown)))
         .join();
   }
 

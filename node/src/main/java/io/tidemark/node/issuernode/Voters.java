@@ -11,12 +11,12 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.WrongPeerException;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.tls.PeerTransport;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -104,7 +104,7 @@ public final class Voters implements AutoCloseable {
 
   /** After a restore, another cluster runs at the voters' addresses, and ours never returns. */
   private void haltIfReplaced(Throwable thrown) {
-    Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+    Throwable cause = Causes.unwrap(thrown);
     long silentMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - respondedNanos);
     if (cause instanceof WrongPeerException wrong
         && clusterId != null

@@ -9,6 +9,7 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.WrongPeerException;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.MemberChange.Verdict;
 import io.tidemark.node.peer.MemberStatus;
@@ -170,7 +171,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
           ? new ChangePlan.Joining(node, address, members.index())
           : ineligible(response.detail());
     } catch (CompletionException e) {
-      return notYet("node %s did not respond: %s".formatted(node, e.getMessage()));
+      return notYet("node %s did not respond: %s".formatted(node, Causes.message(e)));
     }
   }
 

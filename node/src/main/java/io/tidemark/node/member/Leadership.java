@@ -5,6 +5,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.PeerRpc;
+import io.tidemark.node.failure.Causes;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,7 +49,7 @@ final class Leadership {
         .call(leader, address, PeerRpc.HAND_OVER, request, timeoutMillis)
         .exceptionally(
             thrown ->
-                failed("leader %s did not respond: %s".formatted(leader, thrown.getMessage())));
+                failed("leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
   }
 
   /** Transfers leadership away from this node. Completes normally within the timeout. */
@@ -66,7 +67,7 @@ final class Leadership {
     return division
         .transferLeadership(target.get(), timeoutMillis)
         .thenApply(reply -> toResponse(reply, target.get()))
-        .exceptionally(thrown -> failed(String.valueOf(thrown.getMessage())))
+        .exceptionally(thrown -> failed(Causes.message(thrown)))
         .completeOnTimeout(
             failed("%s did not take over within %d ms".formatted(target.get(), timeoutMillis)),
             timeoutMillis,

@@ -8,6 +8,7 @@ import io.tidemark.node.exchange.Dismiss;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.Inquiry;
 import io.tidemark.node.exchange.PeerRpc;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.member.read.CatchUp;
 import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.peer.MemberChange;
@@ -107,7 +108,7 @@ final class MemberChanges implements MembershipChanger {
             thrown ->
                 Result.notDone(
                     Verdict.UNKNOWN,
-                    "leader %s did not respond: %s".formatted(leader, thrown.getMessage())));
+                    "leader %s did not respond: %s".formatted(leader, Causes.message(thrown))));
   }
 
   private ChangeMembers.Request request(MemberChange change, long timeoutMillis) {

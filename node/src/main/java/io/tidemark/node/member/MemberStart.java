@@ -8,6 +8,7 @@ import io.tidemark.node.exchange.ExchangeServer;
 import io.tidemark.node.exchange.HeartbeatClocks;
 import io.tidemark.node.exchange.PeerIdentity;
 import io.tidemark.node.exchange.Probe;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.formation.ForeignCalls;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
@@ -23,7 +24,6 @@ import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.ProbeRounds;
 import io.tidemark.node.member.start.RaftStorageFiles;
 import io.tidemark.node.member.start.RemovalCheck;
-import io.tidemark.node.member.start.RootCause;
 import io.tidemark.node.member.start.SecondClusterGuard;
 import io.tidemark.node.member.start.SkipAgreement;
 import io.tidemark.node.member.start.StartExchange;
@@ -122,12 +122,12 @@ public final class MemberStart {
       started = true;
       return member;
     } catch (DamagedLogException e) {
-      throw new StartRefusedException(Kind.LOG_DAMAGED, RootCause.message(e), e);
+      throw new StartRefusedException(Kind.LOG_DAMAGED, Causes.rootMessage(e), e);
     } catch (IOException e) {
       throw new StartRefusedException(
           Kind.FAILED,
           "node %s can't start in %s: %s"
-              .formatted(config.name(), config.dataDir(), RootCause.message(e)),
+              .formatted(config.name(), config.dataDir(), Causes.rootMessage(e)),
           e);
     } finally {
       if (!started && directory != null) {
@@ -143,7 +143,7 @@ public final class MemberStart {
       throw new StartRefusedException(
           Kind.CONFLICT,
           "can't listen on raft address %s: %s; stop what uses it, or choose another one"
-              .formatted(config.raft(), RootCause.message(e)),
+              .formatted(config.raft(), Causes.rootMessage(e)),
           e);
     }
   }

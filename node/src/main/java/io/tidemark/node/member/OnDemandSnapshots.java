@@ -1,10 +1,10 @@
 package io.tidemark.node.member;
 
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.peer.SnapshotResult.Verdict;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -56,16 +56,8 @@ final class OnDemandSnapshots {
                     source.newestBytes(),
                     TimeUnit.NANOSECONDS.toMillis(nanoTicker.getAsLong() - begun),
                     ""))
-        .exceptionally(thrown -> SnapshotResult.notTaken(Verdict.FAILED, reason(thrown)))
+        .exceptionally(thrown -> SnapshotResult.notTaken(Verdict.FAILED, Causes.message(thrown)))
         .whenComplete((take, thrown) -> taking.set(false));
-  }
-
-  private static String reason(Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
-    return String.valueOf(cause.getMessage());
   }
 
   /** A node that is halting or closing throws immediately. */

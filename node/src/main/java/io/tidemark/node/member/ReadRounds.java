@@ -6,6 +6,7 @@ import io.tidemark.node.config.HostPort;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.ReadIndex;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.member.read.CatchUp;
 import io.tidemark.node.member.read.ReadIndexes;
@@ -44,7 +45,8 @@ final class ReadRounds {
   CompletableFuture<ReadPoint> round() {
     return readIndex()
         .thenCompose(this::reach)
-        .exceptionally(thrown -> unreachable("the leader did not respond: " + thrown.getMessage()));
+        .exceptionally(
+            thrown -> unreachable("the leader did not respond: " + Causes.message(thrown)));
   }
 
   private CompletableFuture<Long> readIndex() {

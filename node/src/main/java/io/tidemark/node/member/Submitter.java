@@ -4,11 +4,11 @@ import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.archive.ReplyGate;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.EntryRefusedException;
 import io.tidemark.replica.RepliesMessage;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.Message;
@@ -129,10 +129,7 @@ final class Submitter {
     if (thrown == null) {
       return "the Raft server gave no reason";
     }
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
+    Throwable cause = Causes.unwrap(thrown);
     return "%s: %s".formatted(cause.getClass().getSimpleName(), cause.getMessage());
   }
 }

@@ -9,6 +9,7 @@ import io.tidemark.node.exchange.PeerId;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Probe;
 import io.tidemark.node.exchange.WrongPeerException;
+import io.tidemark.node.failure.Causes;
 import io.tidemark.node.formation.PeerObservation;
 import io.tidemark.node.formation.Stage;
 import java.util.Collections;
@@ -91,7 +92,7 @@ public final class ProbeRounds {
   private static ProbeResult failed(Throwable thrown) {
     return thrown.getCause() instanceof WrongPeerException wrong
         ? new ProbeResult.WrongNode(wrong.actual())
-        : new ProbeResult.Failed(RootCause.message(thrown));
+        : new ProbeResult.Failed(Causes.rootMessage(thrown));
   }
 
   private PeerObservation observe(
