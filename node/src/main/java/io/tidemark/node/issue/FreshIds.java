@@ -36,6 +36,12 @@ record FreshIds(
     return generator == null ? null : generator.tryIssue(request.count(), text);
   }
 
+  /** See {@link IdGenerator#isSlow}. */
+  boolean isSlow(IssueRequest request) {
+    IdGenerator generator = generatorOf(request);
+    return generator != null && generator.isSlow(request.count());
+  }
+
   /**
    * Adds the request to the next reservation, if it can wait without a thread; see {@link
    * IdGenerator#join}.

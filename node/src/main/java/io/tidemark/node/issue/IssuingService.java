@@ -35,6 +35,10 @@ public final class IssuingService implements IdIssuing {
   private final QuorumRead quorumRead;
   private final Semaphore waiters;
 
+  /** Leaves a core to other virtual threads, because they can't preempt a batch. */
+  private final Semaphore slowBatches =
+      new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), /* fair= */ true);
+
   /** Ordered by deadline, because all requests have the same timeout. */
   private final ConcurrentLinkedQueue<Joined> joined = new ConcurrentLinkedQueue<>();
 
@@ -128,7 +132,19 @@ public final class IssuingService implements IdIssuing {
     if (!request.series().isEmpty()) {
       return failed(IdempotentCommands.needsNamespace("a series"));
     }
-    return afterReservation(freshIds, request, blocking);
+    return freshIds.isSlow(request)
+        ? blocking.run(() -> generateSlowBatch(freshIds, request))
+        : afterReservation(freshIds, request, blocking);
+  }
+
+  /** Queues first, so that the rule, the period and the deadline are those of the batch's turn. */
+  private Result<IssuedIds> generateSlowBatch(FreshIds freshIds, IssueRequest request) {
+    slowBatches.acquireUninterruptibly();
+    try {
+      return IssuedIds.from(freshIds.generate(request));
+    } finally {
+      slowBatches.release();
+    }
   }
 
   /** Waits for a reservation, without a thread if possible. */

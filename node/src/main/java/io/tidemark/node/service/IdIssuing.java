@@ -13,7 +13,7 @@ public interface IdIssuing {
    *
    * @param text the buffer for the IDs, after {@link IdText#begin}; its content is undefined unless
    *     the request succeeds
-   * @return the buffer or a failure; null if the request would have to wait
+   * @return the buffer or a failure; null if the request would have to wait, or take long
    */
   @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text);
 
@@ -24,7 +24,7 @@ public interface IdIssuing {
    * @param blocking runs the request if it can't wait without a thread; called at most once, before
    *     this method returns. Nothing else blocks the caller
    * @return a future that completes within the request deadline, on a thread that must not be
-   *     blocked
+   *     blocked. Large batches of opaque IDs queue before their deadline starts
    */
   CompletableFuture<Result<IssuedIds>> issue(IssueRequest request, BlockingRunner blocking);
 

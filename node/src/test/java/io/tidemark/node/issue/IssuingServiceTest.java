@@ -42,11 +42,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class IssuingServiceTest {
@@ -134,6 +136,41 @@ final class IssuingServiceTest {
     assertNotNull(id(issue(of(Kind.ULID))));
     assertNotNull(id(tryIssue(of(Kind.ULID))));
     assertEquals(0, node.log.readCount());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RANGE", "MONOTONIC"})
+  void aLargeBatchOfOpaqueIdsIsPrintedOnItsOwnThread(SequenceMode mode) {
+    IssueRequest batch = opaqueBatch(mode);
+
+    assertNull(tryIssue(batch));
+    assertEquals(NO_THREAD, problem(service.issue(batch, WITHOUT_THREAD).join()));
+    assertEquals(batch.count(), Set.copyOf(TestingNode.ids(issue(batch))).size());
+  }
+
+  @Test
+  void heldOpaqueIdsNeedNoLeader() {
+    IssueRequest batch = opaqueBatch(SequenceMode.RANGE);
+    node.log.loseLeader();
+    node.ticker.advanceMillis(node.limits.get(Limit.LEADERLESS_MILLIS_MAX));
+
+    assertNotNull(id(tryIssue(of("tickets"))));
+    assertEquals(batch.count(), TestingNode.ids(issue(batch)).size());
+  }
+
+  /** Returns a request to a sequence that has issued one ID, and holds more if its mode allows. */
+  private IssueRequest opaqueBatch(SequenceMode mode) {
+    service.open(generators);
+    SequenceRule base = SequenceRule.DEFAULT;
+    RangeSize size = new RangeSize(10_000, 10_000);
+    node.put(
+        "tickets",
+        new SequenceRule(
+            mode, 1, 1, 99_999_999, size, "{opaque:8}", base.periods(), base.numbering()));
+    catchUp("tickets");
+    IssueRequest one = of("tickets");
+    assertNotNull(id(issue(one)));
+    return new IssueRequest(one.context(), one.source(), 1_000);
   }
 
   @Test

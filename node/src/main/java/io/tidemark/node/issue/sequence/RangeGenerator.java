@@ -90,7 +90,7 @@ public final class RangeGenerator implements IdGenerator {
 
   @Override
   public @Nullable Result<IdText> tryIssue(int count, IdText text) {
-    Taken taken = take(count);
+    Taken taken = isSlow(count) ? null : take(count);
     return taken == null ? null : print(taken, text);
   }
 
@@ -131,6 +131,11 @@ public final class RangeGenerator implements IdGenerator {
     context.metrics().issued(Kind.SEQUENCE, taken.count());
     printer.print(taken.line().period(), taken.blocks(), text);
     return text.success();
+  }
+
+  @Override
+  public boolean isSlow(int count) {
+    return printer.isSlow(count);
   }
 
   @Override

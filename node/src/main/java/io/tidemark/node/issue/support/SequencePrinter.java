@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Formats the values of a namespace's lines according to its rule. Thread-safe. */
 public final class SequencePrinter {
 
+  /** Encrypting this many IDs takes about 10 ms. */
+  private static final int QUICK_OPAQUE_MAX = 500;
+
   private final @Nullable Template template;
   private final @Nullable SequenceKey key;
   private final String node;
@@ -74,6 +77,11 @@ public final class SequencePrinter {
   /** Returns the ID of a value. */
   public String print(@Nullable Period period, long value) {
     return printing(period).apply(value);
+  }
+
+  /** Returns whether printing this many IDs takes too long for an event loop. */
+  public boolean isSlow(int count) {
+    return key != null && count > QUICK_OPAQUE_MAX;
   }
 
   /** Writes the IDs of the given blocks of values. */
