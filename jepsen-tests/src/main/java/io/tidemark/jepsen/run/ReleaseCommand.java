@@ -85,19 +85,30 @@ public final class ReleaseCommand implements Callable<Integer> {
       description = "Seed printed by an earlier run, to repeat its random choices.")
   private @Nullable Long seed;
 
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description =
+          "Requests per second of each client in the fault runs, for a machine that their own rates"
+              + " overload. Recorded with the result.")
+  private @Nullable Integer rate;
+
   @Mixin private Distribution distribution = new Distribution();
   @Mixin private Store store = new Store();
   @Spec private CommandSpec spec;
 
   @Override
   public Integer call() throws IOException {
+    if (rate != null && rate < 1) {
+      throw new IllegalArgumentException("--rate must be at least 1");
+    }
     boolean otherBuild = spec.commandLine().getParseResult().hasMatchedOption("--distribution");
     if (!list && (trial || faultsMax != null || minutes != null || otherBuild)) {
       return runTrial();
     }
     Path root = Path.of(System.getProperty("tidemark.root", "")).toAbsolutePath();
     ReleaseSuite suite = new ReleaseSuite(root);
-    List<ReleasePart> parts = choose(ReleasePart.all(root));
+    List<ReleasePart> parts = choose(ReleasePart.all(root, rate));
     try {
       boolean passed = list || runDue(suite, parts);
       suite.list(parts);
@@ -176,6 +187,9 @@ public final class ReleaseCommand implements Callable<Integer> {
     long chosenSeed = nextSeed();
     Path directory = store.newRun(ReleaseRun.FOLDER + run.name());
     System.out.printf("%s, seed %d, in %s%n", run.name(), chosenSeed, directory);
+    if (rate != null) {
+      System.out.println("MEASURED rate=" + rate);
+    }
     TestPlan plan =
         new TestPlan(
             run.workload(),
@@ -190,7 +204,7 @@ public final class ReleaseCommand implements Callable<Integer> {
             run.peerTls(),
             run.encryption(),
             run.clients(),
-            run.rate(),
+            rate == null ? run.rate() : rate,
             chosenSeed,
             distribution.directory(),
             null);

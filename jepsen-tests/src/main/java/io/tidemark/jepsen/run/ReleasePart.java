@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A part of the release suite, which passes or fails as a whole.
@@ -45,8 +46,12 @@ record ReleasePart(String name, String script) {
   private static final int FORMATIONS = 300;
   private static final int FORMATIONS_PER_PART = 50;
 
-  /** Returns the whole suite, in order. */
-  static List<ReleasePart> all(Path root) throws IOException {
+  /**
+   * Returns the whole suite, in order.
+   *
+   * @param rate replaces the request rates of the fault runs, unless null
+   */
+  static List<ReleasePart> all(Path root, @Nullable Integer rate) throws IOException {
     List<ReleasePart> parts = new ArrayList<>(scripts());
     Mutants.names().forEach(name -> parts.add(jepsen("mutant-" + name, "mutants " + name)));
     List<String> regressions =
@@ -58,8 +63,9 @@ record ReleasePart(String name, String script) {
     for (int i = 1; i <= FORMATIONS / FORMATIONS_PER_PART; i++) {
       parts.add(jepsen("formations-" + i, "formations --count " + FORMATIONS_PER_PART));
     }
+    String load = rate == null ? "" : " --rate " + rate;
     for (ReleaseRun run : ReleaseRun.all()) {
-      parts.add(jepsen(run.name(), "release --trial --seed $SEED " + run.name()));
+      parts.add(jepsen(run.name(), "release --trial --seed $SEED " + run.name() + load));
     }
     parts.addAll(soaks());
     return parts;

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.jepsen.os.Shell;
 import io.tidemark.jepsen.run.ReleaseSuite.State;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -95,8 +97,19 @@ final class ReleaseSuiteTest {
   }
 
   @Test
+  void aRateAppliesOnlyToTheFaultRuns() throws IOException {
+    List<ReleasePart> changed = new ArrayList<>(ReleasePart.all(Path.of(".."), 3));
+    changed.removeAll(ReleasePart.all(Path.of(".."), null));
+
+    assertEquals(
+        ReleaseRun.all().stream().map(ReleaseRun::name).toList(),
+        changed.stream().map(ReleasePart::name).toList());
+    changed.forEach(part -> assertTrue(part.script().contains(" --rate 3 "), part.script()));
+  }
+
+  @Test
   void everyPartHasItsOwnNameAndAValidScript() throws Exception {
-    List<ReleasePart> parts = ReleasePart.all(Path.of(".."));
+    List<ReleasePart> parts = ReleasePart.all(Path.of(".."), null);
     assertEquals(parts.size(), parts.stream().map(ReleasePart::name).distinct().count());
     for (ReleasePart part : parts) {
       assertTrue(part.name().matches("[a-z0-9-]+"), part.name());
