@@ -25,6 +25,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.issue.sequence.Demand;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.log.TestingClock;
@@ -158,7 +159,7 @@ final class IssuingServiceTest {
     assertEquals(batch.count(), TestingNode.ids(issue(batch)).size());
   }
 
-  /** Returns a request to a sequence that has issued one ID, and holds more if its mode allows. */
+  /** Returns a request to a busy sequence, which holds values if its mode allows. */
   private IssueRequest opaqueBatch(SequenceMode mode) {
     service.open(generators);
     SequenceRule base = SequenceRule.DEFAULT;
@@ -169,8 +170,11 @@ final class IssuingServiceTest {
             mode, 1, 1, 99_999_999, size, "{opaque:8}", base.periods(), base.numbering()));
     catchUp("tickets");
     IssueRequest one = of("tickets");
-    assertNotNull(id(issue(one)));
-    return new IssueRequest(one.context(), one.source(), 1_000);
+    IssueRequest batch = new IssueRequest(one.context(), one.source(), 1_000);
+    for (int i = 0; i <= Demand.BUSY_REQUESTS; i++) {
+      assertEquals(batch.count(), TestingNode.ids(issue(batch)).size());
+    }
+    return batch;
   }
 
   @Test
