@@ -20,7 +20,7 @@ enum DataFiles {
   LOG("raft/[^/]+/current/log_(inprogress_\\d+|\\d+-\\d+)"),
   RAFT_META("raft/[^/]+/current/raft-meta"),
   CONFIGURATION("raft/[^/]+/current/raft-meta.conf"),
-  SNAPSHOT("replica/snapshots/snapshot[^/]*"),
+  SNAPSHOT("replica/snapshots/snapshot\\.\\d+_\\d+"),
   IDENTITY("identity"),
   STORE("replica/live/.*data\\.mdb"),
   LIVE_SST("replica/live/.*\\.sst"),
