@@ -45,7 +45,8 @@ enum DataFiles {
           new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-              if (path.matcher(node.dataDir().relativize(file).toString()).matches()) {
+              if (attributes.isRegularFile()
+                  && path.matcher(node.dataDir().relativize(file).toString()).matches()) {
                 found.add(file);
               }
               return FileVisitResult.CONTINUE;

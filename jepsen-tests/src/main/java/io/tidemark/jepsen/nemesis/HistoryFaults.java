@@ -162,7 +162,7 @@ final class HistoryFaults {
       }
       if (change == Change.DELETE) {
         for (Path link : shared) {
-          Files.delete(link);
+          Files.deleteIfExists(link); // During a key change, two live stores share it.
         }
       }
       Damage damage =

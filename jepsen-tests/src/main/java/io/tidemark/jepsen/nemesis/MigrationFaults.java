@@ -52,7 +52,10 @@ final class MigrationFaults {
   }
 
   private static void undoMigration(Node node) {
-    DataFiles.snapshots(node).forEach(StateFile::makeLogical);
+    List<Path> snapshots = DataFiles.snapshots(node);
+    StateFile.makeLogical(snapshots.getLast());
+    // An earlier fault may have corrupted an older one, which the node never loads.
+    snapshots.subList(0, snapshots.size() - 1).forEach(Node::remove);
     Node.remove(node.checkpoints());
     Node.removeBelow(node.dataDir().resolve("replica/live"));
     Node.removeBelow(node.dataDir().resolve("replica/outgoing"));

@@ -14,7 +14,6 @@ import io.tidemark.jepsen.workload.Session;
 import io.tidemark.jepsen.workload.Workload;
 import io.tidemark.jepsen.workload.Workloads;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,7 +100,7 @@ public final class TestRun {
     try (History history = History.begin(directory, System::nanoTime)) {
       try {
         run.execute(history);
-      } catch (IllegalStateException | UncheckedIOException e) {
+      } catch (RuntimeException e) {
         recordHarnessFailure(history, "the run", e);
       }
     }
