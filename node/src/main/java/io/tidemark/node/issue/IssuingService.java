@@ -34,10 +34,7 @@ public final class IssuingService implements IdIssuing {
   private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
   private final Semaphore waiters;
-
-  /** Leaves a core to other virtual threads, because they can't preempt a batch. */
-  private final Semaphore slowBatches =
-      new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() - 1), /* fair= */ true);
+  private final SlowBatches slowBatches = new SlowBatches();
 
   /** Ordered by deadline, because all requests have the same timeout. */
   private final ConcurrentLinkedQueue<Joined> joined = new ConcurrentLinkedQueue<>();
@@ -139,12 +136,7 @@ public final class IssuingService implements IdIssuing {
 
   /** Queues first, so that the rule, the period and the deadline are those of the batch's turn. */
   private Result<IssuedIds> generateSlowBatch(FreshIds freshIds, IssueRequest request) {
-    slowBatches.acquireUninterruptibly();
-    try {
-      return IssuedIds.from(freshIds.generate(request));
-    } finally {
-      slowBatches.release();
-    }
+    return slowBatches.run(() -> IssuedIds.from(freshIds.generate(request)));
   }
 
   /** Waits for a reservation, without a thread if possible. */

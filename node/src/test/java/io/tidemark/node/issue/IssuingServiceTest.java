@@ -39,6 +39,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.period.Reset;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -147,6 +148,17 @@ final class IssuingServiceTest {
     assertNull(tryIssue(batch));
     assertEquals(NO_THREAD, problem(service.issue(batch, WITHOUT_THREAD).join()));
     assertEquals(batch.count(), Set.copyOf(TestingNode.ids(issue(batch))).size());
+  }
+
+  @Test
+  void aBatchThatGetsNoTurnIsRefusedAndItsRetrySucceeds() {
+    SlowBatches batches = new SlowBatches(1, Duration.ZERO);
+    Result<String> printed = Result.of("ids");
+
+    Result<String> second = batches.run(() -> batches.run(() -> printed));
+
+    assertEquals(Problem.Code.OVERLOADED, problem(second).code());
+    assertEquals(printed, batches.run(() -> printed));
   }
 
   @Test
