@@ -14,9 +14,6 @@ import java.util.regex.Pattern;
 final class MasterKeyList {
   static final int BYTES_MAX = 64 << 10;
 
-  /** The ids of all keys are sent to peers. */
-  static final int KEYS_MAX = 32;
-
   private static final Pattern HEX = Pattern.compile("\\p{XDigit}{64}");
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
@@ -52,11 +49,6 @@ final class MasterKeyList {
     if (keys.isEmpty()) {
       throw new MasterKeySourceException(
           "%s contains no master key; it needs a line of 64 hexadecimal digits".formatted(origin));
-    }
-    if (keys.size() > KEYS_MAX) {
-      throw new MasterKeySourceException(
-          "%s contains more than %d keys; remove those that are no longer in use"
-              .formatted(origin, KEYS_MAX));
     }
     return List.copyOf(keys.values());
   }

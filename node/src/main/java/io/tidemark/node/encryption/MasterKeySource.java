@@ -23,17 +23,27 @@ public final class MasterKeySource implements MasterKeys {
   private static final Logger LOG = LoggerFactory.getLogger(MasterKeySource.class);
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
 
+  /** A node sends the ids of all its keys to its peers. */
+  private static final int NODE_KEYS_MAX = 32;
+
   private final MasterKeyConfig config;
+  private final int keysMax;
   private final Map<String, MasterKey> everLoaded = new ConcurrentHashMap<>();
   private volatile List<MasterKey> keys = List.of();
 
-  /** Creates a source that has no keys until {@link #reload} is called. */
+  /** Creates a node's source, which has no keys until {@link #reload} is called. */
   public MasterKeySource(MasterKeyConfig config) {
+    this(config, NODE_KEYS_MAX);
+  }
+
+  private MasterKeySource(MasterKeyConfig config, int keysMax) {
     this.config = config;
+    this.keysMax = keysMax;
   }
 
   /**
-   * Loads the keys. With neither a file nor a command, there are none.
+   * Loads the keys for an offline command, which may get every former key. With neither a file nor
+   * a command, there are none.
    *
    * @throws MasterKeySourceException if they can't be loaded
    */
@@ -42,7 +52,8 @@ public final class MasterKeySource implements MasterKeys {
       throw new MasterKeySourceException(
           "give either --encryption-key-file or --encryption-key-command, not both");
     }
-    MasterKeySource source = new MasterKeySource(new MasterKeyConfig(file, command));
+    MasterKeySource source =
+        new MasterKeySource(new MasterKeyConfig(file, command), Integer.MAX_VALUE);
     source.reload();
     return source;
   }
@@ -54,6 +65,11 @@ public final class MasterKeySource implements MasterKeys {
    */
   public synchronized void reload() {
     List<MasterKey> loaded = load();
+    if (loaded.size() > keysMax) {
+      throw new MasterKeySourceException(
+          "%s contains more than %d keys, the limit for a node; move former keys to another file, and keep it for older backups"
+              .formatted(origin(), keysMax));
+    }
     loaded.forEach(key -> everLoaded.put(key.id(), key));
     keys = loaded;
   }
@@ -80,13 +96,16 @@ public final class MasterKeySource implements MasterKeys {
   private List<MasterKey> load() {
     Path file = config.file();
     if (file != null) {
-      return MasterKeyList.parse(read(file), "the key file " + file);
+      return MasterKeyList.parse(read(file), origin());
     }
     String command = config.command();
     return command == null
         ? List.of()
-        : MasterKeyList.parse(
-            MasterKeyCommand.run(command, COMMAND_TIMEOUT), "the key command's output");
+        : MasterKeyList.parse(MasterKeyCommand.run(command, COMMAND_TIMEOUT), origin());
+  }
+
+  private String origin() {
+    return config.file() == null ? "the key command's output" : "the key file " + config.file();
   }
 
   private static byte[] read(Path file) {

@@ -15,8 +15,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MasterKeyListTest {
@@ -76,11 +74,6 @@ final class MasterKeyListTest {
     assertRefused(KEY + " " + KEY, "a line of its own");
     assertRefused("correct horse battery staple", "line 1");
     assertRefused(KEY + "\n".repeat(MasterKeyList.BYTES_MAX), "more than 65536 bytes");
-    assertRefused(
-        Stream.generate(() -> MasterKey.generate().reveal())
-            .limit(MasterKeyList.KEYS_MAX + 1)
-            .collect(Collectors.joining("\n")),
-        "more than 32 keys");
   }
 
   private static void assertRefused(String text, String cause) {

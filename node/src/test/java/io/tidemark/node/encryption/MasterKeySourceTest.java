@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.config.MasterKeyConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -105,6 +107,20 @@ final class MasterKeySourceTest {
         String.valueOf(assertThrows(MasterKeySourceException.class, loading).getMessage());
     assertTrue(message.contains(cause), message);
     assertFalse(message.contains(first.reveal()), message);
+  }
+
+  @Test
+  void onlyANodeIsLimitedTo32Keys() throws IOException {
+    List<String> keys = Stream.generate(() -> MasterKey.generate().reveal()).limit(33).toList();
+    Path file = Files.write(folder.resolve("keys"), keys.subList(0, 32));
+    MasterKeySource node = new MasterKeySource(new MasterKeyConfig(file, null));
+    node.reload();
+
+    Files.write(file, keys);
+
+    assertRefused("more than 32 keys", node::reload);
+    assertEquals(32, node.all().size());
+    assertEquals(33, MasterKeySource.of(file, null).all().size());
   }
 
   private static List<String> ids(MasterKeySource source) {
