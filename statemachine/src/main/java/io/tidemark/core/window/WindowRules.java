@@ -156,7 +156,7 @@ public final class WindowRules {
             command.windowEndMillis(),
             TimeWindow.UNIT_MILLIS_MAX);
     if (window == null) {
-      return command.windowEndMillis() <= floor
+      return command.windowEndMillis() <= roundUp(floor, TimeWindow.UNIT_MILLIS_MAX)
           ? belowFloor(now, floor)
           : clockOutOfBounds(transition, envelope, command.windowEndMillis());
     }

@@ -37,6 +37,8 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.core.window.WindowOutcome;
+import io.tidemark.core.window.WorkerClass;
 import io.tidemark.period.Reset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -234,6 +236,20 @@ class RestorationTest {
                     new NamespaceName("vouchers"), VOUCHERS, Precondition.none())));
     assertFalse(kept.pastUse().neverIssued());
     assertEquals(201, third.reserve(kept, 1).first());
+  }
+
+  @Test
+  void aWindowThatEndsInTheSecondOfTheFloorIsRefusedBecauseOfTheRestore() {
+    long second = BEGIN_MILLIS + 20_000;
+    RepeatedRestoreTest.put(cluster.store, restored(100), new EpochFloor(100, second - 700, true));
+    cluster.changeVoters("n1", "n2", "n3");
+    TestProcess next = cluster.start("n1");
+    WorkerClass workers = new WorkerClass(10, 1);
+
+    Outcome refused = next.propose(TestCommands.claimWorker(workers, second));
+
+    assertTrue(refused.toString().contains("restored from a backup"), refused::toString);
+    next.granted(WindowOutcome.WorkerClaimed.class, TestCommands.claimWorker(workers, second + 1));
   }
 
   @Test
