@@ -121,6 +121,9 @@ public final class Node {
 
   /** Bytes that its data directory takes on disk. */
   public long bytesOnDisk() {
+    if (!Files.exists(dataDir)) {
+      return 0; // A restore failed.
+    }
     // It warns and fails if the node deletes a file meanwhile, but still ends with the total.
     String output =
         Shell.tryRun(List.of("du", "-s", "--block-size=1", dataDir.toString())).output();
@@ -427,7 +430,7 @@ public final class Node {
     }
   }
 
-  /** Deletes a directory recursively. */
+  /** Deletes a file, or a directory recursively. */
   public static void remove(Path directory) {
     removeBelow(directory);
     try {

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>Ratis' {@code SimpleStateMachineStorage} is not used, because it treats an unreadable
- * directory as "no snapshot". No MD5 files are kept: Ratis computes that digest while sending, the
- * receiver compares it, and the file has its own checksum.
+ * directory as "no snapshot". This class writes no MD5 files: Ratis computes that digest while
+ * sending, the receiver compares it, and the file has its own checksum.
  *
  * <p>Thread-safe.
  */
