@@ -72,6 +72,7 @@ public final class Availability implements Checker {
       }
       case "recovered" -> {
         fault = null;
+        affected.forEach(demand::markAffected); // Catching up from a snapshot drops their ranges.
         affected.clear();
         calmSince = operation.nanos();
       }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ApiKeys implements Workload {
   private static final String PATH = "/v1/keys";
-  private static final String LINE = "by-key";
+  private static final String LINE = "u-by-key";
   private static final int KEYS_MAX = 40;
   private static final int COUNT_MAX = 20;
   private static final String GRANTS =

@@ -64,6 +64,16 @@ final class AvailabilityTest {
     expect(Validity.VALID, burst(restarted, 1));
   }
 
+  @Test
+  void onlyTheRequestsAfterItsRecoveryShowWhatANodeHolds() {
+    String fault = "{'name':'isolate-leader','nodes':['n2'],'millis':5}";
+    HistoryBuilder history = new HistoryBuilder().nemesis("fault", fault).nemesis("wounded", fault);
+    for (int request = 0; request < 5; request++) {
+      history = issued(history, 1);
+    }
+    expect(Validity.VALID, burst(history.nemesis("recovered", fault), 1));
+  }
+
   /** A history of successful requests, enough of which make a sequence count as busy. */
   private static HistoryBuilder issued(int count) {
     HistoryBuilder history = new HistoryBuilder();
