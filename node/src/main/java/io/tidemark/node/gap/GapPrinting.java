@@ -2,11 +2,17 @@ package io.tidemark.node.gap;
 
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.register.Document;
+import io.tidemark.core.register.Register;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentDetails;
@@ -30,9 +36,10 @@ public record GapPrinting(View view, NamespaceRecord namespace, SequencePrinting
         rule.hasSeriesLines()
             ? new DocumentDetails(series, stored.date(), stored.templateVersion())
             : stored;
+    SequencePrinting original = printingOf(series, label, first, gap);
     return new GapService.Gap(
-        printing.masked(namespace, label, first, details),
-        printing.masked(namespace, label, gap.end() - rule.step(), details),
+        original.masked(namespace, label, first, details),
+        original.masked(namespace, label, gap.end() - rule.step(), details),
         (gap.end() - first) / rule.step(),
         (first - rule.start()) / rule.step(),
         cause(gap).name().toLowerCase(Locale.ROOT),
@@ -43,6 +50,21 @@ public record GapPrinting(View view, NamespaceRecord namespace, SequencePrinting
         details.series(),
         label.value(),
         gap.isExplained());
+  }
+
+  /** Prints a gap's values in the epoch in which they were issued, if that is still on record. */
+  SequencePrinting printingOf(String series, PeriodLabel label, long value, GapRecord gap) {
+    LineKey line = gap.cause().isSkip() ? null : Lines.key(view, namespace, series, label);
+    if (line == null) {
+      return printing;
+    }
+    TransactionRecord transaction = TransactionOfValues.of(view, line, value);
+    TransactionItem item = transaction == null ? null : transaction.itemWith(line, value);
+    if (item != null) {
+      return printing.inEpoch(item.numbers().epoch());
+    }
+    Document document = Register.byValue(view, namespace, line, value);
+    return document == null ? printing : printing.inEpoch(document.epoch());
   }
 
   /** Returns the total to which a gap belongs. */

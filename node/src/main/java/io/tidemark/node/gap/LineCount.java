@@ -204,7 +204,9 @@ final class LineCount implements SlicedRead.Step {
       countUnlisted(gap.end());
     } else if (report.selection().contains(day.get())) {
       add(view, gap, report.tally());
-      extendSpan(first, value -> report.printing().masked(namespace, label, value, gap.details()));
+      SequencePrinting original =
+          new GapPrinting(view, namespace, report.printing()).printingOf(series, label, first, gap);
+      extendSpan(first, value -> original.masked(namespace, label, value, gap.details()));
     } else {
       advanceTo(gap.end());
     }

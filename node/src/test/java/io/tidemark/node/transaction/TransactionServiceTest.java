@@ -125,6 +125,25 @@ final class TransactionServiceTest {
   }
 
   @Test
+  void aGapKeepsTheEpochOfItsIdsAfterARestore() {
+    node.put("invoices", RULE.withTemplate("{seq}@{epoch}", Reset.NONE, "UTC"));
+    String voided = reserve("a", true).numbers().getFirst().ids().getFirst();
+    granted(() -> service.voidTransaction(CONTEXT, "a", "", TransactionAttempts.NONE));
+    reserve("b", false);
+    String cancelled = committed("b").getFirst();
+    granted(() -> service.cancel(CONTEXT, "b", "sent back"));
+    ClientCommands commands = new ClientCommands(node.proposer, node.leaderTracker);
+    GapService restored =
+        new GapService(commands, node.state, scans, node.context.printing().inEpoch(9));
+
+    GapSelection all = new GapSelection(null, null, null, null);
+    Report report = granted(() -> restored.report(CONTEXT, INVOICES, all, 10, Optional.empty()));
+
+    assertEquals(
+        List.of(voided, cancelled), report.gaps().stream().map(GapService.Gap::first).toList());
+  }
+
+  @Test
   void lowDiskSpaceRefusesOnlyNewTransactions() {
     reserve("a", false);
     reserve("b", true);

@@ -229,16 +229,11 @@ public final class Register {
 
   static @Nullable Document ofTransaction(
       @Nullable TransactionRecord transaction, LineKey line, long value) {
-    if (transaction != null) {
-      for (TransactionItem item : transaction.items()) {
-        if (item.line(line.tenant()).equals(line)
-            && item.numbers().range().first() <= value
-            && value < item.numbers().range().end()) {
-          return Document.of(transaction, item);
-        }
-      }
+    if (transaction == null) {
+      return null;
     }
-    return null;
+    TransactionItem item = transaction.itemWith(line, value);
+    return item == null ? null : Document.of(transaction, item);
   }
 
   private static @Nullable Document unlessExpired(

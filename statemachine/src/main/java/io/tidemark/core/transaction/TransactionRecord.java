@@ -1,6 +1,7 @@
 package io.tidemark.core.transaction;
 
 import io.tidemark.core.compensation.CompensationKey;
+import io.tidemark.core.line.LineKey;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.FeatureLevel;
@@ -174,6 +175,18 @@ public record TransactionRecord(
   /** Returns whether it is still waiting for a commit or a void. */
   public boolean isUndecided() {
     return state == TransactionState.OPEN || state == TransactionState.UNKNOWN;
+  }
+
+  /** Returns the item whose numbers include this value, or null. */
+  public @Nullable TransactionItem itemWith(LineKey line, long value) {
+    for (TransactionItem item : items) {
+      if (item.line(line.tenant()).equals(line)
+          && item.numbers().range().first() <= value
+          && value < item.numbers().range().end()) {
+        return item;
+      }
+    }
+    return null;
   }
 
   /**

@@ -56,8 +56,8 @@ final class RangeSizing {
     }
     long covering = demand.covering(nowNanos);
     long lately = demand.recentlyIssued(nowNanos);
-    // With infrequent checks, demand can rise and holdings can shrink by LOOK_EACH before the next
-    // one.
+    // With infrequent checks, demand can rise and holdings can shrink by CHECK_INTERVAL before the
+    // next one.
     long unseen = lately < MUCH_LEFT ? 0 : 2 * CHECK_INTERVAL;
     long enough = Math.max(lately + unseen, covering - covering / 4);
     return held < Math.min(enough, rule.rangeSize().max());
