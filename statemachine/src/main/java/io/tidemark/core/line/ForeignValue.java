@@ -97,7 +97,7 @@ public record ForeignValue(
     if (line == null) {
       return null;
     }
-    LineRules.begin(transition, key, line, rule);
+    LineRules.begin(transition, key, line, namespace);
     long end = value + rule.step();
     LineRecord taken =
         new LineRecord(
@@ -124,7 +124,7 @@ public record ForeignValue(
               envelope.principal(),
               "",
               ofSpan));
-      LineRules.raiseMark(transition, key, line, taken, rule);
+      LineRules.raiseMark(transition, key, line, taken, namespace);
     } else {
       split(transition, key, end);
       transition.put(LineRecord.TABLE, key, taken);

@@ -11,6 +11,8 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceName;
@@ -52,7 +54,13 @@ public final class LineRules {
   /** Reserves values that the caller has already subtracted from the reserved capacity. */
   public static Outcome reserveFromCapacity(
       Transition transition, Envelope envelope, LineCommand.ReserveRange command) {
-    return reserve(transition, envelope, command, Purpose.RESERVED_CAPACITY);
+    Rejected refusal =
+        transition.featureLevel() >= FeatureLevel.RULE_CHANGE_CHECKS
+            ? unprintable(transition, envelope.tenant(), command.namespace())
+            : null;
+    return refusal == null
+        ? reserve(transition, envelope, command, Purpose.RESERVED_CAPACITY)
+        : refusal;
   }
 
   /** Returns a rejection if the namespace's IDs can't be reproduced for a retry, or null. */
@@ -174,7 +182,7 @@ public final class LineRules {
             line.raiseIncarnation(),
             line.period(),
             DetailRules.lastDay(rule, line, command.details()));
-    raiseMark(transition, key, line, raised, rule);
+    raiseMark(transition, key, line, raised, namespace);
     NamespaceRules.markReserved(transition, namespace);
     if (hasRanges) {
       PeriodRules.shrinkClosedBefore(transition, key, rule);
@@ -206,19 +214,29 @@ public final class LineRules {
 
   /** Stores a higher mark. Every command that moves a mark goes through this method. */
   static void raiseMark(
-      Transition transition, LineKey key, LineRecord from, LineRecord to, SequenceRule rule) {
+      Transition transition,
+      LineKey key,
+      LineRecord from,
+      LineRecord to,
+      NamespaceRecord namespace) {
     if (to.highWaterMark() <= from.highWaterMark()) {
       throw new BrokenInvariantException(
           "the high-water mark of %s would not rise: %d to %d"
               .formatted(key, from.highWaterMark(), to.highWaterMark()));
     }
-    begin(transition, key, from, rule);
+    begin(transition, key, from, namespace);
     transition.put(LineRecord.TABLE, key, to);
   }
 
   /** Stores a line unless it is stored already, and explains the values that a restore skipped. */
-  static void begin(Transition transition, LineKey key, LineRecord line, SequenceRule rule) {
+  static void begin(
+      Transition transition, LineKey key, LineRecord line, NamespaceRecord namespace) {
     if (transition.view().table(LineRecord.TABLE).get(key) == null) {
+      SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
+      int version =
+          transition.featureLevel() >= FeatureLevel.RESTORED_GAP_TEMPLATES
+              ? namespace.templateVersion()
+              : 0;
       passOver(
           transition,
           key,
@@ -229,7 +247,8 @@ public final class LineRules {
               "",
               transition.replicatedTimeMillis(),
               "",
-              ""));
+              "",
+              DocumentDetails.NONE.withTemplateVersion(version)));
       if (transition.isNearlyFull()) {
         PeriodRules.deleteOldest(transition, key, rule);
       }

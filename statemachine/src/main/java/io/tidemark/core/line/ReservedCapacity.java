@@ -7,6 +7,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.template.Template;
@@ -103,11 +104,15 @@ public final class ReservedCapacity {
               ? Lines.firstValue(transition.view(), stored, PeriodLabel.NONE, TimeWindow.EMPTY)
               : line.highWaterMark());
     }
+    long lateMillis =
+        transition.featureLevel() >= FeatureLevel.RULE_CHANGE_CHECKS
+            ? rule.periods().lateMillis()
+            : 0;
     long highest =
         highestMark(
             transition.view(),
             first,
-            line -> line.period().endMillis() > transition.replicatedTimeMillis());
+            line -> line.period().endMillis() + lateMillis > transition.replicatedTimeMillis());
     return bounded.remainingFrom(Math.max(rule.start(), highest));
   }
 

@@ -102,7 +102,7 @@ public final class SkipRules {
         : to == from || (isRetry && to < from)) {
       if (stored == null && transition.featureLevel() >= FeatureLevel.CONSISTENT_RULES) {
         // Only the rule's start covers the skipped values, so it must not change any more.
-        LineRules.begin(transition, key, line, rule);
+        LineRules.begin(transition, key, line, namespace);
         NamespaceRules.markReserved(transition, namespace);
       }
       return new LineOutcome.HighWaterMarkRaised(from, from);
@@ -149,7 +149,7 @@ public final class SkipRules {
             envelope.incarnation(),
             line.period(),
             line.lastDay()),
-        rule);
+        namespace);
     NamespaceRules.markReserved(transition, namespace);
     return new LineOutcome.HighWaterMarkRaised(from, to);
   }

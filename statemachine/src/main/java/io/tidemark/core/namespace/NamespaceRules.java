@@ -101,17 +101,17 @@ public final class NamespaceRules {
         && transition.featureLevel() >= FeatureLevel.CONSISTENT_RULES) {
       formerTemplates = List.of(); // They have printed nothing, and the rest may still change.
     }
-    if (stored != null
-        && reservedCapacity > 0
-        && reservedCapacity > capacity.leftUnder(transition, stored, command.rule())) {
-      String detail =
-          "leaves fewer values than the %d that open transactions need; commit or void them first"
-              .formatted(reservedCapacity);
-      String field = maxLength(stored.rule()) == maxLength(command.rule()) ? "max" : "max_length";
+    FieldFault conflict =
+        stored == null || reservedCapacity == 0
+            ? null
+            : conflictWithOpenTransactions(
+                transition, stored, command.rule(), reservedCapacity, capacity);
+    if (conflict != null) {
       return new Rejected(
           RejectionReason.NUMBERS_PROMISED,
-          "%s of namespace %s %s".formatted(field, command.namespace(), detail),
-          List.of(new FieldFault(field, detail)));
+          "%s of namespace %s %s"
+              .formatted(conflict.field(), command.namespace(), conflict.detail()),
+          List.of(conflict));
     }
     boolean known = stored != null && stored.pastUse().neverIssued();
     boolean declaredNeverIssued =
@@ -154,6 +154,30 @@ public final class NamespaceRules {
             now);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
+  }
+
+  /** Returns why open transactions couldn't commit under a new rule, or null. */
+  private static @Nullable FieldFault conflictWithOpenTransactions(
+      Transition transition,
+      NamespaceRecord stored,
+      NamespaceRule next,
+      long needed,
+      Capacity capacity) {
+    if (needed > capacity.leftUnder(transition, stored, next)) {
+      return new FieldFault(
+          maxLength(stored.rule()) == maxLength(next) ? "max" : "max_length",
+          "leaves fewer values than the %d that open transactions need; commit or void them first"
+              .formatted(needed));
+    }
+    SequenceRule sequence = next.sequence();
+    if (sequence != null
+        && !sequence.isRepeatable()
+        && transition.featureLevel() >= FeatureLevel.RULE_CHANGE_CHECKS) {
+      return new FieldFault(
+          "template",
+          "prints {rand} or {node}, which open transactions can't use; commit or void them first");
+    }
+    return null;
   }
 
   private static List<String> frozenFieldsChanged(

@@ -159,6 +159,15 @@ public final class FeatureLevel {
   /** Enables the archive. A leader of an earlier version would reply without waiting for it. */
   public static final int ARCHIVE = 8;
 
+  /**
+   * Enables protecting open transactions from a new template that is not repeatable, and from a
+   * lower maximum in a past period.
+   */
+  public static final int RULE_CHANGE_CHECKS = 8;
+
+  /** Enables recording the template of the values that a new line skips after a restore. */
+  public static final int RESTORED_GAP_TEMPLATES = 8;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 8;
 

@@ -169,7 +169,8 @@ final class TransactionsResource {
     Code.TRANSACTION_FORGOTTEN,
     Code.NAMESPACE_HELD,
     Code.PERIOD_NOT_OPEN,
-    Code.DATE_OUT_OF_ORDER
+    Code.DATE_OUT_OF_ORDER,
+    Code.NOT_REPEATABLE
   })
   HttpResponse<Transaction> commitTransaction(
       Exchange exchange, @PathVariable String id, @Body CommitRequest body) {
