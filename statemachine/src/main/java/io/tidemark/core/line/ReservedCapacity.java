@@ -84,10 +84,10 @@ public final class ReservedCapacity {
       return Long.MAX_VALUE; // Other kinds have no capacity to hold back.
     }
     long epoch = transition.cluster().epoch();
+    SequenceRule before = stored.sequenceAt(stored.templateVersion());
     SequenceRule bounded = rule.bounded("", epoch);
     if (rule.hasSeriesLines() || (rule.hasSeries() && rule.numbering().maxLength() > 0)) {
       // There may be millions of series, so any reduction waits until no transaction is open.
-      SequenceRule before = stored.sequenceAt(stored.templateVersion());
       boolean reduces =
           IntStream.rangeClosed(1, Template.SERIES_LENGTH_MAX)
               .mapToObj("0"::repeat)
@@ -104,8 +104,10 @@ public final class ReservedCapacity {
               ? Lines.firstValue(transition.view(), stored, PeriodLabel.NONE, TimeWindow.EMPTY)
               : line.highWaterMark());
     }
+    // A past period that is already full must not block other changes.
     long lateMillis =
         transition.featureLevel() >= FeatureLevel.RULE_CHANGE_CHECKS
+                && bounded.max() < before.bounded("", epoch).max()
             ? rule.periods().lateMillis()
             : 0;
     long highest =

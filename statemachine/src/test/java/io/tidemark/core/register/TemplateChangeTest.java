@@ -75,6 +75,19 @@ final class TemplateChangeTest {
   }
 
   @Test
+  void aFullPastPeriodAllowsATemplateOfTheSameWidth() {
+    RegisterCluster cluster = new RegisterCluster(directory);
+    cluster.create("orders", yearly("A{date:yyyy}-{seq:2}"));
+    cluster.granted(
+        IdempotentOutcome.Executed.class, cluster.byKey(new Line("orders", "", 2026), "k", 99));
+    cluster.transaction(open(new Line("orders", "", 2027), "t", false));
+
+    cluster.create("orders", yearly("B{date:yyyy}-{seq:2}"));
+
+    assertEquals(1, cluster.namespace("orders").templateVersion());
+  }
+
+  @Test
   void theValuesThatANewSeriesSkipsAfterARestoreHaveTheCurrentTemplate() {
     RegisterCluster cluster = new RegisterCluster(directory);
     cluster.create("orders", RegisterCluster.gapless("A/{series}/{seq:4}"));
