@@ -1,9 +1,7 @@
 package io.tidemark.node.random;
 
 import io.tidemark.core.access.TenantRecord;
-import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
@@ -36,6 +34,7 @@ import java.util.stream.Stream;
 record Reads(Client client) {
   private static final String WORKS = "every read works";
   private static final int PAGE = 3;
+  private static final String UUID7 = "[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f-]{21}";
   private static final int PAGES_MAX = 500;
 
   void check() {
@@ -180,13 +179,11 @@ record Reads(Client client) {
 
   private void checkDecodes(Ledger.Claim claim) {
     RequestContext context = client.context(claim.namespace().tenant());
-    // A tenant's default issues UUIDs until it gets a rule, which may be of any kind.
+    // A tenant's default issues UUIDs until it gets a rule, which may be of any kind. The claim
+    // of a concurrent request can have that later rule, so only its ID tells.
     Optional<NamespaceName> name =
         Optional.of(claim.namespace().name())
-            .filter(
-                own ->
-                    !own.equals(NamespaceName.DEFAULT)
-                        || !claim.rule().equals(NamespaceRule.of(Kind.UUID7)));
+            .filter(own -> !own.equals(NamespaceName.DEFAULT) || !claim.id().matches(UUID7));
     Result<List<Reading>> result =
         attempt(() -> client.node().decoding.decode(context, claim.id(), name));
     if (!(result instanceof Result.Success<List<Reading>>(List<Reading> readings))
