@@ -123,6 +123,9 @@ public final class GuardedGrpc implements RpcType {
     if (request.getSnapshotChunk().getRequestIndex() == 0) {
       deletePartialTransfers(division);
     }
+    if (request.getSnapshotChunk().getDone()) {
+      InstallPreparation.run(division, request);
+    }
     return division.getStateMachine() instanceof ReplicaStateMachine replica
         ? replica.install(() -> server.installSnapshot(request))
         : server.installSnapshot(request);

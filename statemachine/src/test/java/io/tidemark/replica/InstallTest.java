@@ -13,11 +13,13 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.SnapshotStorage;
+import io.tidemark.replica.disk.StoredLog;
 import io.tidemark.store.LmdbStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +39,7 @@ import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.MD5FileUtil;
@@ -82,6 +85,99 @@ class InstallTest {
       cluster.awaitEqual();
       assertEquals(List.of(), behind.faults().all());
       assertTrue(behind.machine().latestSnapshot().index() >= replaced.getLast());
+    }
+  }
+
+  @Test
+  void aFollowerThatCrashesRightAfterTheRenameRejoinsWithTheNewConfiguration() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      Member behind = cluster.follower();
+      Path current = behind.division().getRaftStorage().getStorageDir().getCurrentDir().toPath();
+      fallBehind(cluster, behind);
+      Member former = cluster.leader();
+      former.stop();
+      former.start(cluster.group()); // Each term begins with a configuration entry.
+      fallBehindFurther(cluster, behind);
+      long configuration = cluster.leader().division().getRaftConf().getLogEntryIndex();
+      Path beforeRename = Files.createDirectory(home.resolve("before-rename"));
+      AtomicBoolean copied = new AtomicBoolean();
+      CodeInjectionForTesting.put(
+          INSTALL,
+          (_, _, arguments) -> {
+            var request = (InstallSnapshotRequestProto) arguments[0];
+            if (request.getSnapshotChunk().getDone() && !copied.getAndSet(true)) {
+              copyFiles(current, beforeRename);
+            }
+            return true;
+          });
+      try {
+        behind.start(cluster.group());
+        cluster.awaitEqual();
+      } finally {
+        CodeInjectionForTesting.remove(INSTALL);
+      }
+      LogPosition snapshot = behind.machine().takeSnapshotNow().get();
+      behind.stop();
+      Files.copy(
+          current.resolve("raft-meta"),
+          beforeRename.resolve("raft-meta"),
+          StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.deleteTree(current);
+      Files.move(beforeRename, current);
+
+      byte[] stored = Files.readAllBytes(current.resolve("raft-meta.conf"));
+      assertTrue(LogEntryProto.parseFrom(stored).getIndex() >= configuration);
+      StoredLog.read(current, snapshot.index()).repair();
+      behind.start(cluster.group());
+      cluster.register(100, 1);
+      cluster.awaitEqual();
+      assertEquals(List.of(), behind.faults().all());
+    }
+  }
+
+  @Test
+  void uncommittedEntriesThatReachBeyondTheSnapshotAreDiscarded() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      cluster.register(0, 5);
+      cluster.awaitEqual();
+      Member behind = cluster.follower();
+      cluster.close();
+      behind.useSegmentsOf(1 << 20);
+      behind.startWithoutSnapshots(cluster.group());
+      RaftLog stale = behind.division().getRaftLog();
+      long staleTerm = behind.division().getInfo().getCurrentTerm();
+      for (int i = 0; i < 500; i++) {
+        var entry = LogEntryProto.newBuilder().setTerm(staleTerm).setIndex(stale.getNextIndex());
+        entry.getMetadataEntryBuilder().setCommitIndex(0);
+        stale.appendEntry(entry.build()).get();
+      }
+      behind.stop();
+      for (Member other : cluster.members()) {
+        if (!other.equals(behind)) {
+          other.start(cluster.group());
+        }
+      }
+      cluster.register(100, 60);
+      fallBehindFurther(cluster, behind);
+
+      behind.startWithoutSnapshots(cluster.group());
+      cluster.awaitEqual();
+      cluster.register(200, 1);
+      cluster.awaitEqual();
+
+      RaftLog log = behind.division().getRaftLog();
+      assertEquals(behind.machine().latestSnapshot().index() + 1, log.getStartIndex());
+      assertEquals(List.of(), behind.faults().all());
+    }
+  }
+
+  private static void copyFiles(Path from, Path to) {
+    try {
+      for (Path file : DurableFiles.list(from)) {
+        Files.copy(file, to.resolve(file.getFileName()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -33,6 +33,7 @@ import io.tidemark.node.member.start.TransportReport;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.RaftSettings;
 import io.tidemark.replica.disk.DamagedLogException;
+import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.SkippedEntries;
 import io.tidemark.replica.disk.StoredLog;
 import java.io.IOException;
@@ -240,6 +241,10 @@ public final class MemberStart {
           "the log's end is torn, or a purge was interrupted; repairing it; the last intact entry"
               + " is {}",
           log.last());
+    }
+    if (files.lastIndex(log) > log.last().index()) {
+      // The snapshot's rename must be durable before the log that it replaces is deleted.
+      DurableFiles.fsyncDirectory(directory.replica());
     }
     log.repair();
     return new MemberSetup(

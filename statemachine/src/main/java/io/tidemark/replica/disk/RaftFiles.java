@@ -27,6 +27,8 @@ public final class RaftFiles {
   private static final Pattern SEGMENT_NAME =
       Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
 
+  private static final String CONFIGURATION = "raft-meta.conf";
+
   /** The file name prefix of the open segment. */
   private static final String OPEN_SEGMENT = "log_inprogress_";
 
@@ -85,7 +87,7 @@ public final class RaftFiles {
    *     peers it was started with
    */
   public StoredConfiguration configuration() throws IOException {
-    Path file = current.resolve("raft-meta.conf");
+    Path file = current.resolve(CONFIGURATION);
     if (!Files.exists(file)) {
       return StoredConfiguration.NONE;
     }
@@ -98,6 +100,14 @@ public final class RaftFiles {
     } catch (InvalidProtocolBufferException e) {
       throw new IOException("%s is damaged: %s".formatted(file, e.getMessage()), e);
     }
+  }
+
+  /** Makes a configuration durable, unless a later one is stored. */
+  public void storeConfiguration(LogEntryProto entry) throws IOException {
+    if (configuration().index() < entry.getIndex()) {
+      DurableFiles.replace(current.resolve(CONFIGURATION), entry.toByteArray());
+    }
+    fsyncDirectory();
   }
 
   /**

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Segments are contiguous. Segments before a gap that a snapshot covers are leftovers of an
  *       interrupted purge.
+ *   <li>An open segment reaches the snapshot. Otherwise an installation was interrupted before its
+ *       purge, and all segments are leftovers. Ratis would keep the open one, and fail every
+ *       append.
  *   <li>A closed segment contains exactly the entries in its name.
  *   <li>The open segment, always the last, may have a torn tail: invalid bytes with no valid entry
  *       after them. Such a write was never acknowledged, because entries are fsynced first. If it
@@ -55,6 +58,13 @@ public final class StoredLog {
       reached = read(segment, reached, snapshotIndex);
     }
     last = reached;
+    Open stale = open;
+    if (stale != null && stale.content().nextIndex() <= snapshotIndex) {
+      leftOver.addAll(finished);
+      leftOver.add(stale.file());
+      finished.clear();
+      open = null;
+    }
   }
 
   /**

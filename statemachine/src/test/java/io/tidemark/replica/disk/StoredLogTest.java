@@ -151,6 +151,20 @@ class StoredLogTest {
     assertTrue(StoredLog.read(current, -1).isIntact());
   }
 
+  @Test
+  void anOpenLogThatEndsBeforeTheSnapshotIsDeleted() throws IOException {
+    finished(1, 10);
+    open(11, 20, PADDING);
+    StoredLog.read(current, 20).repair();
+    assertIntactUpTo(20);
+
+    StoredLog log = StoredLog.read(current, 21);
+    assertFalse(log.isIntact());
+    log.repair();
+
+    assertEquals(List.of(), LogSegment.list(current));
+  }
+
   /**
    * A truncation deletes later segments, newest first, then shortens and renames the segment that
    * it starts in. A closed segment that was shortened but not renamed looks like one that lost
