@@ -141,7 +141,9 @@ class InstallTest {
       cluster.register(0, 5);
       cluster.awaitEqual();
       Member behind = cluster.follower();
-      cluster.close();
+      for (Member member : cluster.members()) {
+        member.stop();
+      }
       behind.useSegmentsOf(1 << 20);
       behind.startWithoutSnapshots(cluster.group());
       RaftLog stale = behind.division().getRaftLog();
