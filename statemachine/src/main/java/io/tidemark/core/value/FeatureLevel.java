@@ -163,13 +163,13 @@ public final class FeatureLevel {
    * Enables protecting open transactions from a new template that is not repeatable, and from a
    * lower maximum in a past period.
    */
-  public static final int RULE_CHANGE_CHECKS = 8;
+  public static final int RULE_CHANGE_CHECKS = 9;
 
   /** Enables recording the template of the values that a new line skips after a restore. */
-  public static final int RESTORED_GAP_TEMPLATES = 8;
+  public static final int RESTORED_GAP_TEMPLATES = 9;
 
   /** The highest level that this version supports. */
-  public static final int LATEST = 8;
+  public static final int LATEST = 9;
 
   private FeatureLevel() {}
 }

@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Template changes in combination with open transactions and restores. */
 final class TemplateChangeTest {
@@ -51,9 +53,10 @@ final class TemplateChangeTest {
     assertEquals(2, cluster.number(LINE, "next"));
   }
 
-  @Test
-  void aCommitFromLevel6ReplaysAsItWasDecided() {
-    RegisterCluster cluster = withOpenTransaction(6);
+  @ParameterizedTest
+  @ValueSource(ints = {6, 7, 8})
+  void aCommitFromAnEarlierLevelReplaysAsItWasDecided(int level) {
+    RegisterCluster cluster = withOpenTransaction(level);
     cluster.create("orders", RANDOM);
 
     cluster.transaction(commit(LINE, "t"));
