@@ -90,9 +90,21 @@ final class IdempotentCommands {
     return request.idempotency() instanceof Idempotency.ByRef || namespace.isGapless();
   }
 
-  private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
+  private boolean isKnownKey(IssueRequest request) {
+    return request.idempotency() instanceof Idempotency.ByKey(String key)
+        && context
+            .shares()
+            .exists(
+                new IdempotencyRecordKey(
+                    request.tenant(), Fingerprints.ofKey(request.context().principal(), key)));
+  }
 
-    boolean storesDate = request.date() != null && isDocument(request, namespace) && hasRegister();
+  private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
+    // A retry keeps its date, even if the template no longer prints one.
+    boolean storesDate =
+        request.date() != null
+            && (isDocument(request, namespace) || isKnownKey(request))
+            && hasRegister();
     return switch (Placement.of(
         namespace,
         request.date(),

@@ -144,6 +144,20 @@ final class DocumentIssuingTest {
   }
 
   @Test
+  void aDatedRetryIsReplayedAfterTheTemplateLosesItsDate() {
+    node.put("n", SequenceRule.DEFAULT.withTemplate("A{date:yyyy}-{seq}", Reset.NONE, "UTC"));
+    IssueRequest request =
+        dated("a", LocalDate.of(2020, 3, 9)).withIdempotency(new Idempotency.ByKey("k"));
+    String first = id(request);
+
+    node.put("n", SequenceRule.DEFAULT.withTemplate("B{seq}", Reset.NONE, "UTC"));
+
+    assertEquals(first, id(request));
+    assertEquals(
+        Problem.Code.WRONG_KIND, code(request.withIdempotency(new Idempotency.ByKey("new"))));
+  }
+
+  @Test
   void aReplayPrintsTheDateOfItsDocument() {
     node.put("n", GAPLESS.withTemplate("{date:M/yyyy}-{seq}", Reset.NONE, "UTC"));
 
