@@ -1,14 +1,12 @@
 package io.tidemark.replica;
 
 import java.io.IOException;
-import java.util.List;
-import java.util.Set;
+import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -41,6 +39,9 @@ final class AcknowledgementGuard {
   /** The maximum number of times that an acknowledgement polls for the fsync. */
   static final int POLLS_MAX = 6_000;
 
+  private static final int ALL_PERMITS = Integer.MAX_VALUE;
+  private static final int DRAIN_SECONDS = 1;
+
   private final Member member;
   private final Executor later;
   private final ReentrantLock order = new ReentrantLock();
@@ -48,8 +49,8 @@ final class AcknowledgementGuard {
   /** Completes when all requests passed to the log so far have. Guarded by {@link #order}. */
   private CompletableFuture<@Nullable Void> begun = CompletableFuture.completedFuture(null);
 
-  /** One callback per pending response, to fail it. Bounded by the leaders' in-flight requests. */
-  private final Set<Consumer<IOException>> pending = ConcurrentHashMap.newKeySet();
+  /** An append or a heartbeat holds one permit until its response. A snapshot chunk takes all. */
+  private final Semaphore inFlight = new Semaphore(ALL_PERMITS, true);
 
   /** A request from a leader. */
   @FunctionalInterface
@@ -90,41 +91,37 @@ final class AcknowledgementGuard {
    */
   CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
       throws IOException {
-    if (request.getEntriesCount() == 0) {
-      return handleHeartbeat(request);
+    if (request.getEntriesCount() > 0) {
+      return runExclusively(() -> track(() -> appendEntries(request)));
     }
-    CompletableFuture<AppendEntriesReplyProto> outcome;
-    Consumer<IOException> failure;
-    order.lock();
-    try {
-      CompletableFuture<@Nullable Void> before = begun;
-      CompletableFuture<AppendEntriesReplyProto> reply = member.append(request);
-      begun = before.thenCombine(reply.handle((response, thrown) -> null), (earlier, last) -> null);
-      outcome =
-          reply.thenCompose(
-              response ->
-                  response.getResult() == AppendResult.SUCCESS
-                      ? before.thenCompose(
-                          nothing -> new Acknowledgement(request, response).outcome())
-                      : CompletableFuture.completedFuture(response));
-      failure = outcome::completeExceptionally;
-      pending.add(failure);
-    } finally {
-      order.unlock();
-    }
-    var _ = outcome.whenComplete((response, thrown) -> pending.remove(failure));
-    return outcome;
+    // A heartbeat must not raise the term between another request's term check and its append.
+    return request.getLeaderTerm() == member.currentTerm(request.getServerRequest())
+        ? track(() -> member.append(request))
+        : runExclusively(() -> track(() -> member.append(request)));
   }
 
-  /**
-   * Handles a heartbeat. One that would raise the term waits until no older request is between its
-   * term check and its append.
-   */
-  private CompletableFuture<AppendEntriesReplyProto> handleHeartbeat(
-      AppendEntriesRequestProto heartbeat) throws IOException {
-    return heartbeat.getLeaderTerm() == member.currentTerm(heartbeat.getServerRequest())
-        ? member.append(heartbeat)
-        : runExclusively(() -> member.append(heartbeat));
+  private CompletableFuture<AppendEntriesReplyProto> appendEntries(
+      AppendEntriesRequestProto request) throws IOException {
+    CompletableFuture<@Nullable Void> before = begun;
+    CompletableFuture<AppendEntriesReplyProto> reply = member.append(request);
+    begun = before.thenCombine(reply.handle((response, thrown) -> null), (earlier, last) -> null);
+    return reply.thenCompose(
+        response ->
+            response.getResult() == AppendResult.SUCCESS
+                ? before.thenCompose(nothing -> new Acknowledgement(request, response).outcome())
+                : CompletableFuture.completedFuture(response));
+  }
+
+  private <T> CompletableFuture<T> track(Request<CompletableFuture<T>> request) throws IOException {
+    inFlight.acquireUninterruptibly();
+    try {
+      CompletableFuture<T> response = request.run();
+      var _ = response.whenComplete((_, _) -> inFlight.release());
+      return response;
+    } catch (IOException | RuntimeException | Error e) {
+      inFlight.release();
+      throw e;
+    }
   }
 
   /** Handles a vote request while no other request is between its term check and its append. */
@@ -133,7 +130,7 @@ final class AcknowledgementGuard {
   }
 
   /** Runs a request exclusively: no append, vote or snapshot installation starts concurrently. */
-  <T> T runExclusively(Request<T> request) throws IOException {
+  private <T> T runExclusively(Request<T> request) throws IOException {
     order.lock();
     try {
       return request.run();
@@ -143,39 +140,38 @@ final class AcknowledgementGuard {
   }
 
   /**
-   * Installs a snapshot while no other request is between its term check and its append.
+   * Handles a snapshot chunk once all appends and heartbeats have completed, and holds back new
+   * ones. They could commit entries during the installation, and Ratis would drop their writes
+   * without a response ({@code SegmentedRaftLogWorker.syncWithSnapshot}).
    *
-   * <p>When a snapshot replaces the log, Ratis drops the pending writes and never responds to the
-   * requests that brought them ({@code SegmentedRaftLogWorker.syncWithSnapshot}). So this method
-   * fails those requests and stops waiting for them; the leader resends them if necessary. The
-   * fsynced index continues from the end of the snapshot.
-   *
-   * @param replaced tests whether the response means that the log was replaced
+   * @throws IOException if they don't complete in time
    */
-  <T> T install(Request<T> snapshot, Predicate<T> replaced) throws IOException {
-    T response;
-    List<Consumer<IOException>> voided = List.of();
-    order.lock();
-    try {
-      response = snapshot.run();
-      if (replaced.test(response)) {
-        begun = CompletableFuture.completedFuture(null);
-        voided = List.copyOf(pending);
-      }
-    } finally {
-      order.unlock();
-    }
-    voided.forEach(
-        failure ->
-            failure.accept(
-                new IOException(
-                    "a snapshot has replaced the log; the leader must resend the entries")));
-    return response;
+  <T> T install(Request<T> chunk) throws IOException {
+    return runExclusively(
+        () -> {
+          drain();
+          try {
+            return chunk.run();
+          } finally {
+            inFlight.release(ALL_PERMITS);
+          }
+        });
   }
 
-  /** Returns whether an append or a vote is waiting for the lock. For tests. */
+  private void drain() throws IOException {
+    try {
+      if (!inFlight.tryAcquire(ALL_PERMITS, DRAIN_SECONDS, TimeUnit.SECONDS)) {
+        throw new IOException("this member is still appending entries; resend the snapshot");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted before a snapshot chunk");
+    }
+  }
+
+  /** Returns whether a request is waiting for another. For tests. */
   boolean isAwaited() {
-    return order.hasQueuedThreads();
+    return order.hasQueuedThreads() || inFlight.hasQueuedThreads();
   }
 
   /** A response that waits for the fsync. */

@@ -96,17 +96,7 @@ public final class GuardedGrpc implements RpcType {
     long term = division(server, request.getServerRequest()).getInfo().getCurrentTerm();
     return request.getLeaderTerm() < term
         ? notLeader(request, term)
-        : transfer.take(request, () -> install(server, guard, request));
-  }
-
-  private static InstallSnapshotReplyProto install(
-      RaftServer server, AcknowledgementGuard guard, InstallSnapshotRequestProto request)
-      throws IOException {
-    return request.getSnapshotChunk().getDone()
-        ? guard.install(
-            () -> pass(server, request),
-            reply -> reply.getResult() == InstallSnapshotResult.SUCCESS)
-        : guard.runExclusively(() -> pass(server, request));
+        : transfer.take(request, () -> guard.install(() -> pass(server, request)));
   }
 
   /**
@@ -123,12 +113,10 @@ public final class GuardedGrpc implements RpcType {
     if (request.getSnapshotChunk().getRequestIndex() == 0) {
       deletePartialTransfers(division);
     }
-    if (request.getSnapshotChunk().getDone()) {
-      InstallPreparation.run(division, request);
-    }
+    InstallSnapshotRequestProto chunk = new InstallPreparation(division, request).run();
     return division.getStateMachine() instanceof ReplicaStateMachine replica
-        ? replica.install(() -> server.installSnapshot(request))
-        : server.installSnapshot(request);
+        ? replica.install(() -> server.installSnapshot(chunk))
+        : server.installSnapshot(chunk);
   }
 
   private static InstallSnapshotReplyProto notLeader(

@@ -4,8 +4,10 @@ import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.replica.disk.RaftFiles;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.TimeDuration;
@@ -13,36 +15,94 @@ import org.apache.ratis.util.TimeDuration;
 /** The steps that Ratis omits before it installs a snapshot. Each is safe if none follows. */
 final class InstallPreparation {
 
-  private InstallPreparation() {}
+  private final RaftServer.Division division;
+  private final InstallSnapshotRequestProto chunk;
+  private final RaftLog log;
 
-  /** Call it before the last chunk is passed on, while no append or vote can begin. */
-  static void run(RaftServer.Division division, InstallSnapshotRequestProto request)
-      throws IOException {
-    truncateConflict(division, request);
-    if (request.hasLastRaftConfigurationLogEntryProto()) {
-      // Ratis stores it after the snapshot. A crash in between would leave a former quorum.
-      new RaftFiles(division.getRaftStorage(), DurableFiles::fsyncDirectory)
-          .storeConfiguration(request.getLastRaftConfigurationLogEntryProto());
-    }
+  /** The snapshot's last entry. */
+  private final TermIndex last;
+
+  InstallPreparation(RaftServer.Division division, InstallSnapshotRequestProto chunk) {
+    this.division = division;
+    this.chunk = chunk;
+    this.log = division.getRaftLog();
+    this.last = TermIndex.valueOf(chunk.getSnapshotChunk().getTermIndex());
   }
 
   /**
-   * A log that conflicts with the snapshot's last entry must be discarded (Raft, figure 13), or
-   * this member could later replicate entries that were never committed. Ratis only discards a log
-   * that doesn't go beyond the snapshot, so this shortens it.
+   * Returns the chunk to pass to Ratis. Call it while no other request is in flight.
+   *
+   * @throws IOException if the leader must resend the snapshot
    */
-  private static void truncateConflict(
-      RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
-    TermIndex last = TermIndex.valueOf(request.getSnapshotChunk().getTermIndex());
-    RaftLog log = division.getRaftLog();
-    TermIndex own = log.getTermIndex(last.getIndex());
-    if (own == null || own.equals(last) || log.getLastCommittedIndex() >= last.getIndex()) {
-      return;
+  InstallSnapshotRequestProto run() throws IOException {
+    if (log.getLastCommittedIndex() >= last.getIndex()) {
+      return withoutConfiguration();
     }
-    if (division.getInfo().getCurrentTerm() != request.getLeaderTerm()) {
-      throw new IOException("this member doesn't follow the sender yet; resend the snapshot");
+    requireIdleLog();
+    if (log.contains(last)) {
+      // Ratis would keep the later entries, but fail to append after them. This makes it skip the
+      // snapshot instead.
+      log.updateCommitIndex(last.getIndex(), chunk.getLeaderTerm(), false);
+      require(log.getLastCommittedIndex() >= last.getIndex(), "is still writing its log");
+      return withoutConfiguration();
     }
-    IOUtils.getFromFuture(
-        log.truncate(last.getIndex()), () -> "truncating the log", TimeDuration.ONE_MINUTE);
+    if (!chunk.getSnapshotChunk().getDone()) {
+      return withoutConfiguration();
+    }
+    if (log.getTermIndex(last.getIndex()) != null) {
+      // A conflicting log must be discarded (Raft, figure 13), or this member could replicate it
+      // later. Ratis only discards a log that doesn't go beyond the snapshot.
+      truncate(last.getIndex());
+    }
+    if (chunk.hasLastRaftConfigurationLogEntryProto()) {
+      storeConfiguration(chunk.getLastRaftConfigurationLogEntryProto());
+    }
+    return chunk;
+  }
+
+  /** Ratis adopts the configuration of every chunk, even of a late one that installs nothing. */
+  private InstallSnapshotRequestProto withoutConfiguration() {
+    return chunk.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
+  }
+
+  /**
+   * An installation resets the log's writer without waiting for it. It also stores a configuration,
+   * which the apply thread could replace with an earlier one from the log.
+   */
+  private void requireIdleLog() throws IOException {
+    require(!division.getInfo().isLeader(), "has yet to step down");
+    TermIndex end = log.getLastEntryTermIndex();
+    require(end == null || log.getFlushIndex() >= end.getIndex(), "is still writing its log");
+    long applied = Math.max(division.getInfo().getLastAppliedIndex(), log.getSnapshotIndex());
+    require(applied >= log.getLastCommittedIndex(), "is still applying its log");
+  }
+
+  /** Ratis stores it after the snapshot. A crash in between would leave a former quorum. */
+  private void storeConfiguration(LogEntryProto entry) throws IOException {
+    LogEntryProto own =
+        entry.getIndex() > log.getLastCommittedIndex() ? log.get(entry.getIndex()) : null;
+    if (own != null
+        && own.hasConfigurationEntry()
+        && !LogProtoUtils.toRaftConfiguration(own)
+            .equals(LogProtoUtils.toRaftConfiguration(entry))) {
+      // Ratis can't start with two configurations at one index.
+      truncate(entry.getIndex());
+    }
+    new RaftFiles(division.getRaftStorage(), DurableFiles::fsyncDirectory)
+        .storeConfiguration(entry);
+  }
+
+  private void truncate(long index) throws IOException {
+    // The sender's next heartbeat raises the term.
+    require(
+        division.getInfo().getCurrentTerm() == chunk.getLeaderTerm(),
+        "doesn't follow the sender yet");
+    IOUtils.getFromFuture(log.truncate(index), () -> "truncating the log", TimeDuration.ONE_MINUTE);
+  }
+
+  private static void require(boolean condition, String otherwise) throws IOException {
+    if (!condition) {
+      throw new IOException("this member %s; resend the snapshot".formatted(otherwise));
+    }
   }
 }

@@ -205,9 +205,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   /**
    * Passes a snapshot chunk to Ratis, and halts the node if that fails after {@link #pause}. By
-   * then Ratis may have moved the old snapshot away, or cleared the log without responding to
-   * pending requests. No other snapshot could be installed, and this member would be stuck. A
-   * restart recovers, as it would from a crash at that point.
+   * then Ratis may have moved the old snapshot away, or cleared the log. No other snapshot could be
+   * installed, and this member would be stuck. A restart recovers, as it would from a crash at that
+   * point.
    */
   <T> T install(AcknowledgementGuard.Request<T> chunk) throws IOException {
     installBegun = false;

@@ -1,5 +1,6 @@
 package io.tidemark.replica;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -116,7 +117,7 @@ class AcknowledgementGuardTest {
   /** Otherwise the guard would wait forever for a request that the snapshot made obsolete. */
   @Test
   void noSnapshotIsInstalledWhileAnAppendIsInFlight() throws Exception {
-    assertWaitsForTheLog(() -> guard.install(member.others::incrementAndGet, installed -> false));
+    assertWaitsForTheLog(() -> guard.install(member.others::incrementAndGet));
   }
 
   private void assertWaitsForTheLog(Callable<?> other) throws Exception {
@@ -144,19 +145,29 @@ class AcknowledgementGuardTest {
 
   /** Ratis never replies to the requests that it drops when a snapshot replaces the log. */
   @Test
-  void aReplyDoesNotWaitForRequestsThatASnapshotMadeObsolete() throws IOException {
-    inFlight();
-    CompletableFuture<AppendEntriesReplyProto> first = guard.append(entries());
-    inFlight().complete(reply(AppendResult.SUCCESS, 7));
-    CompletableFuture<AppendEntriesReplyProto> second = guard.append(entries());
-    assertEquals("refused", guard.install(() -> "refused", "installed"::equals));
-    assertFalse(first.isDone());
-    guard.install(() -> "installed", "installed"::equals);
-    assertResendRequested(first);
-    assertResendRequested(second);
-    inFlight().complete(reply(AppendResult.SUCCESS, 7));
-    member.synced = 7;
-    assertEquals(7, guard.append(entries()).join().getMatchIndex());
+  void aSnapshotIsRefusedUntilEarlierRequestsHaveCompleted() throws IOException {
+    CompletableFuture<AppendEntriesReplyProto> first = inFlight();
+    guard.append(entries());
+    assertThrows(IOException.class, () -> guard.install(() -> "installed"));
+    assertTrue(guard.append(heartbeat(TERM)).isDone());
+    first.complete(reply(AppendResult.SUCCESS, 0));
+    assertEquals("installed", guard.install(() -> "installed"));
+  }
+
+  @Test
+  void aHeartbeatWaitsForASnapshotChunk() throws Exception {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<?> heartbeat =
+          guard.install(
+              () -> {
+                Future<?> waiting = threads.submit(() -> guard.append(heartbeat(TERM)));
+                await().until(guard::isAwaited);
+                assertEquals(0, member.others.get());
+                return waiting;
+              });
+      heartbeat.get();
+      assertEquals(1, member.others.get());
+    }
   }
 
   @Test
@@ -180,11 +191,7 @@ class AcknowledgementGuardTest {
     member.onAppend = () -> {};
     inFlight().complete(reply(AppendResult.SUCCESS, 0));
     assertTrue(guard.append(entries()).isDone());
-  }
-
-  private static void assertResendRequested(CompletableFuture<AppendEntriesReplyProto> response) {
-    CompletionException thrown = assertThrows(CompletionException.class, response::join);
-    assertInstanceOf(IOException.class, thrown.getCause());
+    assertEquals("installed", guard.install(() -> "installed"));
   }
 
   private static void assertNotLeader(CompletableFuture<AppendEntriesReplyProto> response) {

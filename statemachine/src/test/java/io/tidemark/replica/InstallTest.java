@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
@@ -47,6 +48,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that is behind the leader's log is sent a snapshot. */
 @Tag("slow")
@@ -135,8 +138,10 @@ class InstallTest {
     }
   }
 
-  @Test
-  void uncommittedEntriesThatReachBeyondTheSnapshotAreDiscarded() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void uncommittedEntriesThatReachBeyondTheSnapshotAreDiscarded(boolean failsOnce)
+      throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
       cluster.register(0, 5);
       cluster.awaitEqual();
@@ -162,8 +167,23 @@ class InstallTest {
       cluster.register(100, 60);
       fallBehindFurther(cluster, behind);
 
-      behind.startWithoutSnapshots(cluster.group());
-      cluster.awaitEqual();
+      AtomicBoolean failed = new AtomicBoolean();
+      CodeInjectionForTesting.put(
+          INSTALL,
+          (_, _, arguments) -> {
+            var request = (InstallSnapshotRequestProto) arguments[0];
+            if (failsOnce && request.getSnapshotChunk().getDone() && !failed.getAndSet(true)) {
+              throw new IllegalStateException("a failure between truncation and installation");
+            }
+            return true;
+          });
+      try {
+        behind.startWithoutSnapshots(cluster.group());
+        cluster.awaitEqual();
+      } finally {
+        CodeInjectionForTesting.remove(INSTALL);
+      }
+      assertEquals(failsOnce, failed.get());
       cluster.register(200, 1);
       cluster.awaitEqual();
 
@@ -171,6 +191,128 @@ class InstallTest {
       assertEquals(behind.machine().latestSnapshot().index() + 1, log.getStartIndex());
       assertEquals(List.of(), behind.faults().all());
     }
+  }
+
+  @Test
+  void aChunkIsRefusedUntilTheCommittedEntriesAreApplied() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      Member follower = cluster.follower();
+      var chunk = SnapshotChunkProto.newBuilder().setRequestId("early");
+      chunk.getTermIndexBuilder().setIndex(1_000);
+      InstallSnapshotRequestProto request = request(cluster.leader(), follower, chunk).build();
+      RaftServer server = GuardedGrpc.guard(follower.server());
+      Semaphore mayApply = new Semaphore(0);
+      follower.listener().whileReported(mayApply::acquireUninterruptibly);
+      try {
+        cluster.register(0, 1);
+        await().atMost(TestCluster.PATIENCE).until(mayApply::hasQueuedThreads);
+
+        var refusal = assertThrows(IOException.class, () -> server.installSnapshot(request));
+        assertTrue(refusal.getMessage().contains("still applying"), refusal::toString);
+      } finally {
+        mayApply.release();
+      }
+      cluster.awaitEqual();
+      awaitApplied(follower);
+      assertEquals(InstallSnapshotResult.SUCCESS, server.installSnapshot(request).getResult());
+    }
+  }
+
+  @Test
+  void aLateChunkDoesNotRestoreAnEarlierConfiguration() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      Member follower = cluster.follower();
+      cluster.register(0, 1);
+      cluster.awaitEqual();
+      var late = request(cluster.leader(), follower, SnapshotChunkProto.newBuilder().setDone(true));
+      late.setLastRaftConfigurationLogEntryProto(configurationOf(0, cluster.leader()));
+
+      GuardedGrpc.guard(follower.server()).installSnapshot(late.build());
+
+      assertEquals(3, follower.division().getRaftConf().getCurrentPeers().size());
+    }
+  }
+
+  @Test
+  void aFollowerWithAConflictingConfigurationRestartsAfterAFailedInstallation() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      Member behind = cluster.follower();
+      fallBehind(cluster, behind);
+      Member leader = cluster.leader();
+      var damaged = wholeSnapshotOf(leader);
+      damaged.getFileChunksBuilder(0).setData(ByteString.copyFromUtf8("damaged"));
+      var request = request(leader, behind, damaged);
+      for (Member member : cluster.members()) {
+        member.stop();
+      }
+      behind.start(cluster.group());
+      RaftLog log = behind.division().getRaftLog();
+      long index = log.getNextIndex();
+      long term = behind.division().getInfo().getCurrentTerm();
+      log.appendEntry(configurationOf(index, leader).setTerm(term).build()).get();
+      request.setLastRaftConfigurationLogEntryProto(configurationOf(index, leader, behind));
+
+      assertRefused(behind, request.setLeaderTerm(term + 1));
+      assertEquals(index + 1, log.getNextIndex(), "truncated for a leader that it doesn't follow");
+      assertRefused(behind, request.setLeaderTerm(term));
+      behind.stop();
+      behind.start(cluster.group());
+
+      assertEquals(2, behind.division().getRaftConf().getCurrentPeers().size());
+    }
+  }
+
+  private static void assertRefused(Member member, InstallSnapshotRequestProto.Builder request) {
+    RaftServer server = GuardedGrpc.guard(member.server());
+    assertThrows(IOException.class, () -> server.installSnapshot(request.build()));
+  }
+
+  private static LogEntryProto.Builder configurationOf(long index, Member... members) {
+    var entry = LogEntryProto.newBuilder().setIndex(index);
+    for (Member member : members) {
+      entry.getConfigurationEntryBuilder().addPeers(member.peer().getRaftPeerProto());
+    }
+    return entry;
+  }
+
+  /** The leader sends one if it has missed the acknowledgements, and has purged its log since. */
+  @Test
+  void aSnapshotOfEntriesThatTheLogAlreadyHasLeavesTheMemberWorking() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      Member follower = cluster.follower();
+      follower.stop();
+      follower.useSegmentsOf(1 << 20);
+      follower.startWithoutSnapshots(cluster.group());
+      cluster.register(0, 3);
+      cluster.awaitEqual();
+      Member leader = cluster.leader();
+      leader.machine().takeSnapshotNow().get();
+      cluster.register(3, 3);
+      cluster.awaitEqual();
+      var request = request(leader, follower, wholeSnapshotOf(leader)).build();
+      for (Member member : cluster.members()) {
+        member.stop();
+      }
+      follower.startWithoutSnapshots(cluster.group());
+      assertTrue(follower.applied().index() < request.getSnapshotChunk().getTermIndex().getIndex());
+
+      RaftServer server = GuardedGrpc.guard(follower.server());
+      assertEquals(
+          InstallSnapshotResult.ALREADY_INSTALLED, server.installSnapshot(request).getResult());
+
+      leader.start(cluster.group());
+      cluster.register(6, 1);
+      cluster.awaitEqual();
+      assertEquals(List.of(), follower.faults().all());
+    }
+  }
+
+  private static void awaitApplied(Member member) throws IOException {
+    RaftServer.Division division = member.division();
+    RaftLog log = division.getRaftLog();
+    await()
+        .atMost(TestCluster.PATIENCE)
+        .until(() -> division.getInfo().getLastAppliedIndex() >= log.getLastCommittedIndex());
   }
 
   private static void copyFiles(Path from, Path to) {
@@ -300,6 +442,7 @@ class InstallTest {
       cluster.register(0, 5);
       cluster.awaitEqual();
       LogPosition before = follower.machine().takeSnapshotNow().get();
+      awaitApplied(follower);
       // Without a file there is nothing to be renamed.
       var chunk = SnapshotChunkProto.newBuilder().setRequestId("empty").setDone(true);
       chunk.setTermIndex(TermIndexProto.newBuilder().setIndex(1_000_000));
@@ -317,7 +460,6 @@ class InstallTest {
     }
   }
 
-  /** Appends in flight to the replaced log never get a reply, so the node would wait forever. */
   @Test
   void anInstallationThatFailsAfterTheSnapshotIsInPlaceHalts() throws Exception {
     try (TestCluster cluster = threeOnLmdb()) {
