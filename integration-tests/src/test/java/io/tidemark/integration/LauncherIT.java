@@ -132,6 +132,27 @@ final class LauncherIT {
     assertTrue(finished.err().contains(copy + "/tidemark aot-cache"), finished.err());
   }
 
+  /** The cache records the original's paths, where there may be another version by now, or none. */
+  @Test
+  void aCopyLoadsTheS3ConnectorFromItsOwnJar() throws Exception {
+    Path copy = copy(DISTRIBUTION, directory.resolve("copy")).toRealPath();
+    run(copy, environment -> {}, "server", "--help"); // Restores the dates that the cache needs.
+    Path log = directory.resolve("classes");
+    Map<String, String> variables =
+        Map.of(
+            "JDK_JAVA_OPTIONS",
+            "-XX:AOTMode=on -XX:AOTCache=%s/tidemark.aot -Xlog:class+load:file=%s"
+                .formatted(copy, log),
+            "AWS_ENDPOINT_URL_S3",
+            "invalid");
+
+    Finished finished =
+        run(copy, environment -> environment.putAll(variables), "archive", "verify", "s3://bucket");
+
+    assertTrue(finished.err().contains("the endpoint must be"), finished.err());
+    assertTrue(Files.readString(log).contains(".S3Connector source: file:" + copy));
+  }
+
   /** Copies as {@code cp -r} does: every file gets a date of its own. */
   private static Path copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {

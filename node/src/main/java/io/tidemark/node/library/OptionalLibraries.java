@@ -1,6 +1,7 @@
 package io.tidemark.node.library;
 
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -54,8 +55,13 @@ public record OptionalLibraries(ClassLoader loader, String packagePrefix) {
     }
   }
 
-  private static URL jarOf(Class<?> type) {
-    return type.getProtectionDomain().getCodeSource().getLocation();
+  /**
+   * Returns the jar that has the class, or else its class file. The code source won't do: with an
+   * AOT cache, it names the place where the distribution was when the cache was created.
+   */
+  private static URL jarOf(Class<?> type) throws IOException {
+    URL file = Objects.requireNonNull(type.getResource(type.getSimpleName() + ".class"));
+    return file.openConnection() instanceof JarURLConnection jar ? jar.getJarFileURL() : file;
   }
 
   /** Loads our package child-first, because the parent loader can't see the libraries. */
