@@ -77,6 +77,9 @@ final class Plots {
             .recordValue(Math.clamp((long) (call.millis() * 1e3), 1, HIGHEST_MICROS));
       }
     }
+    if (buckets.isEmpty()) {
+      return; // gnuplot fails without points, and that error would hide why no call succeeded.
+    }
     List<String> curves = new ArrayList<>();
     for (int i = 0; i < QUANTILES.length; i++) {
       Path data = directory.resolve("quantile-%.0f.data".formatted(QUANTILES[i]));
