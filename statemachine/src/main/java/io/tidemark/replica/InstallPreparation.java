@@ -54,10 +54,21 @@ final class InstallPreparation {
       // later. Ratis only discards a log that doesn't go beyond the snapshot.
       truncate(last.getIndex());
     }
-    if (chunk.hasLastRaftConfigurationLogEntryProto()) {
-      storeConfiguration(chunk.getLastRaftConfigurationLogEntryProto());
+    if (!chunk.hasLastRaftConfigurationLogEntryProto()) {
+      return chunk;
     }
-    return chunk;
+    LogEntryProto configuration = configurationWithinSnapshot();
+    storeConfiguration(configuration);
+    return chunk.toBuilder().setLastRaftConfigurationLogEntryProto(configuration).build();
+  }
+
+  /**
+   * The leader sends its latest configuration. If its index were after the snapshot, the next
+   * append would remove it, and restore the members from before the snapshot.
+   */
+  private LogEntryProto configurationWithinSnapshot() {
+    LogEntryProto latest = chunk.getLastRaftConfigurationLogEntryProto();
+    return latest.toBuilder().setIndex(Math.min(latest.getIndex(), last.getIndex())).build();
   }
 
   /** Ratis adopts the configuration of every chunk, even of a late one that installs nothing. */

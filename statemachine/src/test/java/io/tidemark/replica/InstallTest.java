@@ -29,6 +29,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
@@ -257,6 +258,38 @@ class InstallTest {
       assertRefused(behind, request.setLeaderTerm(term));
       behind.stop();
       behind.start(cluster.group());
+
+      assertEquals(2, behind.division().getRaftConf().getCurrentPeers().size());
+    }
+  }
+
+  @Test
+  void theEntriesAfterASnapshotDoNotRestoreAnEarlierConfiguration() throws Exception {
+    try (TestCluster cluster = threeOnLmdb()) {
+      Member behind = cluster.follower();
+      fallBehind(cluster, behind);
+      Member leader = cluster.leader();
+      var request = request(leader, behind, wholeSnapshotOf(leader));
+      TermIndexProto last = request.getSnapshotChunk().getTermIndex();
+      request.setLastRaftConfigurationLogEntryProto(
+          configurationOf(last.getIndex() + 5, leader, behind));
+      for (Member member : cluster.members()) {
+        member.stop();
+      }
+      behind.start(cluster.group());
+      RaftServer server = GuardedGrpc.guard(behind.server());
+      server.installSnapshot(request.build());
+      awaitApplied(behind);
+
+      var append =
+          AppendEntriesRequestProto.newBuilder()
+              .setServerRequest(request.getServerRequest())
+              .setLeaderTerm(request.getLeaderTerm())
+              .setPreviousLog(last);
+      var entry = append.addEntriesBuilder().setTerm(last.getTerm()).setIndex(last.getIndex() + 1);
+      entry.getMetadataEntryBuilder().setCommitIndex(0);
+      assertEquals(
+          entry.getIndex(), server.appendEntriesAsync(append.build()).get().getMatchIndex());
 
       assertEquals(2, behind.division().getRaftConf().getCurrentPeers().size());
     }

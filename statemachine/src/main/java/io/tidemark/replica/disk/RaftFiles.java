@@ -102,12 +102,9 @@ public final class RaftFiles {
     }
   }
 
-  /** Makes a configuration durable, unless a later one is stored. */
+  /** Replaces the stored configuration durably. Ratis must not be writing it. */
   public void storeConfiguration(LogEntryProto entry) throws IOException {
-    if (configuration().index() < entry.getIndex()) {
-      DurableFiles.replace(current.resolve(CONFIGURATION), entry.toByteArray());
-    }
-    fsyncDirectory();
+    DurableFiles.replace(current.resolve(CONFIGURATION), entry.toByteArray());
   }
 
   /**
