@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  *   <li>A download is only reported complete once all its files are verified and durable.
  *   <li>The leader repeats its offer with every heartbeat, which also retries a failed download.
  *   <li>The files are retained, even across restarts, until the snapshot is installed, another
- *       manifest has arrived, or offers have ceased for {@link #IDLE_NANOS_MAX}.
+ *       manifest has arrived, or this member applies an entry after {@link #IDLE_NANOS_MAX} without
+ *       an offer.
  * </ol>
  *
  * <p>Thread-safe.
@@ -37,7 +38,9 @@ import org.slf4j.LoggerFactory;
 public final class CheckpointReceiver implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CheckpointReceiver.class);
 
-  static final long IDLE_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
+  /** Short, because a key change can't complete while files under the former key are retained. */
+  private static final long IDLE_NANOS_MAX = TimeUnit.SECONDS.toNanos(30);
+
   static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final Duration CLOSE_MAX = Duration.ofSeconds(2);
@@ -140,7 +143,10 @@ public final class CheckpointReceiver implements AutoCloseable {
     }
   }
 
-  /** Discards a download that is no longer offered. Cheap enough to call for every entry. */
+  /**
+   * Discards a download that is no longer offered. Call it only after applying entries, so that a
+   * download outlasts any outage of the leader.
+   */
   public synchronized void discardIfIdle() {
     if (!retained.isEmpty()
         && nanoTicker.getAsLong() - offeredNanos > IDLE_NANOS_MAX

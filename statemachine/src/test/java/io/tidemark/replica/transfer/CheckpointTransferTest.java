@@ -194,7 +194,7 @@ class CheckpointTransferTest implements TransferEvents {
   @Test
   void retentionEndsWithoutProgressAndSoDoesTheFollowers() throws IOException {
     interruptWithinTheSecondTable();
-    nanos.addAndGet(CheckpointReceiver.IDLE_NANOS_MAX + 1);
+    nanos.addAndGet(CheckpointSender.STALL_NANOS_MAX + 1);
 
     assertEquals(50, sender.purgeLimit(50));
     assertTrue(catchUp.hasStalled());
