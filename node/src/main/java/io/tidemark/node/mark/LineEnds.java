@@ -11,6 +11,7 @@ import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
+import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.node.issue.support.SequencePrinting;
@@ -147,9 +148,8 @@ public final class LineEnds {
     }
     Document last = Register.byValue(view, namespace, key, value);
     if (last != null) {
-      return printing
-          .ids(namespace, key.label(), last.range(), last.epoch(), last.details())
-          .getLast();
+      IdRange single = new IdRange(value, mark, rule.step());
+      return printing.ids(namespace, key.label(), single, last.epoch(), last.details()).getFirst();
     }
     return printing.masked(
         namespace,
