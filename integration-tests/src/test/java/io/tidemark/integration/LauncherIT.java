@@ -140,7 +140,7 @@ final class LauncherIT {
     Path log = directory.resolve("classes");
     Map<String, String> variables =
         Map.of(
-            "JDK_JAVA_OPTIONS",
+            "_JAVA_OPTIONS", // These follow the launcher's -Xlog:disable.
             "-XX:AOTMode=on -XX:AOTCache=%s/tidemark.aot -Xlog:class+load:file=%s"
                 .formatted(copy, log),
             "AWS_ENDPOINT_URL_S3",
