@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
     name = "replace",
     description = {
       "Replace a voter with another node. Start the new node as for 'member add',"
-          + " unless it is already a listener. Once it has caught up, the two are swapped in"
-          + " one step, so the number of voters doesn't change."
+          + " unless it is already a listener. Once it has caught up, it becomes a voter, and"
+          + " then the old one is removed."
     },
     footer = {
       "",

@@ -77,6 +77,13 @@ final class ChangePlan {
       implements Plan {}
 
   /**
+   * Two changes, of which the first must commit before the second begins. One joint configuration
+   * isn't safe: a new Ratis leader keeps only its new half, even if it was never committed, and the
+   * majorities of the two halves need not overlap.
+   */
+  record Replacement(Change addition, Change removal) implements Plan {}
+
+  /**
    * A node that is being added.
    *
    * @param admittedAtIndex the log index of the configuration at its admission, which does not
@@ -107,12 +114,28 @@ final class ChangePlan {
     boolean expected =
         change.expectedIndex() == MemberChange.ANY_INDEX
             || change.expectedIndex() == members.index();
-    return plan instanceof Change && !expected
-        ? new Refused(
+    if (!(plan instanceof Change planned)) {
+      return plan;
+    }
+    return expected
+        ? oneVoterAtATime(planned)
+        : new Refused(
             Verdict.CONFLICT,
             "the membership has changed in the meantime: its configuration is at log index %d, not %d; check the members and retry"
-                .formatted(members.index(), change.expectedIndex()))
-        : plan;
+                .formatted(members.index(), change.expectedIndex()));
+  }
+
+  private static Plan oneVoterAtATime(Change change) {
+    Membership before = change.before();
+    SortedSet<NodeName> both = new TreeSet<>(before.voters());
+    both.addAll(change.voters());
+    if (both.equals(before.voters()) || both.equals(change.voters())) {
+      return change;
+    }
+    Membership between = Membership.of(both, change.listeners(), before.addresses());
+    return new Replacement(
+        new Change(before, both, change.listeners(), change.joins(), null),
+        new Change(between, change.voters(), change.listeners(), null, change.leaves()));
   }
 
   private Plan add(
@@ -229,6 +252,15 @@ final class ChangePlan {
           ? new Refused(Verdict.UNFIT, "%s is a listener; remove it, and add %s".formatted(old, by))
           : unknown(old, members);
     }
+    if (members.voters().contains(by)) {
+      // With the address, this is a retry. A name alone may be a typo.
+      return address != null && address.toString().equals(members.addresses().get(by))
+          ? remove(old, members)
+          : new Refused(
+              Verdict.UNFIT,
+              "%s is already a voter; to finish an interrupted replacement, run: tidemark member remove %s"
+                  .formatted(by, old));
+    }
     SortedSet<NodeName> voters = with(without(members.voters(), old), by);
     if (address == null || members.contains(by)) {
       Refused unfit = checkPromotable(by, members);
@@ -278,9 +310,7 @@ final class ChangePlan {
   /** Returns why a listener can't become a voter now, or null if it can. */
   private @Nullable Refused checkPromotable(NodeName node, Membership members) {
     if (!members.listeners().contains(node)) {
-      return members.voters().contains(node)
-          ? new Refused(Verdict.UNFIT, "%s is already a voter".formatted(node))
-          : unknown(node, members);
+      return unknown(node, members);
     }
     Long lag = cluster.lagEntries().get(node);
     if (lag == null) {

@@ -226,6 +226,10 @@ final class MemberChanges implements MembershipChanger {
           new Result(verdict, before.index(), detail);
       case ChangePlan.LeaveFirst() -> leaveFirst(change);
       case ChangePlan.Change planned -> set(change, planned);
+      case ChangePlan.Replacement(var addition, var removal) -> {
+        Result added = set(change, addition);
+        yield added.verdict() == Verdict.DONE ? set(change, removal) : added;
+      }
     };
   }
 

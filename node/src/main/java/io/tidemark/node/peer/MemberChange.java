@@ -33,7 +33,7 @@ public record MemberChange(
     PROMOTE,
     /** A member leaves. */
     REMOVE,
-    /** Another node atomically replaces a voter. */
+    /** Another node replaces a voter. */
     REPLACE
   }
 
