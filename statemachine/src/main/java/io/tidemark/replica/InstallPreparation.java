@@ -12,7 +12,7 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.TimeDuration;
 
-/** The steps that Ratis omits before it installs a snapshot. Each is safe if none follows. */
+/** The steps that Ratis omits before it installs a snapshot. */
 final class InstallPreparation {
 
   private final RaftServer.Division division;

@@ -132,6 +132,13 @@ class RecoveryTest {
                 Files.move(
                     snapshotsOf(m).getLast(),
                     snapshots(m).resolve("snapshot.1_" + (keptSnapshot.index() + 1)))),
+        refused(
+            "the log conflicts with the snapshot",
+            "but term 9 in the snapshot",
+            m ->
+                Files.move(
+                    snapshotsOf(m).getLast(),
+                    snapshots(m).resolve("snapshot.9_" + (keptSnapshot.index() + 1)))),
         refused("the log is gone", "the log does not hold it", RecoveryTest::deleteLog),
         refused(
             "the end of the log is gone",

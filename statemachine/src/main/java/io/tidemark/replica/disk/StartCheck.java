@@ -42,6 +42,7 @@ public final class StartCheck {
               + " directory of that cluster, or an empty one");
     }
     requireSnapshot(marker);
+    requireLogMatchesSnapshot();
     requireApplied(marker);
     requireConfiguration(marker);
   }
@@ -56,6 +57,18 @@ public final class StartCheck {
                   snapshot.index() < 0
                       ? "there is no snapshot of what came before"
                       : "the newest snapshot ends at " + snapshot.index()));
+    }
+  }
+
+  /** Earlier versions could keep a conflicting log when they installed a snapshot. */
+  private void requireLogMatchesSnapshot() throws IOException {
+    LogPosition entry = raft.entryAt(snapshot.index());
+    if (entry != null && !entry.equals(snapshot)) {
+      throw new IOException(
+          "entry %d has term %d in the log, but term %d in the snapshot; this replica could"
+                  .formatted(entry.index(), entry.term(), snapshot.term())
+              + " replicate entries that were never committed: remove it from the cluster and let"
+              + " it rejoin with an empty directory");
     }
   }
 
