@@ -22,5 +22,29 @@ public record DecodedId(String id, List<Reading> readings) {
     public Optional<String> ref() {
       throw new UnsupportedOperationException();
     }
+
+    public Optional<String> namespace() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<String> series() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<String> by() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<Document.State> documentState() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<String> transaction() {
+      throw new UnsupportedOperationException();
+    }
+
+    public Optional<Transaction.State> transactionState() {
+      throw new UnsupportedOperationException();
+    }
   }
 }

@@ -13,6 +13,8 @@ public final class IdRequest {
 
   public native IdRequest date(LocalDate a);
 
+  public native IdRequest series(String a);
+
   public native IdRequest ref(String a);
 
   public native IdRequest once();

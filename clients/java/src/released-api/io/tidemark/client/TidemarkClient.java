@@ -19,9 +19,13 @@ public final class TidemarkClient implements AutoCloseable {
 
   public native String generate(String a);
 
+  public native List<String> generate(IdRequest a);
+
   public native List<String> generate(String a, int b);
 
-  public native List<String> generate(IdRequest a);
+  public native Generated generateWithState(IdRequest a);
+
+  public native Documents documents(String a);
 
   public native String generateFor(String a, String b);
 
@@ -31,11 +35,21 @@ public final class TidemarkClient implements AutoCloseable {
 
   public native DecodedId decode(String a, String b);
 
+  public native Transaction begin();
+
   public native Transaction reserve(TransactionRequest a);
+
+  public native Transaction commit(Transaction a);
 
   public native Transaction commit(String a);
 
+  public native Transaction commit(String a, String b);
+
+  public native Transaction voidTransaction(Transaction a, String b);
+
   public native Transaction voidTransaction(String a, String b);
+
+  public native Transaction voidTransaction(String a, String b, String c);
 
   public native Transaction cancel(String a, String b);
 

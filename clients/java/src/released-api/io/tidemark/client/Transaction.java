@@ -9,6 +9,8 @@ public final class Transaction {
 
   public native String id();
 
+  public native String attempt();
+
   public native Transaction.State state();
 
   public native String ref();
@@ -18,6 +20,8 @@ public final class Transaction {
   public native Optional<Instant> expiresAt();
 
   public native List<Transaction.Numbers> numbers();
+
+  public native List<Transaction.Item> items();
 
   public native List<String> ids(String a);
 
@@ -33,4 +37,10 @@ public final class Transaction {
   }
 
   public record Numbers(String namespace, int count, List<String> ids) {}
+
+  public record Item(
+      Transaction.Numbers numbers,
+      Optional<String> series,
+      Optional<String> date,
+      Optional<String> period) {}
 }

@@ -1,0 +1,34 @@
+package io.tidemark.client;
+
+import java.time.Instant;
+import java.util.Optional;
+
+public final class Document {
+  private Document() {}
+
+  public native String id();
+
+  public native Document.State state();
+
+  public native Optional<String> ref();
+
+  public native Optional<String> transaction();
+
+  public native Optional<String> series();
+
+  public native Optional<String> period();
+
+  public native Optional<String> date();
+
+  public native Optional<Instant> issuedAt();
+
+  public native Optional<String> by();
+
+  public native String toString();
+
+  public enum State {
+    ISSUED,
+    CANCELLED,
+    UNKNOWN
+  }
+}

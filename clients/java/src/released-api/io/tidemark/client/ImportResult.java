@@ -1,0 +1,3 @@
+package io.tidemark.client;
+
+public record ImportResult(long imported, long unchanged) {}

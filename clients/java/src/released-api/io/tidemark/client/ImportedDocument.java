@@ -1,0 +1,19 @@
+package io.tidemark.client;
+
+import java.time.LocalDate;
+
+public final class ImportedDocument {
+  private ImportedDocument() {}
+
+  public static native ImportedDocument of(String a);
+
+  public native ImportedDocument ref(String a);
+
+  public native ImportedDocument date(LocalDate a);
+
+  public native ImportedDocument cancelled();
+
+  public native ImportedDocument transaction(String a);
+
+  public native String toString();
+}

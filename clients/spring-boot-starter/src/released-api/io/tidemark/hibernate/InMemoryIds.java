@@ -1,0 +1,3 @@
+package io.tidemark.hibernate;
+
+public final class InMemoryIds {}
