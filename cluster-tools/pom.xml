@@ -124,6 +124,20 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- The assembly would keep the jars of earlier versions beside the new ones. -->
+            <id>delete-libraries</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete file="${project.build.directory}/tidemark/.built"/>
+                <delete dir="${project.build.directory}/tidemark/lib"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!--
               RocksDB's jar holds 15 native libraries. The distribution gets its classes, and the
               unpacked libraries of both stores for Linux and macOS on x86-64 and arm64.
