@@ -7,13 +7,17 @@ import io.tidemark.http.api.cluster.MemberChangeResponse;
 import io.tidemark.http.check.ClusterChecks;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
+import io.tidemark.tools.client.ApiClient;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.client.MemberCalls;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -71,10 +75,36 @@ final class MemberSteps {
   @Nullable ClusterRoster roster() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     if (result instanceof ApiResult.Response response && response.succeeded()) {
-      return ClusterRoster.of(response.as(Cluster.class));
+      return ClusterRoster.of(newestStatus(response.as(Cluster.class)));
     }
     CommandOutput.print(spec, result);
     return null;
+  }
+
+  /** A lagging node may list former members, and the leader refuses a change based on those. */
+  private Cluster newestStatus(Cluster first) {
+    Cluster newest = first;
+    for (Endpoint endpoint : client.endpoints()) {
+      if (isFromLaggingNode(newest)
+          && new ApiClient(List.of(endpoint)).call(ApiCall.get("/v1/cluster"))
+              instanceof ApiResult.Response response
+          && response.succeeded()) {
+        Cluster other = response.tryAs(Cluster.class).orElse(newest);
+        if (Objects.equals(other.clusterId(), first.clusterId())
+            && ClusterRoster.of(other).configurationIndex()
+                >= ClusterRoster.of(newest).configurationIndex()) {
+          newest = other;
+        }
+      }
+    }
+    return newest;
+  }
+
+  private static boolean isFromLaggingNode(Cluster status) {
+    return ClusterRoster.of(status)
+        .member(status.self())
+        .filter(self -> self.lag() != 0)
+        .isPresent();
   }
 
   /** Warns of members whose settings could lead to a second cluster, if that can be found out. */
