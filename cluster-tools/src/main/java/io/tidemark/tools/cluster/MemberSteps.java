@@ -75,22 +75,27 @@ final class MemberSteps {
   @Nullable ClusterRoster roster() {
     ApiResult result = client.call(ApiCall.get("/v1/cluster"));
     if (result instanceof ApiResult.Response response && response.succeeded()) {
-      return ClusterRoster.of(newestStatus(response.as(Cluster.class)));
+      return ClusterRoster.of(newestStatus(response));
     }
     CommandOutput.print(spec, result);
     return null;
   }
 
   /** A lagging node may list former members, and the leader refuses a change based on those. */
-  private Cluster newestStatus(Cluster first) {
-    Cluster newest = first;
-    for (Endpoint endpoint : client.endpoints()) {
+  private Cluster newestStatus(ApiResult.Response first) {
+    Cluster newest = first.as(Cluster.class);
+    List<Endpoint> untried =
+        client.endpoints().stream()
+            .dropWhile(endpoint -> !endpoint.base().equals(first.endpoint().base()))
+            .skip(1)
+            .toList();
+    for (Endpoint endpoint : untried) {
       if (isFromLaggingNode(newest)
           && new ApiClient(List.of(endpoint)).call(ApiCall.get("/v1/cluster"))
               instanceof ApiResult.Response response
           && response.succeeded()) {
         Cluster other = response.tryAs(Cluster.class).orElse(newest);
-        if (Objects.equals(other.clusterId(), first.clusterId())
+        if (Objects.equals(other.clusterId(), newest.clusterId())
             && ClusterRoster.of(other).configurationIndex()
                 >= ClusterRoster.of(newest).configurationIndex()) {
           newest = other;
