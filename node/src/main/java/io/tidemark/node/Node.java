@@ -212,13 +212,19 @@ public final class Node implements NodeServices {
     begun.start(number -> registered(started, number));
   }
 
+  /** Shuts down a node that has no client ports to close. */
+  public boolean drain() {
+    return drain(() -> {});
+  }
+
   /**
    * Shuts down gracefully: rejects new requests, returns unused ranges and transfers leadership.
    * Bounded by the configuration's {@code drain_millis_max}.
    *
+   * @param closePorts runs before the state is closed, because even refusing a request reads it
    * @return whether the requests in flight finished in time
    */
-  public boolean drain() {
+  public boolean drain(Runnable closePorts) {
     draining = true;
     drainThread.shutdownNow();
     boolean done = true;
@@ -233,7 +239,7 @@ public final class Node implements NodeServices {
         LOG.info(
             "node {} is drained{}", config.name(), handedOver ? "" : ", but is still the leader");
         stopScheduler(); // Scheduled tasks read the state that is closed next.
-        running.close();
+        running.close(closePorts);
       }
       return done;
     } catch (InterruptedException e) {

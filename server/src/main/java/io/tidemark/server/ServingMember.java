@@ -37,7 +37,7 @@ public final class ServingMember implements Member {
   /** How long in-flight HTTP requests may continue after the node has drained. */
   private static final long HTTP_DRAIN_MILLIS_MAX = 1_000;
 
-  private final Member node;
+  private final RunningNode node;
   private final HttpServer http;
   private final @Nullable RedisServer redis;
   private final JvmGcMetrics gc;
@@ -45,8 +45,16 @@ public final class ServingMember implements Member {
   /** What members and issuers have in common; {@code values} is for diagnostics. */
   private record Setup(ClientPorts ports, NodeLimits limits, Map<String, String> values) {}
 
+  private interface Launch {
+    RunningNode start() throws StartRefusedException, InterruptedException;
+  }
+
+  private interface RunningNode {
+    boolean drain(Runnable closePorts);
+  }
+
   private ServingMember(
-      Member node, HttpServer http, @Nullable RedisServer redis, JvmGcMetrics gc) {
+      RunningNode node, HttpServer http, @Nullable RedisServer redis, JvmGcMetrics gc) {
     this.node = node;
     this.http = http;
     this.redis = redis;
@@ -90,12 +98,16 @@ public final class ServingMember implements Member {
         node,
         () -> {
           node.start();
-          return node::drain;
+          return closePorts -> {
+            boolean inTime = node.drain();
+            closePorts.run();
+            return inTime;
+          };
         });
   }
 
   private static Member start(
-      Setup setup, PrometheusMeterRegistry registry, NodeServices node, MemberRun.Launch launch)
+      Setup setup, PrometheusMeterRegistry registry, NodeServices node, Launch launch)
       throws StartRefusedException, InterruptedException {
     JvmGcMetrics gc = bindProcess(registry);
     HttpServer http = serve(setup, registry, node);
@@ -103,7 +115,7 @@ public final class ServingMember implements Member {
     boolean started = false;
     try {
       redis = serveRedis(setup, registry, node);
-      Member running = launch.start();
+      RunningNode running = launch.start();
       started = true;
       return new ServingMember(running, http, redis, gc);
     } finally {
@@ -119,13 +131,16 @@ public final class ServingMember implements Member {
 
   @Override
   public boolean drain() {
-    boolean inTime = node.drain();
+    boolean inTime = node.drain(this::closePorts);
+    gc.close();
+    return inTime;
+  }
+
+  private void closePorts() {
     if (redis != null) {
       redis.stop();
     }
     http.stop(HTTP_DRAIN_MILLIS_MAX);
-    gc.close();
-    return inTime;
   }
 
   private static HttpServer serve(Setup setup, PrometheusMeterRegistry registry, NodeServices node)

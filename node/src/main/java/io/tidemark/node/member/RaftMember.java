@@ -371,6 +371,17 @@ public final class RaftMember implements LocalMember, AutoCloseable {
   /** Stops Raft within a bounded time. Does not transfer leadership. */
   @Override
   public void close() {
+    close(() -> {});
+  }
+
+  /**
+   * Like {@link #close()}.
+   *
+   * @param finishRequests runs when no submission is waiting, and the state can still be read
+   */
+  public void close(Runnable finishRequests) {
+    pending.abandonAll();
+    finishRequests.run();
     archiver.close();
     stateMachine.expectClose();
     watches.close();
