@@ -180,6 +180,16 @@ final class Ledger {
         .findFirst();
   }
 
+  /** An import reports an ID as the current template prints it, which may have another width. */
+  boolean hasOwnerWithAnyPadding(NamespaceKey namespace, String id) {
+    return claims(namespace, Status.ACKNOWLEDGED).stream()
+        .anyMatch(claim -> unpadded(claim.id()).equals(unpadded(id)));
+  }
+
+  private static String unpadded(String id) {
+    return id.replaceAll("(?<!\\d)0+(?=\\d)", "");
+  }
+
   Map<Ref, Binding> refs() {
     return new LinkedHashMap<>(refs);
   }

@@ -212,7 +212,7 @@ final class MarkSteps {
       ImportService.Row row = rows.get(i);
       String id = result.places().get(i).id();
       // The response only counts the unchanged rows. They are those whose IDs have an owner.
-      if (result.imported() < rows.size() && client.ledger().acknowledged(key, id).isPresent()) {
+      if (result.imported() < rows.size() && client.ledger().hasOwnerWithAnyPadding(key, id)) {
         continue;
       }
       client
