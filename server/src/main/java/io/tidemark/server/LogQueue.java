@@ -4,6 +4,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import org.slf4j.LoggerFactory;
+import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /**
  * A queue between the node's logging and standard error. The reader, such as a terminal or a
@@ -21,6 +22,9 @@ final class LogQueue {
   /** Routes this process's logging through the queue. Call before anything is logged. */
   static void use() {
     System.setProperty(PROPERTY, NAME);
+    // gRPC uses java.util.logging, which would write to standard error from its event loop.
+    SLF4JBridgeHandler.removeHandlersForRootLogger();
+    SLF4JBridgeHandler.install();
   }
 
   /** Waits briefly for the queue to drain. Later log messages are dropped. */

@@ -8,8 +8,10 @@ import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
+import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.joran.spi.JoranException;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -19,6 +21,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 final class LogQueueTest {
 
@@ -60,6 +63,21 @@ final class LogQueueTest {
     String lines = written.toString(StandardCharsets.UTF_8);
     assertEquals(1_000, lines.lines().count());
     assertTrue(lines.stripTrailing().endsWith("line 999"), lines);
+  }
+
+  @Test
+  void messagesOfJavaUtilLoggingReachTheSameLog() {
+    Logger library = (Logger) LoggerFactory.getLogger("a.library");
+    ListAppender<ILoggingEvent> events = new ListAppender<>();
+    events.start();
+    library.addAppender(events);
+    library.setAdditive(false);
+    LogQueue.use();
+    System.clearProperty("tidemark.log.appender");
+
+    java.util.logging.Logger.getLogger("a.library").warning("Stream Error");
+
+    assertEquals("Stream Error", events.list.getFirst().getFormattedMessage());
   }
 
   @Test

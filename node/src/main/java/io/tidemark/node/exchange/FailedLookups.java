@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs a peer's host name that does not resolve, at most once a minute. gRPC would print a stack
- * trace for each new channel, past the node's log format and queue, and the roll call opens five a
- * second. The name of a stopped container does not resolve. Thread-safe.
+ * trace for each new channel, and the roll call opens five a second. The name of a stopped
+ * container does not resolve. Thread-safe.
  */
 final class FailedLookups implements Filter {
 
