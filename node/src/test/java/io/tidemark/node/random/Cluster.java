@@ -132,6 +132,11 @@ final class Cluster implements AutoCloseable {
     return namespace(key).map(namespace -> namespace.rule().sequence());
   }
 
+  /** Returns the rule of a sequence that can issue. A tenant's deleted default issues UUIDs. */
+  Optional<SequenceRule> liveSequence(NamespaceKey key) {
+    return log.read(view -> IssuingRules.find(view, key)).map(found -> found.rule().sequence());
+  }
+
   /** Lets time pass, and reports it. More than a minute at once counts as an outage. */
   void pass(long millis) {
     clock.pass(millis);

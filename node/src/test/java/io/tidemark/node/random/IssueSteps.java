@@ -87,7 +87,7 @@ final class IssueSteps {
     return client -> {
       Cluster cluster = client.cluster();
       long beforeMillis = cluster.replicatedMillis();
-      Optional<SequenceRule> ruleBefore = cluster.sequence(key);
+      Optional<SequenceRule> ruleBefore = cluster.liveSequence(key);
       client
           .send(
               key.tenant(),
@@ -112,7 +112,7 @@ final class IssueSteps {
           .ifPresent(
               issued -> {
                 record(cluster, key, issued, owner, beforeMillis);
-                if (!issued.replayed() && ruleBefore.equals(cluster.sequence(key))) {
+                if (!issued.replayed() && ruleBefore.equals(cluster.liveSequence(key))) {
                   ruleBefore.ifPresent(
                       rule -> checkRestrictions(rule.numbering(), issued, particulars.series()));
                 }
