@@ -17,7 +17,6 @@ import io.tidemark.tools.output.CommandOutput;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -95,7 +94,8 @@ final class MemberSteps {
               instanceof ApiResult.Response response
           && response.succeeded()) {
         Cluster other = response.tryAs(Cluster.class).orElse(newest);
-        if (Objects.equals(other.clusterId(), newest.clusterId())
+        // A node that is still starting reports no cluster.
+        if ((newest.clusterId() == null || newest.clusterId().equals(other.clusterId()))
             && ClusterRoster.of(other).configurationIndex()
                 >= ClusterRoster.of(newest).configurationIndex()) {
           newest = other;
@@ -105,11 +105,9 @@ final class MemberSteps {
     return newest;
   }
 
+  /** A joining node lists itself only once it has caught up with its own addition. */
   private static boolean isFromLaggingNode(Cluster status) {
-    return ClusterRoster.of(status)
-        .member(status.self())
-        .filter(self -> self.lag() != 0)
-        .isPresent();
+    return ClusterRoster.of(status).member(status.self()).filter(self -> self.lag() == 0).isEmpty();
   }
 
   /** Warns of members whose settings could lead to a second cluster, if that can be found out. */
