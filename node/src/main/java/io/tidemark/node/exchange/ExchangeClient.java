@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ExchangeClient implements AutoCloseable {
 
-  private static final long KEEP_ALIVE_MILLIS = 5_000;
+  /** The minimum that gRPC accepts ({@code KeepAliveManager.clampKeepAliveTimeInNanos}). */
+  private static final long KEEP_ALIVE_MILLIS = 10_000;
+
   private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
   private static final long RECONNECT_POLL_MILLIS = 10;
 
