@@ -2,6 +2,7 @@ package io.tidemark.node.encryption;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,10 +24,17 @@ final class SharedTask<T> {
     this.executor = executor;
   }
 
-  /** Returns a future of the caller's own, so that its timeout doesn't affect the others. */
+  /**
+   * Returns a future of the caller's own, so that its timeout doesn't affect the others. It fails
+   * if the executor is shut down.
+   */
   synchronized CompletableFuture<T> request() {
     if (queued == null) {
-      queued = CompletableFuture.supplyAsync(this::run, executor);
+      try {
+        queued = CompletableFuture.supplyAsync(this::run, executor);
+      } catch (RejectedExecutionException e) {
+        return CompletableFuture.failedFuture(new IllegalStateException("the node is stopping", e));
+      }
     }
     return queued.copy();
   }

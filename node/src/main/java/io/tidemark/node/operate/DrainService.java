@@ -14,7 +14,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -97,12 +99,20 @@ public final class DrainService implements DrainControl {
 
   @Override
   public CompletableFuture<DrainResult> drain(boolean force) {
-    return CompletableFuture.supplyAsync(() -> doDrain(force), thread);
+    return submit(() -> doDrain(force));
   }
 
   @Override
   public CompletableFuture<DrainResult> resume() {
-    return CompletableFuture.supplyAsync(this::doResume, thread);
+    return submit(this::doResume);
+  }
+
+  private CompletableFuture<DrainResult> submit(Supplier<DrainResult> change) {
+    try {
+      return CompletableFuture.supplyAsync(change, thread);
+    } catch (RejectedExecutionException e) {
+      return CompletableFuture.completedFuture(stopping());
+    }
   }
 
   private DrainResult doDrain(boolean force) {
@@ -133,7 +143,7 @@ public final class DrainService implements DrainControl {
               requestMillisMax);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return DrainResult.refused(Verdict.NOT_SERVING, "%s is stopping".formatted(self));
+      return stopping();
     }
     LOG.info("node {} is drained until it is resumed", self);
     String leading = transferLeadership();
@@ -148,6 +158,10 @@ public final class DrainService implements DrainControl {
       LOG.info("node {} serves again", self);
     }
     return DrainResult.done("");
+  }
+
+  private DrainResult stopping() {
+    return DrainResult.refused(Verdict.NOT_SERVING, "%s is stopping".formatted(self));
   }
 
   private DrainResult lastServing() {

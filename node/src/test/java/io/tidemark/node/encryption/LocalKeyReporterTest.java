@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +70,14 @@ final class LocalKeyReporterTest {
     CompletableFuture<EncryptionKeyReport> stuck = reporter.report(true);
     assertTrue(report(false).clearData());
     assertFalse(stuck.isDone());
+  }
+
+  @Test
+  void aRequestAfterTheShutdownFailsItsFutureInsteadOfThrowing() {
+    ExecutorService stopped = Executors.newSingleThreadExecutor();
+    stopped.shutdown();
+    CompletableFuture<String> report = new SharedTask<>(() -> "unused", stopped).request();
+    assertEquals("the node is stopping", report.exceptionNow().getMessage());
   }
 
   private EncryptionKeyReport report(boolean reload) {

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,6 +100,17 @@ final class DrainServiceTest {
     CompletableFuture<DrainControl.DrainResult> future = change.get();
     thread.passMillis(0);
     return future.join();
+  }
+
+  @Test
+  void aStoppingNodeRefusesBothChanges() {
+    ScheduledExecutorService stopped = Executors.newSingleThreadScheduledExecutor();
+    stopped.shutdown();
+    DrainService stopping = new DrainService(config(), work, node.log, peers, stopped);
+    DrainControl.DrainResult refusal =
+        DrainControl.DrainResult.refused(DrainControl.Verdict.NOT_SERVING, "n1 is stopping");
+    assertEquals(refusal, stopping.drain(false).resultNow());
+    assertEquals(refusal, stopping.resume().resultNow());
   }
 
   @Test
