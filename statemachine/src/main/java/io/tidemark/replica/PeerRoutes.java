@@ -17,6 +17,7 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -96,8 +97,9 @@ public final class PeerRoutes implements InvocationHandler {
       case "addRaftPeers" -> remember(arguments[0]);
       case "requestVote" ->
           routeTo(((RequestVoteRequestProto) arguments[0]).getServerRequest().getReplyId());
-      case "startLeaderElection" ->
-          routeTo(((StartLeaderElectionRequestProto) arguments[0]).getServerRequest().getReplyId());
+      case "startLeaderElection" -> {
+        return startElection((StartLeaderElectionRequestProto) arguments[0]);
+      }
       case "async" -> routeToLeader();
       default -> {}
     }
@@ -105,6 +107,22 @@ public final class PeerRoutes implements InvocationHandler {
       return method.invoke(services, arguments);
     } catch (InvocationTargetException e) {
       throw e.getCause();
+    }
+  }
+
+  /**
+   * Reports a failure as an unsuccessful response, so that the transfer of leadership times out.
+   * After an immediate exception, Ratis would keep the transfer pending, and refuse all entries
+   * until the next election ({@code TransferLeadership.start}).
+   */
+  private StartLeaderElectionReplyProto startElection(StartLeaderElectionRequestProto request) {
+    ByteString successor = request.getServerRequest().getReplyId();
+    try {
+      routeTo(successor);
+      return services.startLeaderElection(request);
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("{} could not be asked to take over: {}", successor.toStringUtf8(), e.getMessage());
+      return StartLeaderElectionReplyProto.getDefaultInstance();
     }
   }
 
