@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Transfers of leadership to a member that is down. */
 @Tag("slow")
+@Isolated("Expects one leader throughout, which a starved JVM would not keep")
 @Timeout(120)
 final class LeadershipTransferTest {
 
