@@ -210,9 +210,19 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return submit(Message.EMPTY, RaftClientRequest.readRequestType());
   }
 
-  /** Transfers leadership from this node to another voter. */
+  /**
+   * Transfers leadership from this node to another voter, or steps down if Ratis throws. It throws
+   * while it restarts the successor's appender, and then keeps the transfer pending, which makes it
+   * refuse all entries until the next election ({@code TransferLeadership.start}).
+   */
   CompletableFuture<RaftClientReply> transferLeadership(NodeName target, long timeoutMillis) {
-    return leaveLeadership(RaftPeerId.valueOf(target.value()), timeoutMillis);
+    return leaveLeadership(RaftPeerId.valueOf(target.value()), timeoutMillis)
+        .whenComplete(
+            (_, thrown) -> {
+              if (thrown != null) {
+                stepDown();
+              }
+            });
   }
 
   @Override

@@ -25,6 +25,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.thirdparty.io.grpc.HandlerRegistry;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Three members over real sockets and files. */
 @Timeout(120)
@@ -247,6 +251,33 @@ class RaftMemberTest {
                 leader.member().leaveLeadership(5_000).get()
                     && !leader.name.equals(leader.member().leader()));
     assertNotEquals(down.name, cluster.leader().name);
+  }
+
+  @Test
+  void theClusterAcceptsEntriesAfterATransferToAVoterWithoutAnAppender() throws Exception {
+    form(3);
+    LocalNode leader = cluster.leader();
+    LocalNode next = cluster.nodes.stream().filter(n -> n != leader).findFirst().orElseThrow();
+    removeAppender(leader, next.name);
+    LeadershipTransfer transfer =
+        leader.member().peers().handOver(Optional.of(next.name), 5_000).get();
+    assertEquals(new LeadershipTransfer.Failed("initializer.get() returns null"), transfer);
+    Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(() -> commits(leader));
+  }
+
+  /** Does the first half of {@code LeaderStateImpl.restart}. */
+  private static void removeAppender(LocalNode leader, NodeName follower) throws Exception {
+    Object ratis = field(field(leader.member(), "division"), "division");
+    Object state = ((AtomicReference<?>) field(field(ratis, "role"), "leaderState")).get();
+    Predicate<LogAppender> chosen =
+        sender -> sender.getFollowerId().toString().equals(follower.value());
+    ReflectionSupport.invokeMethod(
+        state.getClass().getDeclaredMethod("stopAndRemoveSenders", Predicate.class), state, chosen);
+  }
+
+  private static Object field(Object owner, String name) throws Exception {
+    return ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner)
+        .get();
   }
 
   @Test
