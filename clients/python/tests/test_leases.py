@@ -1,3 +1,5 @@
+import time
+
 import pytest
 
 from fakes import DROP, problem, wait_until
@@ -32,3 +34,14 @@ def test_a_lease_is_lost_unless_its_token_is_renewed(node, client, renewal):
         wait_until(lambda: not lease.held)
         assert lease.token == 5
         node.script(GRANTED)
+
+
+def test_a_lease_expires_while_the_machine_is_suspended_and_stays_lost(node, client, monkeypatch):
+    node.script({**GRANTED, "ttl_remaining_millis": 600_000})
+    with client.lease("report", 600) as lease:
+        assert lease.held
+        wall = time.time
+        with monkeypatch.context() as patch:
+            patch.setattr(time, "time", lambda: wall() + 601)
+            assert not lease.held
+        assert not lease.held

@@ -29,11 +29,12 @@ def test_a_forked_child_shares_neither_ids_nor_connections(node, client):
     assert node.requests[0].port != node.requests[1].port
 
 
-def test_old_ids_are_discarded(client, monkeypatch):
+@pytest.mark.parametrize("clock", ["monotonic", "time"])
+def test_old_ids_are_discarded_by_either_clock(client, monkeypatch, clock):
     ids = client.prefetch("orders")
     assert next(ids) == "1"
-    monotonic = time.monotonic
-    monkeypatch.setattr(time, "monotonic", lambda: monotonic() + 61)
+    read = getattr(time, clock)
+    monkeypatch.setattr(time, clock, lambda: read() + 61)
     assert next(ids) == "11"
 
 

@@ -1,7 +1,6 @@
 """Leases that are renewed in the background."""
 
 import datetime as dt
-import math
 import threading
 import time
 import uuid
@@ -12,6 +11,7 @@ from ._enums import ErrorCode
 from ._errors import RefusedError, TidemarkError
 from ._forks import current_process
 from ._runtime import run_blocking
+from ._stopwatch import Stopwatch
 
 
 class _Lease:
@@ -27,7 +27,9 @@ class _Lease:
         self._token: int | None = None
         # Keeps a late renewal from reviving a lease that `held` has reported as lost.
         self._lock = threading.Lock()
-        self._expires = -math.inf
+        # The last grant: its age, and how long it lasts, or 0 if the lease isn't held.
+        self._age = Stopwatch()
+        self._seconds = 0.0
         self._stop = cluster.runtime.event()
         self._stopped = cluster.runtime.event()
 
@@ -44,34 +46,42 @@ class _Lease:
         if self._process != current_process():
             return False
         with self._lock:
-            return time.monotonic() < self._expires
+            return self._seconds_left() > 0
+
+    def _seconds_left(self) -> float:
+        """Requires the lock."""
+        left = self._seconds - self._age.seconds()
+        if left <= 0:
+            self._seconds = 0
+        return left
 
     async def _acquire(self) -> None:
         if self._token is not None:
             raise RuntimeError("a lease can be acquired only once; call lease() again")
         body = wire.body(holder=self._holder or str(uuid.uuid4()), ttl=self._ttl)
         request = wire.Request("PUT", self._path, body)
-        began = time.monotonic()
-        self._token, seconds = await self._cluster.call(request, wire.lease)
-        self._expires = began + seconds
+        self._age = Stopwatch()
+        self._token, self._seconds = await self._cluster.call(request, wire.lease)
         self._process = current_process()
-        self._cluster.runtime.spawn(self._keep(request, began, seconds / 3))
+        self._cluster.runtime.spawn(self._keep(request, self._age, self._seconds / 3))
 
-    async def _keep(self, request: wire.Request, began: float, interval: float) -> None:
+    async def _keep(self, request: wire.Request, age: Stopwatch, interval: float) -> None:
         try:
-            while not await self._stop.wait(began + interval - time.monotonic()):
-                began = time.monotonic()
-                if not self.held or not await self._renew(request, began):
+            while not await self._stop.wait(interval - age.seconds()):
+                age = Stopwatch()
+                if not self.held or not await self._renew(request, age):
                     log.warning("lost lease %s", self.name)
                     return
         finally:
             self._expire()
             self._stopped.set()
 
-    async def _renew(self, request: wire.Request, began: float) -> bool:
+    async def _renew(self, request: wire.Request, age: Stopwatch) -> bool:
         """Returns false if the lease is lost."""
+        with self._lock:
+            end = time.monotonic() + self._seconds_left()
         try:
-            token, seconds = await self._cluster.call(request, wire.lease, self._expires)
+            token, seconds = await self._cluster.call(request, wire.lease, end)
         except TidemarkError as error:
             log.warning("couldn't renew lease %s: %s", self.name, error)
             return not isinstance(error, RefusedError) and error.code is not ErrorCode.LEASE_HELD
@@ -81,13 +91,13 @@ class _Lease:
             await self._delete(token)
             return False
         with self._lock:
-            if time.monotonic() < self._expires:
-                self._expires = began + seconds
+            if self._seconds_left() > 0:
+                self._age, self._seconds = age, seconds
         return True
 
     def _expire(self) -> None:
         with self._lock:
-            self._expires = -math.inf
+            self._seconds = 0
 
     async def _release(self) -> None:
         if self._process != current_process():

@@ -13,6 +13,7 @@ from ._enums import ErrorCode
 from ._errors import TidemarkError, UnavailableError
 from ._forks import PerProcess
 from ._runtime import Event, run_blocking
+from ._stopwatch import Stopwatch
 
 _BATCH_MIN = 10
 _BATCH_MAX = 10_000
@@ -37,7 +38,7 @@ class _Buffer:
         self._namespace = namespace
         self._max_age = max_age
         self._lock = threading.Lock()
-        self._ids: deque[tuple[float, str]] = deque()
+        self._ids: deque[tuple[Stopwatch, str]] = deque()
         self._batch = _BATCH_MIN
         self._filled_at = -math.inf
         self._refill: _Refill | None = None
@@ -55,8 +56,7 @@ class _Buffer:
 
     def _poll(self) -> str | _Refill:
         with self._lock:
-            oldest = time.monotonic() - self._max_age
-            while self._ids and self._ids[0][0] < oldest:
+            while self._ids and self._ids[0][0].seconds() > self._max_age:
                 self._ids.popleft()
             if not self._ids:
                 return self._start_refill()
@@ -81,7 +81,8 @@ class _Buffer:
             with self._lock:
                 self._batch = max(len(ids), _BATCH_MIN)
                 self._filled_at = time.monotonic()
-                self._ids.extend((self._filled_at, id) for id in ids)
+                age = Stopwatch()
+                self._ids.extend((age, id) for id in ids)
         except Exception as error:
             refill.error = error
         finally:

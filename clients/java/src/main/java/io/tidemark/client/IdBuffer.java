@@ -21,7 +21,6 @@ final class IdBuffer {
 
   private final Clocks clocks;
   private final long ageNanosMax;
-  private final long ageMillisMax;
   private final Runnable low;
   private final Burst burst;
 
@@ -68,7 +67,6 @@ final class IdBuffer {
     this.clocks = clocks;
     this.burst = burst;
     this.ageNanosMax = TimeUnit.MILLISECONDS.toNanos(ageMillisMax);
-    this.ageMillisMax = ageMillisMax;
     this.low = low;
     this.last = new Block(new String[0], clocks.now(), 0);
     this.first = new AtomicReference<>(last);
@@ -96,7 +94,7 @@ final class IdBuffer {
   /** Returns whether the ID just taken is still fresh, and triggers a refill if few are left. */
   private boolean isFresh(Block block, long position) {
     Moment now = clocks.now();
-    if (isTooOld(block.requestedAt, now)) {
+    if (now.nanosSince(block.requestedAt) > ageNanosMax) {
       int there = block.ids.length;
       expiredCount.addAndGet(1 + Math.max(0, there - block.taken.getAndSet(there)));
       return false;
@@ -107,11 +105,6 @@ final class IdBuffer {
     long sameAge = Math.min(position + Burst.IDS_MAX, block.end());
     burst.recordClockRead(now.nanos(), Math.min(sameAge, lowAt.get()));
     return true;
-  }
-
-  private boolean isTooOld(Moment requestedAt, Moment now) {
-    return now.nanos() - requestedAt.nanos() > ageNanosMax
-        || now.wallMillis() - requestedAt.wallMillis() > ageMillisMax;
   }
 
   /** Adds IDs. Only one thread at a time may call this and the methods below. */

@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import io.tidemark.client.Clocks.Moment;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
@@ -16,67 +17,71 @@ import org.jspecify.annotations.Nullable;
 public final class Lease implements AutoCloseable {
   private final AsyncTidemarkClient client;
   private final Transport transport;
+  private final Clocks clocks;
   private final ClientRequest request;
   private final long renewalMillis;
-  private final String token;
 
   // Guarded by this.
-  private long endNanos;
+  private Grant lastGrant;
   private boolean ended;
   private CompletableFuture<Boolean> renewal = CompletableFuture.completedFuture(true);
 
-  private record Grant(String token, long endNanos) {}
+  private record Grant(String token, Moment requestedAt, long millis) {}
 
   private Lease(
       AsyncTidemarkClient client,
       Transport transport,
+      Clocks clocks,
       ClientRequest request,
       Duration timeToLive,
       Grant grant) {
     this.client = client;
     this.transport = transport;
+    this.clocks = clocks;
     this.request = request;
     this.renewalMillis = timeToLive.toMillis() / 3;
-    this.token = grant.token();
-    this.endNanos = grant.endNanos();
+    this.lastGrant = grant;
   }
 
   static Lease acquire(
-      AsyncTidemarkClient client, Transport transport, String name, Duration timeToLive) {
+      AsyncTidemarkClient client,
+      Transport transport,
+      Clocks clocks,
+      String name,
+      Duration timeToLive) {
     Map<String, Object> body =
         Map.of("holder", UUID.randomUUID().toString(), "ttl", timeToLive.toSeconds() + "s");
     ClientRequest request =
         new ClientRequest("PUT", "/v1/leases/" + ClientRequest.segment(name), Json.write(body), "");
     // A grant that took longer would already have run out.
     long millisMax = Math.min(client.millisMax(), Math.max(1_000, timeToLive.toMillis()));
-    Grant grant = Waiting.await(send(client.within(millisMax), request));
-    Lease lease = new Lease(client, transport, request, timeToLive, grant);
+    Grant grant = Waiting.await(send(client.within(millisMax), request, clocks.now()));
+    Lease lease = new Lease(client, transport, clocks, request, timeToLive, grant);
     lease.scheduleRenewal();
     return lease;
   }
 
-  private static CompletableFuture<Grant> send(AsyncTidemarkClient client, ClientRequest request) {
-    long sentNanos = System.nanoTime();
+  private static CompletableFuture<Grant> send(
+      AsyncTidemarkClient client, ClientRequest request, Moment now) {
     return client.send(
         request,
-        json ->
-            new Grant(
-                json.requiredText("token"),
-                sentNanos + TimeUnit.MILLISECONDS.toNanos(json.number("ttl_remaining_millis"))));
+        json -> new Grant(json.requiredText("token"), now, json.number("ttl_remaining_millis")));
   }
 
   /** Returns the fencing token: a decimal number, larger than that of any earlier holder. */
-  public String token() {
-    return token;
+  public synchronized String token() {
+    return lastGrant.token();
   }
 
   /** Returns whether the lease is still held. Once false, it stays false. */
   public synchronized boolean isHeld() {
-    return !ended && millisLeft() > 0;
+    ended |= millisLeft() <= 0;
+    return !ended;
   }
 
   private synchronized long millisLeft() {
-    return TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
+    long ageNanos = clocks.now().nanosSince(lastGrant.requestedAt());
+    return lastGrant.millis() - TimeUnit.NANOSECONDS.toMillis(ageNanos);
   }
 
   private void scheduleRenewal() {
@@ -86,7 +91,7 @@ public final class Lease implements AutoCloseable {
   private synchronized void renew() {
     if (isHeld()) {
       long millisMax = Math.min(client.millisMax(), millisLeft());
-      renewal = send(client.within(millisMax), request).handle(this::renewed);
+      renewal = send(client.within(millisMax), request, clocks.now()).handle(this::renewed);
     }
   }
 
@@ -95,8 +100,8 @@ public final class Lease implements AutoCloseable {
     if (grant == null) {
       TidemarkException problem = TidemarkException.in(failure);
       ended |= problem == null || !problem.isTemporary();
-    } else if (isHeld() && grant.token().equals(token)) {
-      endNanos = grant.endNanos();
+    } else if (isHeld() && grant.token().equals(token())) {
+      lastGrant = grant;
     } else {
       ended = true;
     }
@@ -118,7 +123,8 @@ public final class Lease implements AutoCloseable {
       ended = true;
       last = renewal;
     }
-    ClientRequest release = new ClientRequest("DELETE", request.path() + "?token=" + token, "", "");
+    ClientRequest release =
+        new ClientRequest("DELETE", request.path() + "?token=" + token(), "", "");
     // A renewal that arrived after the release would acquire the lease again.
     var unused = Waiting.await(last.thenCompose(held -> client.send(release, json -> json)));
   }

@@ -330,7 +330,7 @@ public final class TidemarkClient implements AutoCloseable {
    * @param timeToLive in whole seconds, from one second to a day
    */
   public Lease lease(String name, Duration timeToLive) {
-    return Lease.acquire(async, transport, name, timeToLive);
+    return Lease.acquire(async, transport, Clocks.SYSTEM, name, timeToLive);
   }
 
   /** Stops retries, rejects new calls and discards prefetched IDs. */

@@ -52,6 +52,9 @@ final class FakeCluster {
     if (path.equals("/v1/transactions") && !key.isEmpty()) {
       return new Response(201, responses.computeIfAbsent(key, unused -> transaction("open")));
     }
+    if (path.startsWith("/v1/leases/")) {
+      return new Response(200, "{\"token\":\"5\",\"ttl_remaining_millis\":600000}");
+    }
     if (path.startsWith("/v1/namespaces/")) {
       String mode = path.endsWith("/tickets") ? "monotonic" : "range";
       return new Response(200, "{\"mode\":\"%s\",\"frozen\":true}".formatted(mode));
