@@ -24,13 +24,11 @@ record ErrorResponse(TidemarkException problem, RetryAdvice advice) {
     String code = "http_" + status;
     String detail = "the response is not from a Tidemark node";
     String outcome = "";
-    boolean hasCode = false;
     boolean retryable = false;
     boolean lacksAttempt = false;
     try {
       outcome = json.text("outcome");
-      hasCode = !json.text("code").isEmpty();
-      if (hasCode) {
+      if (!json.text("code").isEmpty()) {
         code = json.text("code");
         detail = json.text("detail");
       }
@@ -39,9 +37,8 @@ record ErrorResponse(TidemarkException problem, RetryAdvice advice) {
     } catch (MalformedResponseException e) {
       // The response came from a proxy, not from a node.
     }
-    // A proxy can fail after forwarding the request, so the outcome is unknown.
-    boolean proxyFailed =
-        status >= 500 && outcome.isEmpty() && (!hasCode || status == 502 || status == 504);
+    // Every problem of a node has an outcome. A proxy can fail after forwarding the request.
+    boolean proxyFailed = status >= 500 && outcome.isEmpty();
     TidemarkException problem =
         new TidemarkException(
             code,

@@ -71,8 +71,9 @@ public final class IdRequest {
   }
 
   /**
-   * Makes the request idempotent: sending it again within a day returns the same IDs. This is
-   * slower, because each such request is written to disk on a majority of nodes.
+   * Makes the request idempotent: sending it again within a day returns the same IDs, so call this
+   * for each new document. This is slower, because each such request is written to disk on a
+   * majority of nodes.
    */
   public IdRequest once() {
     return once(UUID.randomUUID().toString());

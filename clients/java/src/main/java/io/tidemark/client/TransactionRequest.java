@@ -85,14 +85,16 @@ public final class TransactionRequest {
   /**
    * Creates a request with your own transaction id, so that you can find it again after a crash.
    *
-   * @param id 1 to 64 letters, digits, dots, dashes or underscores
+   * @param id 1 to 64 letters, digits, dots, dashes or underscores. An empty one gives an {@link
+   *     #unnamed()} request
    */
   public static TransactionRequest named(String id) {
-    return new TransactionRequest(id, "", List.of(), Map.of());
+    return id.isEmpty() ? unnamed() : new TransactionRequest(id, "", List.of(), Map.of());
   }
 
   /**
-   * Creates a request whose id the cluster generates. Resending it returns the same transaction.
+   * Creates a request whose id the cluster generates. Resending it returns the same transaction, so
+   * create one for each document.
    */
   public static TransactionRequest unnamed() {
     return new TransactionRequest("", UUID.randomUUID().toString(), List.of(), Map.of());

@@ -70,7 +70,7 @@ final class FakeCluster {
   static Response problem(int status, String code) {
     return new Response(
         status,
-        Map.of("code", code, "detail", "scripted failure").entrySet().stream()
+        Map.of("code", code, "detail", "scripted failure", "outcome", "refused").entrySet().stream()
             .map(field -> "\"%s\":\"%s\"".formatted(field.getKey(), field.getValue()))
             .collect(Collectors.joining(",", "{", "}")));
   }

@@ -156,6 +156,12 @@ final class TidemarkClientTest {
   }
 
   @Test
+  void aTransactionWithAnEmptyIdIsOpenedOnlyOnce() {
+    TransactionRequest order = TransactionRequest.named("").numbers("invoices", 1);
+    assertEquals(client.reserve(order).id(), client.reserve(order).id());
+  }
+
+  @Test
   void theExceptionReportsTheErrorsFromTheNodes() {
     one.refuseFor(Duration.ofMinutes(1));
     other.refuseFor(Duration.ofMinutes(1));

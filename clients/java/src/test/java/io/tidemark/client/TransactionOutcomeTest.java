@@ -69,6 +69,8 @@ final class TransactionOutcomeTest {
         "500 | {'code':'internal_error','outcome':'unknown'} | true",
         "502 | <html>Bad Gateway</html>                   | true",
         "504 | {'code':'gateway_timeout'}                 | true",
+        "500 | {'code':'InternalError'}                   | true",
+        "503 | {'code':'ServiceUnavailable'}              | true",
         "504 | {'code':504}                               | true",
         "503 | upstream reset before headers              | true",
         "524 | a timeout occurred                         | true",
