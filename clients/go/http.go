@@ -17,6 +17,9 @@ import (
 
 const responseBytesMax = 64 << 20
 
+// Sent by a node that isn't upgraded yet. The node that returned the attempt does accept it.
+const attemptUnsupported = "attempt is not a field of this request"
+
 // A request is safe to retry: it is idempotent, or at worst burns IDs.
 type request struct {
 	method         string
@@ -147,7 +150,7 @@ func parseProblem(resp *http.Response, content []byte) *Error {
 
 	failure.Code, failure.Detail = problem.Code, problem.Detail
 	switch {
-	case status == 500, status == 502, status == 503, status == 504:
+	case status == 500, status == 502, status == 503, status == 504, problem.Detail == attemptUnsupported:
 		failure.Kind, failure.retry = ErrUnavailable, failOver
 	case problem.Retryable && problem.Code != CodeLeaseHeld:
 		failure.Kind, failure.retry = ErrUnavailable, retryLater

@@ -20,7 +20,7 @@ type LeaseRequest struct {
 	Name string
 	// TTL is how long the lease lasts without renewal, rounded up to seconds. The default is 30 s.
 	TTL time.Duration
-	// Holder must identify one run of a process. The default is random.
+	// Holder is random by default. Don't reuse one: leases with the same holder release each other.
 	Holder string
 }
 
@@ -123,14 +123,17 @@ func (l *Lease) Release() error {
 	return err
 }
 
-// keepAlive runs on the only goroutine that writes l.expires, so it reads that without the lock.
 func (l *Lease) keepAlive(began time.Time, interval time.Duration) {
 	defer close(l.stopped)
 	next := began.Add(interval)
 	for {
-		sleep(l.ctx, min(time.Until(next), time.Until(l.expires)))
+		// Timers stop while the machine is suspended, so one long sleep would miss the expiry.
+		sleep(l.ctx, min(time.Until(next), time.Until(l.expiry()), time.Second))
 		if !l.Held() {
 			return
+		}
+		if !reached(time.Now(), next) {
+			continue
 		}
 		next = time.Now().Add(interval)
 		err := l.renew()
@@ -143,9 +146,15 @@ func (l *Lease) keepAlive(began time.Time, interval time.Duration) {
 	}
 }
 
+func (l *Lease) expiry() time.Time {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.expires
+}
+
 func (l *Lease) renew() error {
 	began := time.Now()
-	ctx, cancel := context.WithDeadline(context.WithoutCancel(l.ctx), l.expires)
+	ctx, cancel := context.WithDeadline(context.WithoutCancel(l.ctx), l.expiry())
 	defer cancel()
 	resp, err := call[leaseResponse](ctx, l.client, l.request)
 	if err != nil {

@@ -63,6 +63,21 @@ func TestALeaseIsLostIfItCannotBeRenewed(t *testing.T) {
 	}
 }
 
+func TestALeaseNoticesAnExpiryThatNoTimerExpected(t *testing.T) {
+	t.Parallel()
+	client, _ := start(t, granted(7, time.Hour))
+	lease, err := client.AcquireLease(t.Context(), LeaseRequest{Name: "job", TTL: time.Hour})
+	wantError(t, err, nil)
+	// A suspension has the same effect, while the renewal waits for its timer.
+	time.AfterFunc(100*time.Millisecond, func() {
+		lease.mu.Lock()
+		defer lease.mu.Unlock()
+		lease.expires = time.Now()
+	})
+	await(t, lease.Context().Done())
+	wantError(t, context.Cause(lease.Context()), ErrLeaseLost)
+}
+
 func TestAHeldLeaseIsRefusedWithoutARetry(t *testing.T) {
 	client, _ := start(t, retryable(409, CodeLeaseHeld), drop)
 	_, err := client.AcquireLease(t.Context(), job)

@@ -10,6 +10,7 @@ import (
 func TestErrorsSayWhetherTheCallMayHaveTakenEffect(t *testing.T) {
 	forbidden := refusal(403, CodeNotAllowed)
 	undecided := reply(503, `{"code":"no_quorum","outcome":"unknown"}`)
+	notUpgraded := reply(422, `{"code":"request_invalid","outcome":"refused","detail":"attempt is not a field of this request"}`)
 	for _, test := range []struct {
 		name        string
 		first, then http.HandlerFunc
@@ -25,6 +26,7 @@ func TestErrorsSayWhetherTheCallMayHaveTakenEffect(t *testing.T) {
 		{"lost response", drop, forbidden, ErrOutcomeUnknown, CodeNotAllowed},
 		{"incomplete response", ok(`{}`), forbidden, ErrOutcomeUnknown, CodeNotAllowed},
 		{"proxy failure", reply(502, "<html>"), forbidden, ErrOutcomeUnknown, CodeNotAllowed},
+		{"node that isn't upgraded", notUpgraded, forbidden, ErrRefused, CodeNotAllowed},
 		{"undecided write", undecided, forbidden, ErrOutcomeUnknown, CodeNotAllowed},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -9,9 +9,12 @@ import { asString, type JsonObject, query, segment } from "./wire.js";
 export interface LeaseOptions extends CallOptions {
   /** In whole seconds; 30 by default. The lease is renewed after a third of this. */
   ttlSeconds?: number;
-  /** Must identify one run of one process; random by default. */
+  /** Random by default. Don't reuse one: leases with the same holder release each other. */
   holder?: string;
 }
+
+/** Timers stop while the machine sleeps, so one long timer would miss the expiry. */
+const EXPIRY_CHECK_MS = 1_000;
 
 interface Grant {
   token: string;
@@ -88,7 +91,8 @@ export class Lease {
   }
 
   #watchExpiry(): void {
-    if (this.held) void this.#pause(this.#leftMs()).then(() => this.#watchExpiry());
+    if (!this.held) return;
+    void this.#pause(Math.min(this.#leftMs(), EXPIRY_CHECK_MS)).then(() => this.#watchExpiry());
   }
 
   async #keepRenewing(): Promise<void> {

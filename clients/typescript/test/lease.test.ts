@@ -42,6 +42,15 @@ test("a paused process sees the loss before any timer runs", async (t) => {
   assert.equal(lease.held, false);
 });
 
+test("the signal aborts soon after the machine slept beyond the ttl", limit, async (t) => {
+  t.mock.timers.enable({ apis: ["Date"] });
+  const grant = json({ token: "7", ttl_remaining_millis: 3_600_000 });
+  const lease = await (await fakeCluster(t, grant)).client.acquireLease("report");
+  t.mock.timers.tick(3_600_000);
+  await once(lease.signal, "abort");
+  assert.equal(lease.held, false);
+});
+
 test("a stalled renewal doesn't delay a release beyond its deadline", limit, async (t) => {
   const events = new EventEmitter();
   const grant = json({ token: "7", ttl_remaining_millis: 6_000 });

@@ -103,7 +103,7 @@ class Client:
         """Returns a `with` block that acquires a lease, keeps renewing it, and releases it.
 
         It fails with `ErrorCode.LEASE_HELD` if there is another holder. `ttl` is in seconds.
-        `holder` must identify one run of a process, and is random by default.
+        `holder` is random by default. Don't reuse one: such leases release each other.
         """
         return Lease(self._cluster, name, ttl, holder)
 

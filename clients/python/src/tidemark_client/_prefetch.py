@@ -76,12 +76,12 @@ class _Buffer:
         await self._cluster.runtime.sleep(0)
         busy = time.monotonic() - self._filled_at < min(_BATCH_SECONDS, self._max_age)
         count = min(2 * self._batch, _BATCH_MAX) if busy else max(self._batch // 2, _BATCH_MIN)
+        age = Stopwatch()
         try:
             ids = await self._fetch_up_to(count)
             with self._lock:
                 self._batch = max(len(ids), _BATCH_MIN)
                 self._filled_at = time.monotonic()
-                age = Stopwatch()
                 self._ids.extend((age, id) for id in ids)
         except Exception as error:
             refill.error = error
