@@ -72,8 +72,8 @@ public final class IdRequest {
 
   /**
    * Makes the request idempotent: sending it again within a day returns the same IDs, so call this
-   * for each new document. This is slower, because each such request is written to disk on a
-   * majority of nodes.
+   * again for new IDs. This is slower, because each such request is written to disk on a majority
+   * of nodes.
    */
   public IdRequest once() {
     return once(UUID.randomUUID().toString());
