@@ -237,7 +237,9 @@ public final class Node implements NodeServices {
       if (running != null) {
         boolean handedOver = running.leaveLeadership(TRANSFER_MILLIS_MAX).join();
         LOG.info(
-            "node {} is drained{}", config.name(), handedOver ? "" : ", but is still the leader");
+            "node {} is drained{}",
+            config.name(),
+            handedOver ? "" : ", but could not transfer leadership");
         stopScheduler(); // Scheduled tasks read the state that is closed next.
         running.close(closePorts);
       }

@@ -67,7 +67,11 @@ final class Leadership {
     return division
         .transferLeadership(target.get(), timeoutMillis)
         .thenApply(reply -> toResponse(reply, target.get()))
-        .exceptionally(thrown -> failed(Causes.message(thrown)))
+        .exceptionally(
+            thrown ->
+                failed(
+                    "the transfer to %s failed, so the leader steps down for an election (%s)"
+                        .formatted(target.get(), Causes.message(thrown))))
         .completeOnTimeout(
             failed("%s did not take over within %d ms".formatted(target.get(), timeoutMillis)),
             timeoutMillis,

@@ -180,10 +180,7 @@ public final class DrainService implements DrainControl {
     }
   }
 
-  /**
-   * Transfers leadership if this node has it. Returns why the node is still the leader, or an empty
-   * string.
-   */
+  /** Transfers leadership if this node has it. Returns why that failed, or an empty string. */
   private String transferLeadership() {
     if (!self.equals(log.leader())) {
       return "";
@@ -198,7 +195,7 @@ public final class DrainService implements DrainControl {
     return switch (peers.handOver(successor, HAND_OVER_MILLIS_MAX).join()) {
       case LeadershipTransfer.Done _ -> "";
       case LeadershipTransfer.Failed(String why) ->
-          "it is still the leader, and will retry: " + why;
+          "it could not transfer leadership, and will retry while it is the leader: " + why;
     };
   }
 

@@ -261,7 +261,8 @@ class RaftMemberTest {
     removeAppender(leader, next.name);
     LeadershipTransfer transfer =
         leader.member().peers().handOver(Optional.of(next.name), 5_000).get();
-    assertEquals(new LeadershipTransfer.Failed("initializer.get() returns null"), transfer);
+    String why = assertInstanceOf(LeadershipTransfer.Failed.class, transfer).detail();
+    assertTrue(why.contains("the leader steps down"), why);
     Awaitility.await().atMost(LocalCluster.WAIT_MAX).until(() -> commits(leader));
   }
 
