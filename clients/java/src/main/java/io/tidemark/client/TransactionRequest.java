@@ -85,11 +85,10 @@ public final class TransactionRequest {
   /**
    * Creates a request with your own transaction id, so that you can find it again after a crash.
    *
-   * @param id 1 to 64 letters, digits, dots, dashes or underscores. An empty one gives an {@link
-   *     #unnamed()} request
+   * @param id 1 to 64 letters, digits, dots, dashes or underscores
    */
   public static TransactionRequest named(String id) {
-    return id.isEmpty() ? unnamed() : new TransactionRequest(id, "", List.of(), Map.of());
+    return new TransactionRequest(id, "", List.of(), Map.of());
   }
 
   /**
@@ -136,8 +135,11 @@ public final class TransactionRequest {
   ClientRequest call() {
     Map<String, Object> body = new LinkedHashMap<>(others);
     body.put("reserve", items);
-    return id.isEmpty()
-        ? ClientRequest.post(Transaction.PATH, body).withIdempotencyKey(idempotencyKey)
-        : new ClientRequest("PUT", Transaction.path(id, ""), Json.write(body), "");
+    if (!id.isEmpty()) {
+      return new ClientRequest("PUT", Transaction.path(id, ""), Json.write(body), "");
+    }
+    // With named(""), each call opens a new transaction, and only its retries share a key.
+    String key = idempotencyKey.isEmpty() ? UUID.randomUUID().toString() : idempotencyKey;
+    return ClientRequest.post(Transaction.PATH, body).withIdempotencyKey(key);
   }
 }

@@ -2,6 +2,7 @@ package io.tidemark.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -156,9 +157,15 @@ final class TidemarkClientTest {
   }
 
   @Test
-  void aTransactionWithAnEmptyIdIsOpenedOnlyOnce() {
+  void anEmptyTransactionIdOpensOneTransactionPerCall() {
     TransactionRequest order = TransactionRequest.named("").numbers("invoices", 1);
-    assertEquals(client.reserve(order).id(), client.reserve(order).id());
+    preferred().behaving(Behaviour.HANGS_UP);
+
+    String first = client.reserve(order).id();
+
+    assertEquals(1, one.keys().size());
+    assertEquals(one.keys(), other.keys());
+    assertNotEquals(first, client.reserve(order).id());
   }
 
   @Test
