@@ -8,6 +8,9 @@ import io.tidemark.jepsen.os.FakeClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** Wall clocks that jump and drift. */
 final class ClockFaults {
@@ -22,7 +25,9 @@ final class ClockFaults {
 
   private static final int STROBES = 10;
   private static final Duration STROBE = Duration.ofMillis(700);
-  private static final double DRIFT = 1.5;
+
+  /** The seconds that a drifting clock gains per second: a minute over the whole fault. */
+  private static final int DRIFT = 4;
 
   private ClockFaults() {}
 
@@ -60,16 +65,24 @@ final class ClockFaults {
     return Injection.of(victim, Duration.ZERO, () -> resetClock(victim));
   }
 
+  /** Moves the clock ahead in small steps, from an offset that nodes accept to one they don't. */
   private static Injection drift(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
-    victim.clock().drift(DRIFT);
+    long start = System.nanoTime();
+    ScheduledExecutorService steps =
+        Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+    var _ =
+        steps.scheduleAtFixedRate(
+            () -> victim.clock().ahead(Duration.ofNanos(DRIFT * (System.nanoTime() - start))),
+            0,
+            1,
+            TimeUnit.SECONDS);
     return Injection.of(
         victim,
         LASTS,
         () -> {
-          // libfaketime keeps a speed once it is set, so only a new process has the real time.
-          victim.clock().ahead(Duration.ZERO);
-          victim.kill();
+          steps.close();
+          resetClock(victim);
         });
   }
 }

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A wall clock that jumps and drifts on demand, using libfaketime. Monotonic time is unaffected.
+ * A wall clock that jumps on demand, using libfaketime. Monotonic time is unaffected.
+ *
+ * <p>It has no speed, because with one, libfaketime 0.9.10 keeps a JVM's timed waits from ending.
  */
 public final class FakeClock {
 
@@ -49,8 +51,7 @@ public final class FakeClock {
   /** Returns the other environment variables that a process needs to use this clock. */
   public Map<String, String> variables() {
     // NO_FAKE_STAT: an AOT cache checks the dates of files. Without the last one, libfaketime
-    // 0.9.10
-    // lets every timed wait of a JVM return at once.
+    // 0.9.10 lets every timed wait of a JVM return at once.
     return Map.of(
         "FAKETIME_TIMESTAMP_FILE", file.toString(),
         "FAKETIME_CACHE_DURATION", "1",
@@ -63,14 +64,6 @@ public final class FakeClock {
   /** Sets the clock's offset from the real time. Takes effect within {@link #DELAY_MAX}. */
   public void ahead(Duration offset) {
     set(String.format(Locale.ROOT, "%+.3f", offset.toMillis() / 1e3));
-  }
-
-  /**
-   * Runs the clock at a multiple of real speed, starting from the real time. Takes effect within
-   * {@link #DELAY_MAX}.
-   */
-  public void drift(double speed) {
-    set(String.format(Locale.ROOT, "+0 x%.3f", speed));
   }
 
   private void set(String what) {
