@@ -42,6 +42,12 @@ public abstract class WindowLine {
   /** A shorter extension is not worth a proposal. */
   private static final long EXTENSION_MILLIS_MIN = 20;
 
+  /**
+   * Leaves room for minimum extensions, which renew a holding while replicated time stands still.
+   */
+  private static final long CATCH_UP_AHEAD_MILLIS_MAX =
+      WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 5_000;
+
   private final IssuingContext context;
   private final Replenishment replenishment;
   private volatile @Nullable WindowHolding holding;
@@ -157,11 +163,26 @@ public abstract class WindowLine {
 
   /** Returns the end to request: a fixed lead over the later of the clock and replicated time. */
   final long wantedEndMillis() {
-    return Math.max(context.wall().millis(), context.applied().replicatedMillis())
-        + context.limits().get(Limit.WINDOW_AHEAD_MILLIS);
+    return latestMillis() + context.limits().get(Limit.WINDOW_AHEAD_MILLIS);
+  }
+
+  private long latestMillis() {
+    return Math.max(context.wall().millis(), context.applied().replicatedMillis());
+  }
+
+  /**
+   * Returns how far a used-up window may grow, whatever the wanted end. After a clock that was
+   * ahead is corrected, the wanted end lies before the window's. The window then grows at half the
+   * speed of real time, so that issuing continues and the clock still catches up.
+   */
+  private long catchUpEndMillis(WindowHolding held) {
+    long ageMillis = (context.expiryNanos() - held.expiryNanos()) / NANOS_PER_MILLI;
+    return Math.min(
+        held.window().endMillis() + ageMillis / 2, latestMillis() + CATCH_UP_AHEAD_MILLIS_MAX);
   }
 
   /** Extends the window of an owner from the end that this process knows. */
+  @SuppressWarnings("ReferenceEquality") // Compares identity on purpose.
   final CompletableFuture<ReservationResult> extend(
       WindowOwner owner, int worker, long knownEndMillis) {
     Extension repeated = undecided;
@@ -170,6 +191,9 @@ public abstract class WindowLine {
     }
     long end = wantedEndMillis();
     WindowHolding held = holding;
+    if (held != null && held == usedUp) {
+      end = Math.max(end, catchUpEndMillis(held));
+    }
     if (held == null || endsSoon(held, context.nanos().getAsLong())) {
       // While replicated time stands still, renew the holding with the minimum extension.
       end = Math.max(end, knownEndMillis + EXTENSION_MILLIS_MIN);

@@ -162,6 +162,46 @@ final class WorkerLineTest {
     }
   }
 
+  /** Stamps the last tick of a window that ends 50 s ahead, then corrects the clock. */
+  private long stampFarAheadAndCorrectTheClock(TestingNode node, WorkerLine line) {
+    node.clock.stepMillis(30_000);
+    issue(node, line, 1);
+    node.clock.stepMillis(stored(0).window().endMillis() - 1 - node.context.wall().millis());
+    long last = issue(node, line, 10_000).getLast();
+    node.clock.stepMillis(TestingClock.START_MILLIS - node.context.wall().millis());
+    return last;
+  }
+
+  @Test
+  void aWindowThatACorrectedClockUsedUpIsExtended() {
+    TestingNode node = cluster.node(1);
+    WorkerLine line = line(node);
+    long last = stampFarAheadAndCorrectTheClock(node, line);
+    long end = stored(0).window().endMillis();
+
+    cluster.passMillis(1_000);
+    List<Long> after = issue(node, line, 10_000);
+    assertTrue(after.getFirst() > last, "%d after %d".formatted(after.getFirst(), last));
+    assertEquals(end + 500, stored(0).window().endMillis());
+  }
+
+  @Test
+  void aUsedUpWindowStaysRenewableWhileReplicatedTimeStandsStill() {
+    TestingNode node = cluster.node(1);
+    WorkerLine line = line(node);
+    stampFarAheadAndCorrectTheClock(node, line);
+    cluster.nodes.forEach(each -> each.clock.stepMillis(-3_600_000));
+
+    cluster.passMillis(30_000);
+    issue(node, line, 10_000);
+    long end = stored(0).window().endMillis();
+    assertEquals(cluster.replicatedMillis() + 55_000, end);
+
+    cluster.passMillis(node.limits.get(Limit.HOLD_MILLIS_MAX) + 1);
+    issue(node, line, 1);
+    assertTrue(stored(0).window().endMillis() > end);
+  }
+
   @Test
   void droppingReleasesTheNumberAfterTheLastTimestamp() {
     TestingNode node = cluster.node(1);
