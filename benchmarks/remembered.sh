@@ -28,13 +28,16 @@ open_transactions() { # how many
 }
 
 remember_keys() { # at least so many
-  local seconds=10 made=0 more
+  local seconds=10 made=0 more before after
+  before=$(snapshot_kib 1)
   while [ $made -lt "$1" ]; do
     more=$(http 32 "$node" 16 '{"namespace":"numbers"}' '' keyed | awk -v s=$seconds '{ printf "%d", $1 * s - $4 }')
     [ "$more" -gt 0 ] || die "n1 takes no more keys: $(tail -n 5 "$work/n1.log")"
     made=$((made + more))
     say "remembered: $made keys"
   done
+  after=$(snapshot_kib 1)
+  fact remembered "$keys keys" "snapshot per key, bytes" $(((after - before) * 1024 / made))
 }
 
 start_empty_node() {
