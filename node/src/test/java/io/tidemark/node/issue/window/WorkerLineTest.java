@@ -186,6 +186,47 @@ final class WorkerLineTest {
   }
 
   @Test
+  void aUsedUpWindowGrowsOnceIfTheReplyIsLost() {
+    TestingNode node = cluster.node(1);
+    WorkerLine line = line(node);
+    long last = stampFarAheadAndCorrectTheClock(node, line);
+    long end = stored(0).window().endMillis();
+
+    cluster.passMillis(1_000);
+    node.log.next(Fate.LOSE_REPLY);
+    while (line.take(TWO_WORKERS, 1) != null) {
+      assertEquals(end, stored(0).window().endMillis());
+    }
+    assertEquals(end + 500, stored(0).window().endMillis());
+    assertNull(line.take(TWO_WORKERS, 1), "the node doesn't know of the extension");
+
+    cluster.passMillis(1_000);
+    assertTrue(issue(node, line, 1).getFirst() > last);
+    assertEquals(end + 500, stored(0).window().endMillis());
+    assertEquals(List.of(), node.faults.causes());
+  }
+
+  @Test
+  void theNextOwnerStampsAfterAWindowThatGrewAheadOfACorrectedClock() {
+    TestingNode node = cluster.node(1);
+    WorkerLine line = line(node);
+    stampFarAheadAndCorrectTheClock(node, line);
+    cluster.passMillis(1_000);
+    long last = issue(node, line, 10_000).getLast();
+    node.log.always(Fate.LOSE_ENTRY);
+
+    cluster.passMillis(40_000);
+    assertEquals(1, workerOf(issue(cluster.node(2), line(cluster.node(2)), 1).getFirst()));
+    TestingNode next = cluster.node(3);
+    assertEquals(Problem.Code.WORKERS_EXHAUSTED, failure(next, line(next)).code());
+
+    cluster.passMillis(15_000);
+    long first = issue(next, line(next), 1).getFirst();
+    assertEquals(0, workerOf(first));
+    assertTrue(first > last, "%d after %d".formatted(first, last));
+  }
+
+  @Test
   void aUsedUpWindowStaysRenewableWhileReplicatedTimeStandsStill() {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
