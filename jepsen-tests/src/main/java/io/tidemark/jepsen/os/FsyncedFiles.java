@@ -115,12 +115,15 @@ public final class FsyncedFiles {
     return Files.exists(record) ? Files.readAllLines(record) : List.of();
   }
 
-  /** Treats the current contents of a directory as durable, whichever process wrote them. */
+  /**
+   * Treats the current contents of a directory as durable, whichever process wrote them. Symbolic
+   * links are skipped: a killed backup leaves temporary ones, whose targets may be gone.
+   */
   public void assumeFsynced(Path directory) {
     try {
       List<String> lines = new ArrayList<>();
       try (Stream<Path> names = Files.list(directory)) {
-        for (Path name : names.toList()) {
+        for (Path name : names.filter(each -> !Files.isSymbolicLink(each)).toList()) {
           boolean isDirectory = Files.isDirectory(name);
           lines.add("%s %s %s".formatted(isDirectory ? "d" : "f", id(name), name.getFileName()));
           if (isDirectory) {

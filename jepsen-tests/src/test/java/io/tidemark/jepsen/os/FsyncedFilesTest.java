@@ -81,6 +81,17 @@ final class FsyncedFilesTest {
   }
 
   @Test
+  void aDanglingLinkIsSkippedWhenFilesAreAssumedDurable() throws IOException {
+    FsyncedFiles fsynced = fsynced();
+    Path file = Files.writeString(files.resolve("a"), "content");
+    Path link = Files.createSymbolicLink(files.resolve("link"), files.resolve("deleted"));
+    fsynced.assumeFsynced(files);
+    fsynced.cutPower(files);
+    assertEquals("content", Files.readString(file));
+    assertFalse(Files.isSymbolicLink(link));
+  }
+
+  @Test
   void filesThatSurviveOnePowerFailureSurviveTheNext() throws IOException {
     FsyncedFiles fsynced = fsynced();
     Path file = Files.writeString(files.resolve("a"), "content");
