@@ -95,8 +95,11 @@ public final class PeerRoutes implements InvocationHandler {
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     switch (method.getName()) {
       case "addRaftPeers" -> remember(arguments[0]);
-      case "requestVote" ->
-          routeTo(((RequestVoteRequestProto) arguments[0]).getServerRequest().getReplyId());
+      case "requestVote" -> {
+        ByteString voter = ((RequestVoteRequestProto) arguments[0]).getServerRequest().getReplyId();
+        routeTo(voter);
+        resetConnectBackoff(RaftPeerId.valueOf(voter));
+      }
       case "startLeaderElection" -> {
         return startElection((StartLeaderElectionRequestProto) arguments[0]);
       }
@@ -123,6 +126,22 @@ public final class PeerRoutes implements InvocationHandler {
     } catch (IOException | RuntimeException e) {
       LOG.warn("{} could not be asked to take over: {}", successor.toStringUtf8(), e.getMessage());
       return StartLeaderElectionReplyProto.getDefaultInstance();
+    }
+  }
+
+  /**
+   * Makes a failed connection retry at once. gRPC waits up to two minutes between attempts, and
+   * fails every request meanwhile. Ratis ends that wait for appends, but not for votes, so a
+   * candidate would miss that a voter is back.
+   */
+  private void resetConnectBackoff(RaftPeerId peer) throws IOException {
+    Object client = services.getProxies().getProxy(peer);
+    try {
+      Method reset = client.getClass().getMethod("resetConnectBackoff");
+      reset.setAccessible(true); // The class is not public.
+      reset.invoke(client);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("this version of Ratis can't reset a connection's backoff", e);
     }
   }
 
