@@ -132,7 +132,7 @@ public final class PeerRoutes implements InvocationHandler {
   /**
    * Makes a failed connection retry at once. gRPC waits up to two minutes between attempts, and
    * fails every request meanwhile. Ratis ends that wait for appends, but not for votes, so a
-   * candidate would miss that a voter is back.
+   * candidate would miss that a voter is back. The next request can still fail, while it connects.
    */
   private void resetConnectBackoff(RaftPeerId peer) throws IOException {
     Object client = services.getProxies().getProxy(peer);
