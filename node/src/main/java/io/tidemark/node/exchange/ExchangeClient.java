@@ -173,8 +173,9 @@ public final class ExchangeClient implements AutoCloseable {
       this.address = address;
       this.channel = channel;
       this.deadlineMillis = deadlineMillis;
-      this.options =
+      CallOptions timed =
           CallOptions.DEFAULT.withDeadline(Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS));
+      this.options = transport.mode().connectsWithTls() ? timed : MessageChecksums.addTo(timed);
     }
 
     <Q, A> CompletableFuture<Received<A>> send(PeerRpc<Q, A> method, Q request) {

@@ -35,6 +35,7 @@ public final class ExchangeService {
       PeerIdentity identity) {
     return transport
         .configureServer(builder)
+        .intercept(new MessageChecksums())
         .intercept(new AddresseeCheck(identity, transport))
         .intercept(new CallerCheck()) // The last interceptor runs first.
         .permitKeepAliveTime(KEEP_ALIVE_PERMITTED_MILLIS_MIN, TimeUnit.MILLISECONDS)

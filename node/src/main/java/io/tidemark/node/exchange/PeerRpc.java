@@ -182,7 +182,8 @@ public final class PeerRpc<Q, A> {
     @Override
     public T parse(InputStream stream) {
       try {
-        return CBOR.readValue(stream, type);
+        // Jackson would stop before the end of the stream, where the checksum is verified.
+        return CBOR.readValue(stream.readAllBytes(), type);
       } catch (IOException e) {
         throw Status.INVALID_ARGUMENT
             .withDescription("malformed " + type.getName())

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * credits an acknowledgement to the follower that it dialled, whichever node sent it.
  *
  * <p>Ratis has no hook for its client channels, so this interceptor is installed for all channels
- * of Ratis' private copy of gRPC. It also passes the messages through {@link HeartbeatClocks}.
+ * of Ratis' private copy of gRPC. It also passes the messages through {@link HeartbeatClocks}, and
+ * adds {@link MessageChecksums}.
  *
  * @see PeerIdentity
  */
@@ -61,10 +62,9 @@ public final class RaftResponderCheck implements ClientInterceptor {
   @Override
   public <Q, A> ClientCall<Q, A> interceptCall(
       MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-    ClientCall<Q, A> call = next.newCall(method, options);
     return RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
-        ? new CheckedCall<>(call)
-        : call;
+        ? new CheckedCall<>(next.newCall(method, MessageChecksums.addTo(options)))
+        : next.newCall(method, options);
   }
 
   /** All requests of one call have the same sender and addressee. */
@@ -72,6 +72,9 @@ public final class RaftResponderCheck implements ClientInterceptor {
 
     private volatile @Nullable PeerId addressee;
     private volatile @Nullable PeerIdentity sender;
+
+    /** Whether the connection has TLS is unknown until the first response. */
+    private volatile boolean needsChecksums = true;
 
     CheckedCall(ClientCall<Q, A> call) {
       super(call);
@@ -84,6 +87,7 @@ public final class RaftResponderCheck implements ClientInterceptor {
         sender = MEMBERS.get(PeerId.of(header.getRequestorId(), header.getRaftGroupId()));
         addressee = PeerId.of(header.getReplyId(), header.getRaftGroupId());
       }
+      setMessageCompression(needsChecksums);
       PeerIdentity member = sender;
       super.sendMessage(member == null ? message : member.clocks().addTo(message));
     }
@@ -97,6 +101,7 @@ public final class RaftResponderCheck implements ClientInterceptor {
             @Override
             public void onHeaders(Metadata received) {
               responseHeaders = received;
+              needsChecksums = MessageChecksums.areNeededOn(getAttributes());
               super.onHeaders(received);
             }
 

@@ -2,21 +2,36 @@ package io.tidemark.node.member;
 
 import io.tidemark.node.config.HostPort;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.UnaryOperator;
 
 /** Forwards TCP connections from one loopback port to another. */
-final class PortForward implements AutoCloseable {
+public final class PortForward implements AutoCloseable {
 
   private final ServerSocket listener;
   private final CompletableFuture<Void> accepting;
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
+  private final UnaryOperator<OutputStream> requestFilter;
+  private final UnaryOperator<OutputStream> responseFilter;
 
   PortForward(HostPort from, HostPort to) throws IOException {
+    this(from, to, UnaryOperator.identity(), UnaryOperator.identity());
+  }
+
+  public PortForward(
+      HostPort from,
+      HostPort to,
+      UnaryOperator<OutputStream> requestFilter,
+      UnaryOperator<OutputStream> responseFilter)
+      throws IOException {
+    this.requestFilter = requestFilter;
+    this.responseFilter = responseFilter;
     TestPorts.awaitFree(from.port());
     listener = new ServerSocket(from.port(), 50, InetAddress.getByName(from.host()));
     accepting = CompletableFuture.runAsync(() -> accept(to), Thread::startVirtualThread);
@@ -37,17 +52,17 @@ final class PortForward implements AutoCloseable {
     sockets.add(caller);
     try (caller;
         Socket target = new Socket(to.host(), to.port())) {
-      Thread.startVirtualThread(() -> copy(target, caller));
-      copy(caller, target);
+      Thread.startVirtualThread(() -> copy(target, caller, responseFilter));
+      copy(caller, target, requestFilter);
     } catch (IOException targetIsDown) {
       // The caller sees its connection close.
     }
   }
 
-  private static void copy(Socket from, Socket to) {
+  private static void copy(Socket from, Socket to, UnaryOperator<OutputStream> filter) {
     try (from;
         to) {
-      from.getInputStream().transferTo(to.getOutputStream());
+      from.getInputStream().transferTo(filter.apply(to.getOutputStream()));
     } catch (IOException closed) {
       // Either side has gone; both sockets are closed now.
     }
