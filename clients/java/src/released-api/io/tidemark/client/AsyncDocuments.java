@@ -23,4 +23,6 @@ public final class AsyncDocuments {
   public native CompletableFuture<Void> continueAfter(String a);
 
   public native CompletableFuture<Void> resume(List<String> a);
+
+  public native CompletableFuture<Document> cancelById(String a, String b);
 }

@@ -42,4 +42,6 @@ public final class AsyncTidemarkClient {
   public native CompletableFuture<Transaction> cancel(String a, String b);
 
   public native CompletableFuture<Optional<Transaction>> transaction(String a);
+
+  public native CompletableFuture<String> addCompensation(Transaction a, String b, String c);
 }

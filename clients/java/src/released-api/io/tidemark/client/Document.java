@@ -1,6 +1,7 @@
 package io.tidemark.client;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 public final class Document {
@@ -25,6 +26,14 @@ public final class Document {
   public native Optional<String> by();
 
   public native String toString();
+
+  public native List<String> correctedBy();
+
+  public native Optional<String> corrects();
+
+  public native Optional<String> correctsNamespace();
+
+  public native Optional<String> reason();
 
   public enum State {
     ISSUED,

@@ -20,4 +20,6 @@ public final class DocumentFilter {
   public native DocumentFilter pageSize(int a);
 
   public native String toString();
+
+  public native DocumentFilter newestFirst();
 }

@@ -25,4 +25,6 @@ public final class Documents {
   public native void continueAfter(String a);
 
   public native void resume(List<String> a);
+
+  public native Document cancelById(String a, String b);
 }

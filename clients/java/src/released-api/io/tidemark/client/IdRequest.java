@@ -22,4 +22,8 @@ public final class IdRequest {
   public native IdRequest once(String a);
 
   public native String toString();
+
+  public native IdRequest corrects(String a);
+
+  public native IdRequest corrects(String a, String b);
 }

@@ -16,4 +16,10 @@ public final class ImportedDocument {
   public native ImportedDocument transaction(String a);
 
   public native String toString();
+
+  public native ImportedDocument cancelled(String a);
+
+  public native ImportedDocument corrects(String a);
+
+  public native ImportedDocument corrects(String a, String b);
 }

@@ -63,6 +63,13 @@ public final class TidemarkClient implements AutoCloseable {
 
   public native void close();
 
+  public native <E extends Exception> Transaction inTransaction(
+      TransactionRequest a, TransactionBody<E> b) throws E;
+
+  public native Lease lease(String a, Duration b);
+
+  public native String addCompensation(Transaction a, String b, String c);
+
   public static final class Builder {
     private Builder() {}
 

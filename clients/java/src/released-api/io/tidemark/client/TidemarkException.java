@@ -22,5 +22,13 @@ public final class TidemarkException extends RuntimeException {
 
   public native boolean isOutcomeUnknown();
 
+  public native TidemarkException.Kind kind();
+
+  public enum Kind {
+    REFUSED,
+    UNAVAILABLE,
+    OUTCOME_UNKNOWN
+  }
+
   private static final long serialVersionUID = 1L;
 }

@@ -32,5 +32,9 @@ public final class TransactionRequest {
     public native TransactionRequest.Item date(LocalDate a);
 
     public native TransactionRequest.Item series(String a);
+
+    public native TransactionRequest.Item corrects(String a);
+
+    public native TransactionRequest.Item corrects(String a, String b);
   }
 }

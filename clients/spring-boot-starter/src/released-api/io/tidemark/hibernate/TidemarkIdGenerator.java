@@ -16,4 +16,6 @@ public final class TidemarkIdGenerator
       SharedSessionContractImplementor a, Object b, Object c, EventType d);
 
   public native EnumSet<EventType> getEventTypes();
+
+  public native boolean allowMutation();
 }
