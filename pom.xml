@@ -70,20 +70,24 @@
     <!-- Taken from the JDK that the build selected; see the profile "own-jdk". -->
     <java.command>java</java.command>
 
-    <!-- Run time. Netty, Jackson, SLF4J, Logback, Micrometer and picocli come from the platform. -->
+    <!-- Run time. SLF4J, Logback and picocli come from the platform. -->
     <micronaut.platform.version>4.10.17</micronaut.platform.version>
+    <netty.version>4.2.21.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <ratis.version>3.3.0</ratis.version>
-    <ratis.thirdparty.version>1.0.11</ratis.thirdparty.version>
+    <!-- The version that Ratis' own POM names. -->
+    <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <asm.version>9.8</asm.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus.version>10.10</nimbus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <postgresql.version>42.7.8</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <kafka.version>4.4.0</kafka.version>
     <aws-sdk.version>2.61.4</aws-sdk.version>
     <!-- The version that the SDK is built with. The platform would downgrade it. -->
@@ -128,7 +132,28 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Before the platform, which has an older version. -->
+      <!-- Before the platform, which has older versions. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>bom</artifactId>
