@@ -31,7 +31,9 @@ subscribe("undici:client:connectError", (message) => {
 
 export function fetchTransport(custom?: typeof fetch): Transport {
   return async (url, init) => {
-    const response = await (custom ?? fetch)(url, { ...init, redirect: "manual" });
+    // Next.js replaces `fetch` with one that can cache POST responses, which would repeat IDs.
+    const options = { ...init, redirect: "manual", cache: "no-store" } as const;
+    const response = await (custom ?? fetch)(url, options);
     return {
       status: response.status,
       retryAfter: response.headers.get("retry-after") ?? "",

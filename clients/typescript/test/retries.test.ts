@@ -42,6 +42,19 @@ test("a redirect is not followed", async (t) => {
   await assert.rejects(client.generate("orders"), { kind: "refused", code: "http_307" });
 });
 
+test("a framework that caches fetch repeats no ID", async (t) => {
+  const { client } = await fakeCluster(t, json({ id: "1" }), json({ id: "2" }));
+  const uncached = fetch;
+  let cached: string | undefined;
+  t.mock.method(globalThis, "fetch", async (url: string, init: { cache?: string }) => {
+    const send = () => uncached(url, init as RequestInit);
+    if (init.cache === "no-store") return send();
+    cached ??= await (await send()).text();
+    return new Response(cached);
+  });
+  assert.deepEqual([await client.generate("orders"), await client.generate("orders")], ["1", "2"]);
+});
+
 test("the client waits for Retry-After", async (t) => {
   const { client } = await fakeCluster(t, problem(429, "limit_reached", 1), issued);
   const start = performance.now();
