@@ -7,8 +7,9 @@ import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.history.Operation;
-import io.tidemark.jepsen.os.FsyncedFiles;
+import io.tidemark.jepsen.os.DiskStalls;
 import io.tidemark.jepsen.os.Network;
+import io.tidemark.jepsen.os.PreloadedLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -88,7 +89,10 @@ public final class Db implements AutoCloseable {
     Path data = Files.createDirectories(directory.resolve(DATA));
     Path logs = Files.createDirectories(directory.resolve("logs"));
     if (plan.powerCuts()) {
-      FsyncedFiles.compile(data.resolve(FSYNC_LIBRARY));
+      PreloadedLibrary.compile(data.resolve(FSYNC_LIBRARY));
+    }
+    if (plan.diskStalls()) {
+      PreloadedLibrary.compile(data.resolve(DiskStalls.LIBRARY));
     }
     List<String> names =
         IntStream.rangeClosed(1, plan.voters() + plan.spares()).mapToObj(i -> "n" + i).toList();
@@ -97,6 +101,10 @@ public final class Db implements AutoCloseable {
     for (String name : names) {
       network.add(name);
       List<String> tls = certificates == null ? List.of() : certificates.flags(name);
+      List<String> zone =
+          plan.zones()
+              ? List.of("--zone", name, "--preferred-leader-zone", names.getFirst())
+              : List.of();
       Node node =
           new Node(
               name,
@@ -106,7 +114,7 @@ public final class Db implements AutoCloseable {
               logs.resolve(name + ".log"),
               db.http,
               db.key,
-              () -> Stream.concat(tls.stream(), db.memberFlags()).toList());
+              () -> Stream.of(tls, zone, db.memberFlags()).flatMap(List::stream).toList());
       (db.voters.size() < plan.voters() ? db.voters : db.spares).add(node);
     }
     for (int i = 1; i <= plan.issuers(); i++) {
@@ -133,9 +141,9 @@ public final class Db implements AutoCloseable {
     return db;
   }
 
-  private Stream<String> memberFlags() {
+  private List<String> memberFlags() {
     List<String> archiveFlags = archive == null ? List.of() : archive.serverFlags();
-    return Stream.concat(masterKeys.serverFlags().stream(), archiveFlags.stream());
+    return Stream.concat(masterKeys.serverFlags().stream(), archiveFlags.stream()).toList();
   }
 
   /** Starts an object store in the run's directory. Members get its location at every start. */

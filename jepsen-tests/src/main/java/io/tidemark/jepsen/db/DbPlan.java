@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param dataMebibytes size of the file system that each data directory is; 0 for none of its own
  * @param powerCuts whether fsyncs are recorded, to simulate power cuts
  * @param uncachedHistory whether nodes cache none of their history, and scrub it after every start
+ * @param diskStalls whether file I/O can be delayed
+ * @param zones whether each member has its own zone, and the first is preferred for the leader
  * @param mutant directory of classes that override the distribution's; null for none
  */
 public record DbPlan(
@@ -32,6 +34,8 @@ public record DbPlan(
     int dataMebibytes,
     boolean powerCuts,
     boolean uncachedHistory,
+    boolean diskStalls,
+    boolean zones,
     @Nullable Path mutant) {
 
   public DbPlan {

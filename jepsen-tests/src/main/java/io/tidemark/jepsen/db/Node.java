@@ -4,6 +4,7 @@ import io.tidemark.jepsen.client.ApiKey;
 import io.tidemark.jepsen.client.NodeClient;
 import io.tidemark.jepsen.history.Operation;
 import io.tidemark.jepsen.os.Disk;
+import io.tidemark.jepsen.os.DiskStalls;
 import io.tidemark.jepsen.os.FakeClock;
 import io.tidemark.jepsen.os.FsyncedFiles;
 import io.tidemark.jepsen.os.Network;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -49,6 +51,7 @@ public final class Node {
   private final @Nullable FakeClock clock;
   private final @Nullable Disk disk;
   private final @Nullable FsyncedFiles fsynced;
+  private final @Nullable DiskStalls stalls;
   private volatile NodeClient service;
   private @Nullable Process process;
   private boolean ended;
@@ -82,6 +85,7 @@ public final class Node {
     this.service = client;
     this.hostNames = plan.hostNames() ? new HostNames(beside(".hosts")) : null;
     this.clock = plan.fakeClocks() ? new FakeClock(beside(".clock")) : null;
+    this.stalls = plan.diskStalls() ? new DiskStalls(beside(".stalls")) : null;
     this.disk =
         plan.dataMebibytes() > 0 && !isIssuer() ? Disk.mount(home, plan.dataMebibytes()) : null;
     this.fsynced =
@@ -226,6 +230,11 @@ public final class Node {
     return disk;
   }
 
+  /** Returns the control of its file I/O, which the plan must provide. */
+  public DiskStalls stalls() {
+    return Objects.requireNonNull(stalls, "the disks of this run can't stall");
+  }
+
   synchronized void start(String peers, List<String> more) {
     if (isAlive()) {
       throw new IllegalStateException(name + " runs already");
@@ -291,6 +300,10 @@ public final class Node {
     if (clock != null) {
       libraries.add(clock.library().toString());
       builder.environment().putAll(clock.variables());
+    }
+    if (stalls != null) {
+      libraries.add(stalls.library().toString());
+      builder.environment().putAll(stalls.variables());
     }
     if (fsynced != null) {
       libraries.add(fsynced.library().toString());

@@ -38,6 +38,12 @@ public record Fault(String name, Need need, Injector injector) {
      * it, and scrub it right after a start.
      */
     UNCACHED_HISTORY,
+    /** File I/O that can be delayed, an uncached history, and detailed monitoring. */
+    SICK,
+    /** As {@link #SICK}, and the first voter is in the preferred leader zone. */
+    SICK_IN_ZONE,
+    /** As {@link #SICK}, and a log of the default length, so that a lagging node gets entries. */
+    SICK_WITH_LONG_LOG,
     /** A node that is not in the cluster. */
     SPARE,
     /** A record of what the nodes have fsynced. */
@@ -66,6 +72,11 @@ public record Fault(String name, Need need, Injector injector) {
     /** Returns whether the fault's victim is an issuer. */
     public boolean hitsIssuers() {
       return this == ISSUERS || this == ISSUER_CLOCKS;
+    }
+
+    /** Returns whether the fault leaves its victims half working. */
+    public boolean sickens() {
+      return this == SICK || this == SICK_IN_ZONE || this == SICK_WITH_LONG_LOG;
     }
 
     /** Returns whether a plain backup is restored, which skips values and revokes all keys. */

@@ -13,6 +13,7 @@ public final class Faults {
               ClockFaults.all(),
               RelayFaults.all(),
               DiskFaults.all(),
+              SickFaults.all(),
               CorruptionFaults.all(),
               HistoryFaults.all(),
               SnapshotFaults.all(),

@@ -123,7 +123,7 @@ final class NetworkFaults {
     return last;
   }
 
-  private static void makeLeader(Db db, Node node) {
+  static void makeLeader(Db db, Node node) {
     boolean leads =
         Db.await(
             Db.PATIENCE,

@@ -1,7 +1,6 @@
 package io.tidemark.jepsen.os;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -22,31 +21,12 @@ import java.util.stream.Stream;
  * disks may keep more, but need not.
  */
 public final class FsyncedFiles {
-  private static final String SOURCE = "forced.c";
-
   private final Path library;
   private final Path records;
 
   private FsyncedFiles(Path library, Path records) {
     this.library = library;
     this.records = records;
-  }
-
-  /**
-   * Compiles the library.
-   *
-   * @param library where it is put
-   * @throws IllegalStateException if there is no C compiler
-   */
-  public static void compile(Path library) throws IOException {
-    Path source = library.resolveSibling(SOURCE);
-    try (InputStream in = FsyncedFiles.class.getResourceAsStream(SOURCE)) {
-      if (in == null) {
-        throw new IllegalStateException(SOURCE + " is not in the program");
-      }
-      Files.copy(in, source, StandardCopyOption.REPLACE_EXISTING);
-    }
-    Shell.run("cc", "-shared", "-fPIC", "-O2", "-o", library.toString(), source.toString(), "-ldl");
   }
 
   /**

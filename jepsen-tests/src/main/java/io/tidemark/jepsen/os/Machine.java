@@ -47,7 +47,7 @@ public final class Machine {
     return missing;
   }
 
-  /** Returns whether a C compiler is available, which power cuts require. */
+  /** Returns whether a C compiler is available, which power cuts and disk stalls require. */
   public static boolean hasCompiler() {
     return isOnPath("cc") && Files.exists(Path.of("/usr/include/stdio.h"));
   }

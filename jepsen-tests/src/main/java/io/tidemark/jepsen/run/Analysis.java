@@ -10,8 +10,10 @@ import io.tidemark.jepsen.checker.Corruption;
 import io.tidemark.jepsen.checker.EncryptionKeyChanges;
 import io.tidemark.jepsen.checker.Exits;
 import io.tidemark.jepsen.checker.Harness;
+import io.tidemark.jepsen.checker.Monitoring;
 import io.tidemark.jepsen.checker.Recovery;
 import io.tidemark.jepsen.checker.SameState;
+import io.tidemark.jepsen.checker.Sickness;
 import io.tidemark.jepsen.checker.Verdict;
 import io.tidemark.jepsen.history.History;
 import io.tidemark.jepsen.workload.Workloads;
@@ -57,6 +59,8 @@ final class Analysis {
             new SameState(),
             new Availability(),
             new Recovery(),
+            new Monitoring(),
+            new Sickness(),
             new Corruption(),
             new EncryptionKeyChanges(),
             new Exits(),

@@ -66,6 +66,8 @@ public final class FormationsCommand implements Callable<Integer> {
             0,
             false,
             false,
+            false,
+            false,
             null);
     int failed = 0;
     long slowestMillis = 0;

@@ -57,7 +57,7 @@ record ReleaseRun(
   private static final int BEYOND_DEMAND_MAX = 20;
 
   /** A quiet period long enough for a node to measure demand again and reserve for it. */
-  private static final Duration DEMAND_KNOWN = Duration.ofSeconds(10);
+  static final Duration DEMAND_KNOWN = Duration.ofSeconds(10);
 
   ReleaseRun {
     faults = List.copyOf(faults);
@@ -78,6 +78,10 @@ record ReleaseRun(
   }
 
   static List<ReleaseRun> all() {
+    return Stream.concat(SickRuns.all().stream(), general().stream()).toList();
+  }
+
+  private static List<ReleaseRun> general() {
     return List.of(
         usual(
             "leader-kill",
@@ -207,7 +211,7 @@ record ReleaseRun(
         mix().encrypted("mix-encrypted", Encryption.FOUNDED, 20));
   }
 
-  private static ReleaseRun usual(
+  static ReleaseRun usual(
       String name, int count, List<String> faults, ReleaseRequirement... demands) {
     List<ReleaseRequirement> all = new ArrayList<>();
     int each = count / faults.size();
@@ -230,7 +234,7 @@ record ReleaseRun(
         all);
   }
 
-  private ReleaseRun withCalm(Duration longer) {
+  ReleaseRun withCalm(Duration longer) {
     return new ReleaseRun(
         name,
         workload,

@@ -50,7 +50,8 @@ public final class TestCommand implements Callable<Integer> {
       split = ",",
       defaultValue = "mix",
       paramLabel = "NAME",
-      description = "Faults to pick from; 'mix' for all applicable faults, or 'none'.")
+      description =
+          "Faults to pick from; 'mix' for all that apply, except those of sick nodes; or 'none'.")
   private List<String> faults = List.of();
 
   @Option(names = "--in-order", description = "Inject the faults in order instead of randomly.")
@@ -194,7 +195,9 @@ public final class TestCommand implements Callable<Integer> {
       return List.of();
     }
     if (names.equals(List.of("mix"))) {
+      // The faults of sick nodes are so many and so long that they would crowd out the others.
       return Faults.all().stream()
+          .filter(fault -> !fault.need().sickens())
           .filter(fault -> obstacle(fault, workload, nodes, issuers, encryption).isEmpty())
           .toList();
     }
@@ -240,7 +243,7 @@ public final class TestCommand implements Callable<Integer> {
     if (fault.need() == Fault.Need.FIVE && nodes < 5) {
       return Optional.of("requires five nodes: --nodes 5");
     }
-    if (fault.need() == Fault.Need.POWER && !Machine.hasCompiler()) {
+    if ((fault.need() == Fault.Need.POWER || fault.need().sickens()) && !Machine.hasCompiler()) {
       return Optional.of("requires a C compiler: install gcc and libc6-dev");
     }
     return Workloads.of(workload).supports(fault.need())

@@ -70,6 +70,10 @@ public record TestPlan(
     return faults.stream().anyMatch(fault -> fault.need() == need);
   }
 
+  boolean sickens() {
+    return faults.stream().anyMatch(fault -> fault.need().sickens());
+  }
+
   /** Returns the {@code test} options that reproduce the same faults, victims and clients. */
   String options() {
     return "--workload %s --faults %s%s --faults-max %d --calm %d --time %d --nodes %d%s%s%s --clients %d --rate %s --seed %d"

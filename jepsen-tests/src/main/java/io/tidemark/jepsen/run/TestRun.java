@@ -169,6 +169,7 @@ public final class TestRun {
         startOperator(db, history, workload.operator());
         Thread reader = startReader(db, history, registry);
         startKeyRotator(db, history);
+        startMonitor(db, history);
         injectFaults(db, history);
         clientsRunning = false;
         join(clients);
@@ -232,13 +233,15 @@ public final class TestRun {
         plan.voters(),
         Math.max(plan.needs(Fault.Need.SPARE) ? 1 : 0, Workloads.of(plan.workload()).spares()),
         plan.issuers(),
-        FLAGS,
+        plan.needs(Fault.Need.SICK_WITH_LONG_LOG) ? List.of() : FLAGS,
         plan.peerTls(),
         plan.needs(Fault.Need.HOST_NAMES),
         plan.needs(Fault.Need.CLOCKS) || plan.needs(Fault.Need.ISSUER_CLOCKS),
         plan.needs(Fault.Need.DISKS) ? DISK_MEBIBYTES : 0,
         plan.needs(Fault.Need.POWER),
-        plan.needs(Fault.Need.UNCACHED_HISTORY),
+        plan.needs(Fault.Need.UNCACHED_HISTORY) || plan.sickens(),
+        plan.sickens(),
+        plan.needs(Fault.Need.SICK_IN_ZONE),
         plan.mutant());
   }
 
@@ -286,6 +289,12 @@ public final class TestRun {
               db, history, random.split(), plan.encryption() == Encryption.MIDWAY, clearFor);
       clients.add(start(history, "key-rotator", () -> rotator.run(() -> clientsRunning)));
     }
+  }
+
+  private void startMonitor(Db db, History history) {
+    Monitor monitor = new Monitor(history, plan.sickens(), () -> clientsRunning);
+    db.serving().forEach(node -> clients.add(start(history, "probe", () -> monitor.probe(node))));
+    db.nodes().forEach(node -> clients.add(start(history, "watch", () -> monitor.watch(node))));
   }
 
   private void runClient(Workload workload, Session session) {

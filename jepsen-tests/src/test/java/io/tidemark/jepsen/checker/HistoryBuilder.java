@@ -51,6 +51,26 @@ final class HistoryBuilder {
     return add(Operation.NEMESIS, Operation.Type.INFO, f, null, value, null);
   }
 
+  HistoryBuilder probe(String node, boolean ready, int plain, int durable, int durableMillis) {
+    return monitor(
+        Observations.PROBE,
+        node,
+        "{'ready':%b,'plain':%d,'durable':%d,'durable_millis':%d}"
+            .formatted(ready, plain, durable, durableMillis));
+  }
+
+  HistoryBuilder findings(String node, String findings) {
+    return monitor(Observations.FINDINGS, node, "{'findings':[%s]}".formatted(findings));
+  }
+
+  HistoryBuilder leader(String node, int term) {
+    return monitor(Observations.LEADER, node, "{'leader':'%s','term':%d}".formatted(node, term));
+  }
+
+  private HistoryBuilder monitor(String f, String node, String value) {
+    return add(Operation.NEMESIS, Operation.Type.INFO, f, node, value, null);
+  }
+
   /** Records a successful request for IDs. */
   HistoryBuilder issue(int process, String node, String line, String... ids) {
     String request = "{'line':'%s'}".formatted(line);

@@ -23,7 +23,7 @@ final class FsyncedFilesTest {
         Machine.hasCompiler() && System.getProperty("os.name").equals("Linux"),
         "there is no C compiler here");
     files = Files.createDirectory(scratch.resolve("files"));
-    FsyncedFiles.compile(library());
+    PreloadedLibrary.compile(library());
   }
 
   private Path library() {

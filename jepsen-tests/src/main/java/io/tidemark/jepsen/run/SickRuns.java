@@ -1,0 +1,68 @@
+package io.tidemark.jepsen.run;
+
+import static io.tidemark.jepsen.run.ReleaseRequirement.atMost;
+
+import io.tidemark.jepsen.nemesis.Fault;
+import io.tidemark.jepsen.nemesis.Faults;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The release runs with slow or hung disks, or a lossy link. */
+final class SickRuns {
+  private static final String CHECKER = "sickness";
+  private static final int WITHOUT_REFS_MILLIS_MAX = 5_000;
+  private static final int SLOW_MILLIS_MAX = 15_000;
+
+  /** A leader whose log works steps down only when it has applied nothing for 10 s. */
+  private static final int STUCK_APPLYING_MILLIS_MAX = 10_000 + WITHOUT_REFS_MILLIS_MAX;
+
+  private SickRuns() {}
+
+  /** No run has two slow leaders, because a node hands over only once in five minutes. */
+  static List<ReleaseRun> all() {
+    List<ReleaseRun> runs = new ArrayList<>();
+    for (String target :
+        List.of(
+            "fsync", "log-fsync", "log-write", "snapshot-write", "history-write", "read", "disk")) {
+      runs.add(of(target, "(hang|slow)-%s-(leader|follower|all)".formatted(target)));
+    }
+    runs.add(of("90s", ".*-(leader|follower)-90s"));
+    runs.add(of("full-queue", ".*-full-queue"));
+    runs.add(of("zone", ".*-preferred-11m"));
+    runs.add(of("link", "packet-loss-leader"));
+    return runs;
+  }
+
+  private static ReleaseRun of(String name, String faultPattern) {
+    List<String> faults =
+        Faults.all().stream()
+            .filter(fault -> fault.need().sickens())
+            .map(Fault::name)
+            .filter(fault -> fault.matches(faultPattern))
+            .toList();
+    ReleaseRequirement[] demands =
+        faults.stream()
+            .flatMap(fault -> demands(fault).stream())
+            .toArray(ReleaseRequirement[]::new);
+    return ReleaseRun.usual("sick-" + name, faults.size(), faults, demands)
+        .withCalm(ReleaseRun.DEMAND_KNOWN);
+  }
+
+  private static List<ReleaseRequirement> demands(String fault) {
+    List<ReleaseRequirement> demands = new ArrayList<>();
+    demands.add(atMost(CHECKER, "elections." + fault, 1));
+    if (fault.matches("(hang|slow)-.*") && !fault.endsWith("-all")) {
+      boolean logWorks =
+          fault.matches(".*-(snapshot-write|history-write|read)-leader|slow-disk-leader");
+      demands.add(
+          atMost(
+              CHECKER,
+              "without_refs_ms." + fault,
+              logWorks ? STUCK_APPLYING_MILLIS_MAX : WITHOUT_REFS_MILLIS_MAX));
+    }
+    if (fault.matches("slow-(fsync|log-.*)-(leader|preferred.*)")) {
+      demands.add(atMost(CHECKER, "slow_ms." + fault, SLOW_MILLIS_MAX));
+    }
+    return demands;
+  }
+}

@@ -1,0 +1,84 @@
+package io.tidemark.jepsen.checker;
+
+import static io.tidemark.jepsen.checker.HistoryBuilder.expect;
+import static io.tidemark.jepsen.checker.HistoryBuilder.history;
+import static io.tidemark.jepsen.checker.Verdict.Validity.INVALID;
+import static io.tidemark.jepsen.checker.Verdict.Validity.VALID;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.function.ObjIntConsumer;
+import org.junit.jupiter.api.Test;
+
+/** What is required while n1 is sick for 30 s. */
+final class SicknessTest {
+  private static final String LEADER = "'leader_stays':'false'";
+  private static final String SLOW = LEADER + ",'speeds_up':'true'";
+
+  private static HistoryBuilder sick(String details, ObjIntConsumer<HistoryBuilder> eachSecond) {
+    return sickAfter(history().leader("n1", 1), details, eachSecond);
+  }
+
+  private static HistoryBuilder sickAfter(
+      HistoryBuilder history, String details, ObjIntConsumer<HistoryBuilder> eachSecond) {
+    history.nemesis("wounded", "{'name':'f','nodes':['n1'],%s}".formatted(details));
+    for (int second = 1; second <= 30; second++) {
+      eachSecond.accept(history.passes(1), second);
+    }
+    return history.nemesis("healed", "{}").nemesis("recovered", "{}");
+  }
+
+  @Test
+  void refsMustResumeOnTheHealthyNodes() {
+    Verdict verdict =
+        sick(LEADER, (h, second) -> h.probe("n2", true, 200, second < 4 ? 503 : 200, 1))
+            .checkedBy(new Sickness());
+    assertEquals(VALID, verdict.validity());
+    assertEquals(4_000, verdict.figures().getOrDefault("without_refs_ms.f", 0).doubleValue(), 50);
+    expect(INVALID, new Sickness(), sick(LEADER, (h, _) -> h.probe("n2", true, 200, 503, 1)));
+  }
+
+  @Test
+  void aHealthyNodeRefusesNoPlainId() {
+    expect(
+        INVALID,
+        new Sickness(),
+        sick(LEADER, (h, second) -> h.probe("n2", true, second == 9 ? 503 : 200, 200, 1)));
+  }
+
+  @Test
+  void theSickNodeIsUnreadyBeforeItRefuses() {
+    expect(
+        VALID,
+        new Sickness(),
+        sick(LEADER, (h, second) -> h.probe("n1", second < 10, second < 20 ? 200 : 503, 503, 1)));
+    expect(
+        INVALID,
+        new Sickness(),
+        sick(LEADER, (h, second) -> h.probe("n1", second < 20, second < 20 ? 200 : 503, 503, 1)));
+  }
+
+  @Test
+  void aSlowLeaderHandsOverOnceInFiveMinutes() {
+    ObjIntConsumer<HistoryBuilder> staysSlow = (h, _) -> h.probe("n2", true, 200, 200, 800);
+    HistoryBuilder history =
+        sick(
+            SLOW,
+            (h, second) -> h.leader("n2", 2).probe("n2", true, 200, 200, second < 12 ? 800 : 5));
+    expect(VALID, new Sickness(), sickAfter(history, SLOW, staysSlow));
+    expect(INVALID, new Sickness(), sick(SLOW, staysSlow));
+  }
+
+  @Test
+  void leadershipDoesNotFlap() {
+    expect(VALID, new Sickness(), sick(LEADER, (h, _) -> h.leader("n2", 2).leader("n1", 1)));
+    expect(INVALID, new Sickness(), sick(LEADER, (h, second) -> h.leader("n2", second / 5)));
+    expect(INVALID, new Sickness(), sick("'leader_stays':'true'", (h, _) -> h.leader("n2", 2)));
+  }
+
+  @Test
+  void aFindingNamesTheSickNode() {
+    String named = LEADER + ",'named':'true'";
+    expect(VALID, new Sickness(), sick(named, (h, _) -> h.findings("n2", "{'node':'n1'}")));
+    expect(INVALID, new Sickness(), sick(named, (h, _) -> h.findings("n2", "{'node':'n3'}")));
+  }
+}
