@@ -9,6 +9,7 @@ import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.View;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.schedule.PollPause;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -17,8 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
@@ -39,12 +38,11 @@ public final class EventService {
   /** A value for {@code after} that skips all existing events. */
   public static final String LATEST = "latest";
 
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
   private final ClientCommands commands;
   private final ClusterState state;
   private final CheckpointSigning signing;
   private final LongSupplier nanos;
+  private final PollPause pause = new PollPause(Duration.ofMillis(50));
 
   /**
    * Creates the service.
@@ -114,7 +112,7 @@ public final class EventService {
           || Thread.currentThread().isInterrupted()) {
         return page(position.missing(), scan);
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      pause.park(end - nanos.getAsLong());
     }
   }
 

@@ -16,6 +16,7 @@ import io.tidemark.node.service.IssueRequest.Source;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
+import io.tidemark.node.service.request.Shares;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
@@ -34,6 +35,7 @@ public final class IssuingService implements IdIssuing {
   private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
   private final Semaphore waiters;
+  private final Shares tenantShares;
   private final SlowBatches slowBatches = new SlowBatches();
 
   /** Ordered by deadline, because all requests have the same timeout. */
@@ -57,6 +59,7 @@ public final class IssuingService implements IdIssuing {
     this.leaderTracker = leaderTracker;
     this.quorumRead = new QuorumRead(log, leaderTracker);
     this.waiters = new Semaphore(limits.getInt(Limit.WAITERS_MAX));
+    this.tenantShares = new Shares(limits.getInt(Limit.WAITERS_MAX));
   }
 
   /** Starts accepting requests, once the process is registered. */
@@ -103,15 +106,25 @@ public final class IssuingService implements IdIssuing {
       Problem why = refusal();
       return failed(why != null ? why : overloaded());
     }
+    TenantId tenant = request.tenant();
+    if (!tenantShares.tryAcquire(tenant, 1)) {
+      waiters.release();
+      return failed(overloaded());
+    }
     CompletableFuture<Result<IssuedIds>> issued = null;
     try {
       issued = route(freshIds, request, blocking);
-      return issued.whenComplete((_, _) -> waiters.release());
+      return issued.whenComplete((_, _) -> release(tenant));
     } finally {
       if (issued == null) {
-        waiters.release();
+        release(tenant);
       }
     }
+  }
+
+  private void release(TenantId tenant) {
+    tenantShares.release(tenant, 1);
+    waiters.release();
   }
 
   private CompletableFuture<Result<IssuedIds>> route(
@@ -185,7 +198,8 @@ public final class IssuingService implements IdIssuing {
   private Problem overloaded() {
     return Problem.unavailable(
         Problem.Code.OVERLOADED,
-        "%d requests are already waiting on this node".formatted(limits.getInt(Limit.WAITERS_MAX)));
+        "this tenant has used up its share of the %d requests that may be waiting on this node"
+            .formatted(limits.getInt(Limit.WAITERS_MAX)));
   }
 
   private @Nullable Problem refusal() {

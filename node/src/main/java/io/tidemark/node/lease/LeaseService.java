@@ -19,6 +19,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.process.VoterClocks;
+import io.tidemark.node.schedule.PollPause;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -26,8 +27,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +39,6 @@ public final class LeaseService {
   /** The longest that a call waits for a lease to change. */
   public static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
-  private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
   /** The time shown for a lease that only waits for the periodic clock reports. */
   private static final long OVERDUE_MILLIS = 1_000;
 
@@ -53,6 +50,7 @@ public final class LeaseService {
   private final VoterClocks clocks;
   private final LongSupplier nanos;
   private final TenantShares shares;
+  private final PollPause pause = new PollPause(Duration.ofMillis(100));
 
   /**
    * Creates the service.
@@ -138,7 +136,7 @@ public final class LeaseService {
 
   private void parkWhileHeld(NamespaceKey key, long token, long untilNanos) {
     do {
-      LockSupport.parkNanos(Math.min(POLL_NANOS, untilNanos - nanos.getAsLong()));
+      pause.park(untilNanos - nanos.getAsLong());
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
         && state

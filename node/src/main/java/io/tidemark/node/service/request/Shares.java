@@ -1,0 +1,51 @@
+package io.tidemark.node.service.request;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A capacity of which no single holder can take all. Thread-safe.
+ *
+ * <p>A holder gets more only while it has less than eight times what is free. So a sole holder can
+ * use eight ninths, and holders that compete converge on equal shares as they release and acquire.
+ */
+public final class Shares {
+  private static final long HELD_PER_FREE_MAX = 8;
+
+  private final int capacity;
+  private final Map<Object, Integer> held = new HashMap<>();
+  private int used;
+
+  public Shares(int capacity) {
+    this.capacity = capacity;
+  }
+
+  /** Takes an amount if both the capacity and the holder's share allow it. */
+  public synchronized boolean tryAcquire(Object holder, int amount) {
+    if (amount == 0) {
+      return true;
+    }
+    int free = capacity - used;
+    int own = held.getOrDefault(holder, 0);
+    if (amount > free || own >= HELD_PER_FREE_MAX * free) {
+      return false;
+    }
+    held.put(holder, own + amount);
+    used += amount;
+    return true;
+  }
+
+  /** Returns an amount that the holder has acquired. */
+  public synchronized void release(Object holder, int amount) {
+    held.computeIfPresent(holder, (_, own) -> own == amount ? null : own - amount);
+    used -= amount;
+  }
+
+  public synchronized int used() {
+    return used;
+  }
+
+  public int capacity() {
+    return capacity;
+  }
+}
