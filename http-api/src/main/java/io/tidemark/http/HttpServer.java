@@ -20,6 +20,7 @@ import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.forward.Forwarder;
 import io.tidemark.http.generate.GenerateRoute;
+import io.tidemark.http.generate.RequestMeters;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.http.resource.cluster.Diagnostics;
 import io.tidemark.http.resource.cluster.Release;
@@ -167,6 +168,7 @@ public final class HttpServer {
               context.getBean(RequestIds.class),
               context.getBean(BlockingExecutor.class),
               crossOrigin,
+              new RequestMeters(content.registry()),
               content.wall(),
               content.ticker(),
               voters == null ? null : new Forwarder(content.node().self(), voters, crossOrigin)));

@@ -23,10 +23,13 @@ import org.jspecify.annotations.Nullable;
 final class CommandLog {
 
   private static final int OK = 200;
+  private static final int INTERNAL_ERROR = 500;
+  private static final int UNAVAILABLE = 503;
 
   private final Ticker ticker;
   private final Counter succeeded;
   private final Counter refused;
+  private final Counter failures;
 
   /**
    * Registers the metrics.
@@ -37,6 +40,10 @@ final class CommandLog {
     this.ticker = ticker;
     this.succeeded = commands(registry, "granted");
     this.refused = commands(registry, "refused");
+    this.failures =
+        Counter.builder("tidemark.redis.failures")
+            .description("Refused Redis commands that would have had the HTTP status 500 or 503")
+            .register(registry);
     Gauge.builder("tidemark.redis.connections", connections::getAsInt)
         .description("Open connections to the Redis port")
         .register(registry);
@@ -92,6 +99,9 @@ final class CommandLog {
     refused.increment(commands);
     ServerErrorLog.write(problem, entry.command(), entry.key(), entry.requestId(), null);
     int status = problem.code().status();
+    if (status == INTERNAL_ERROR || status == UNAVAILABLE) {
+      failures.increment(commands);
+    }
     note(entry, session, status);
     if (AccessLog.isEnabled()) {
       log(entry, status);
@@ -109,6 +119,7 @@ final class CommandLog {
    */
   String failed(Entry entry, Throwable cause) {
     refused.increment();
+    failures.increment();
     try (var _ = new RequestLogScope(entry.requestId(), null)) {
       ErrorHandler.report(entry.requestId(), entry.command(), entry.key(), cause);
     }

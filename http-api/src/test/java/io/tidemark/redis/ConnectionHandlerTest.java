@@ -355,6 +355,7 @@ final class ConnectionHandlerTest {
     node.problem = Problem.unavailable(Problem.Code.DRAINING, "it stops");
 
     assertRefused("TRYAGAIN draining: it stops", "INCR n");
+    assertEquals(2, registry.get("tidemark.redis.failures").counter().count());
     assertFalse(channel.isActive());
   }
 

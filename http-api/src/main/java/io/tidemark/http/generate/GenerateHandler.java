@@ -21,6 +21,7 @@ import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private final ResponseQueue responses;
   private final DecodedRequests decoded;
   private final RequestEnvelopes envelopes;
+  private final PassedRequests passedRequests;
   private final GenerateRequestReader requestReader = new GenerateRequestReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
 
@@ -82,6 +84,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     this.responses = responses;
     this.decoded = decoded;
     this.envelopes = service.requestFactory(ticker);
+    this.passedRequests = service.passedRequests();
   }
 
   @Override
@@ -134,6 +137,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
     boolean interim = false;
     if (message instanceof HttpResponse response) {
+      passedRequests.responded(context.channel(), response.status());
       interim = response.status().codeClass() == HttpStatusClass.INFORMATIONAL;
       lastRequestRead |=
           response
@@ -187,6 +191,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   @Override
   public void handlerRemoved(ChannelHandlerContext context) {
+    passedRequests.closed(context.channel());
     releaseAll();
   }
 
@@ -242,6 +247,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
       }
     } else {
       passed++;
+      passedRequests.add(head);
       pass(context, message);
     }
   }
@@ -325,14 +331,21 @@ final class GenerateHandler extends ChannelDuplexHandler {
       if (reply.hasIds() && current.isRepeatable()) {
         decoded.markRepeatable(current.head(), request);
       }
-      respond(context, current, reply);
+      count(current, request.request().context(), reply);
+      responses.add(context, current, reply, isLast());
     } else {
       await(context, current, request, body);
     }
   }
 
   private void respond(ChannelHandlerContext context, RequestEnvelope current, HttpReply reply) {
+    count(current, current.context(), reply);
     responses.add(context, current, reply, isLast());
+  }
+
+  /** Counts a reply even if its client has left, or timeouts would hide an outage. */
+  private void count(RequestEnvelope current, RequestContext sender, HttpReply reply) {
+    service.meters().of(current.head(), sender.caller()).add(reply.status().code(), 1);
   }
 
   /** Returns whether the connection closes after the response to the request just read. */
@@ -352,6 +365,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
         request,
         body,
         reply -> {
+          count(current, request.request().context(), reply);
           responses.fill(slot, reply);
           proceed(context);
         });

@@ -58,11 +58,13 @@ public final class GenerateRoute implements NettyServerCustomizer {
       RequestIds requestIds,
       BlockingExecutor executor,
       CorsPolicy crossOrigin,
+      RequestMeters meters,
       InstantSource wall,
       Ticker ticker,
       @Nullable Forwarder forwarder) {
     this(
-        new GenerateService(issuing, leads, contexts, requestIds, executor, crossOrigin, forwarder),
+        new GenerateService(
+            issuing, leads, contexts, requestIds, executor, crossOrigin, meters, forwarder),
         new DateHeader(wall),
         ticker,
         null);

@@ -64,6 +64,7 @@ final class GenerateService {
   private final RequestIds requestIds;
   private final BlockingExecutor executor;
   private final CorsPolicy crossOrigin;
+  private final RequestMeters meters;
   private final @Nullable Forwarder forwarder;
   private final CachedTimeFormat expiries = new CachedTimeFormat(DateTimeFormatter.ISO_INSTANT);
   private final FastThreadLocal<IdText> texts =
@@ -81,6 +82,7 @@ final class GenerateService {
       RequestIds requestIds,
       BlockingExecutor executor,
       CorsPolicy crossOrigin,
+      RequestMeters meters,
       @Nullable Forwarder forwarder) {
     this.forwarder = forwarder;
     this.issuing = issuing;
@@ -89,11 +91,21 @@ final class GenerateService {
     this.requestIds = requestIds;
     this.executor = executor;
     this.crossOrigin = crossOrigin;
+    this.meters = meters;
   }
 
   /** Returns null on a voter. */
   @Nullable Forwarder forwarder() {
     return forwarder;
+  }
+
+  RequestMeters meters() {
+    return meters;
+  }
+
+  /** Returns a counter of other routes' responses for one connection. */
+  PassedRequests passedRequests() {
+    return new PassedRequests(meters, contexts);
   }
 
   /** Returns a request factory for one connection. */

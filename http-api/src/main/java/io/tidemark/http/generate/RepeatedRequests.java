@@ -4,8 +4,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.tidemark.http.edge.AccessLog;
 import io.tidemark.node.service.IdText;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,11 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
    *
    * @param generation the access generation in which it was authorized
    */
-  private record Cached(RequestPattern pattern, GenerateRequest request, long generation) {}
+  private record Cached(
+      RequestPattern pattern,
+      GenerateRequest request,
+      long generation,
+      RequestMeters.Counts counts) {}
 
   private @Nullable Cached last;
 
@@ -64,6 +70,10 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   private long bodyBytesLeft;
 
   private @Nullable ByteBuf responses;
+
+  /** How many responses are in {@link #responses}. All are to the cached request. */
+  private int uncounted;
+
   private boolean flushNeeded;
   private boolean disabled;
 
@@ -151,6 +161,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
       responses = sent;
     }
     encoder.write(sent, cached.request(), match.requestId(), text);
+    uncounted++;
     if (sent.readableBytes() >= BUFFERED_BYTES_MAX) {
       writeResponses(context);
     }
@@ -168,6 +179,8 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   private void writeResponses(ChannelHandlerContext context) {
     ByteBuf sent = responses;
     if (sent != null) {
+      Objects.requireNonNull(last).counts().add(HttpResponseStatus.OK.code(), uncounted);
+      uncounted = 0;
       responses = null;
       flushNeeded = true;
       var _ = context.write(sent, context.voidPromise());
@@ -241,7 +254,9 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     } else if (request != null && whole && length <= CACHED_BYTES_MAX) {
       RequestPattern pattern =
           RequestPattern.of(ByteBufUtil.getBytes(bytes, begin, length), request.head());
-      last = pattern == null ? null : new Cached(pattern, request.request(), generation);
+      RequestMeters.Counts counts =
+          service.meters().of(request.head(), request.request().request().context().caller());
+      last = pattern == null ? null : new Cached(pattern, request.request(), generation, counts);
     }
   }
 

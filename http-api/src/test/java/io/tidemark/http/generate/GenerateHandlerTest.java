@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micronaut.http.netty.channel.ChannelPipelineCustomizer;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.netty.buffer.ByteBuf;
@@ -73,6 +74,7 @@ final class GenerateHandlerTest {
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
                   new BlockingExecutor(new BlockingLimit(1)),
                   CorsPolicy.NONE,
+                  new RequestMeters(new SimpleMeterRegistry()),
                   null),
               new ResponseQueue(new DateHeader(InstantSource.system()), () -> 0),
               new DecodedRequests(),
@@ -189,6 +191,7 @@ final class GenerateHandlerTest {
                 new RequestIds(RandomGenerator.of("L64X128MixRandom")),
                 new BlockingExecutor(new BlockingLimit(1)),
                 CorsPolicy.NONE,
+                new RequestMeters(new SimpleMeterRegistry()),
                 InstantSource.system(),
                 () -> 0,
                 null)

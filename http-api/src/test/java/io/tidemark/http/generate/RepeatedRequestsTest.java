@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -120,6 +121,7 @@ final class RepeatedRequestsTest {
               new RequestIds(RandomGenerator.of("L64X128MixRandom")),
               new BlockingExecutor(new BlockingLimit(1)),
               CorsPolicy.NONE,
+              new RequestMeters(new SimpleMeterRegistry()),
               null);
       GenerateHandler handler =
           new GenerateHandler(service, new ResponseQueue(dates, () -> 0), decoded, () -> 0);
