@@ -3,9 +3,11 @@ package io.tidemark.replica;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -42,6 +44,9 @@ final class AcknowledgementGuard {
   private static final int ALL_PERMITS = Integer.MAX_VALUE;
   private static final int DRAIN_SECONDS = 1;
 
+  /** How long a vote request waits for requests that are about to complete. */
+  private static final int SETTLE_MILLIS_MAX = 200;
+
   private final Member member;
   private final Executor later;
   private final ReentrantLock order = new ReentrantLock();
@@ -69,6 +74,9 @@ final class AcknowledgementGuard {
 
     /** Returns the index of the last fsynced entry. Only reliable while no request is in flight. */
     long syncedIndex(RaftRpcRequestProto request) throws IOException;
+
+    /** Returns the index of the log's last entry, fsynced or not; -1 if it is empty. */
+    long lastIndex(RaftRpcRequestProto request) throws IOException;
 
     long currentTerm(RaftRpcRequestProto request) throws IOException;
   }
@@ -127,6 +135,33 @@ final class AcknowledgementGuard {
   /** Handles a vote request while no other request is between its term check and its append. */
   RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
     return runExclusively(() -> member.vote(request));
+  }
+
+  /**
+   * Throws unless this member may run for election: its log must be on disk as it is in memory. A
+   * leader counts its own flush index towards the quorum, and until a queued truncation has run,
+   * that index describes the entries that were replaced. This also keeps a member whose disk hangs
+   * from being elected. An append that arrives after this check ends the candidacy.
+   */
+  void requireFlushedLog(RaftRpcRequestProto request) throws IOException {
+    try {
+      if (!order.tryLock(SETTLE_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
+        throw new IOException("this member can't run for election while it handles a request");
+      }
+      try {
+        begun.get(SETTLE_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        if (member.syncedIndex(request) < member.lastIndex(request)) {
+          throw new IOException("this member can't run for election until its log is fsynced");
+        }
+      } finally {
+        order.unlock();
+      }
+    } catch (TimeoutException | ExecutionException e) {
+      throw new IOException("this member can't run for election while it writes its log", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the election is over");
+    }
   }
 
   /** Runs a request exclusively: no append, vote or snapshot installation starts concurrently. */

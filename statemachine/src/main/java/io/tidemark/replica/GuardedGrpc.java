@@ -19,12 +19,16 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
@@ -46,7 +50,9 @@ public final class GuardedGrpc implements RpcType {
     return new GrpcFactory(parameters) {
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
-        return PeerRoutes.wrap(server, super.newRaftServerRpc(guard(server)), parameters);
+        AcknowledgementGuard guard = newGuard(server);
+        return PeerRoutes.wrap(
+            server, super.newRaftServerRpc(guard(server, guard)), guard, parameters);
       }
 
       @Override
@@ -58,12 +64,18 @@ public final class GuardedGrpc implements RpcType {
     };
   }
 
-  /** Wraps the server so that requests from peers pass through the guards. */
+  private static AcknowledgementGuard newGuard(RaftServer server) {
+    return new AcknowledgementGuard(
+        new Member(server), CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS));
+  }
+
+  /** Returns a running server as its peers see it. For tests. */
   static RaftServer guard(RaftServer server) {
-    AcknowledgementGuard guard =
-        new AcknowledgementGuard(
-            new Member(server),
-            CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS));
+    return guard(server, ((PeerRoutes) Proxy.getInvocationHandler(server.getServerRpc())).guard());
+  }
+
+  /** Wraps the server so that requests from peers pass through the guards. */
+  private static RaftServer guard(RaftServer server, AcknowledgementGuard guard) {
     SnapshotTransfer transfer = new SnapshotTransfer();
     return (RaftServer)
         Proxy.newProxyInstance(
@@ -74,12 +86,22 @@ public final class GuardedGrpc implements RpcType {
                   case "appendEntriesAsync" ->
                       guard.append((AppendEntriesRequestProto) arguments[0]);
                   case "requestVote" -> guard.vote((RequestVoteRequestProto) arguments[0]);
+                  case "startLeaderElection" ->
+                      takeOver(server, guard, (StartLeaderElectionRequestProto) arguments[0]);
                   case "installSnapshot" ->
                       receive(server, guard, transfer, (InstallSnapshotRequestProto) arguments[0]);
                   case "appendEntries" ->
                       throw new UnsupportedOperationException("entries come by appendEntriesAsync");
                   default -> invoke(method, server, arguments);
                 });
+  }
+
+  /** A transfer skips the pre-vote, so a successor that can't run would raise its term in vain. */
+  private static StartLeaderElectionReplyProto takeOver(
+      RaftServer server, AcknowledgementGuard guard, StartLeaderElectionRequestProto request)
+      throws IOException {
+    guard.requireFlushedLog(request.getServerRequest());
+    return server.startLeaderElection(request);
   }
 
   /**
@@ -172,6 +194,12 @@ public final class GuardedGrpc implements RpcType {
     @Override
     public long syncedIndex(RaftRpcRequestProto request) throws IOException {
       return division(server, request).getRaftLog().getFlushIndex();
+    }
+
+    @Override
+    public long lastIndex(RaftRpcRequestProto request) throws IOException {
+      TermIndex last = division(server, request).getRaftLog().getLastEntryTermIndex();
+      return last == null ? RaftLog.INVALID_LOG_INDEX : last.getIndex();
     }
 
     @Override

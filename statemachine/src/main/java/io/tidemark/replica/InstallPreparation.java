@@ -10,7 +10,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
-import org.apache.ratis.util.TimeDuration;
 
 /** The steps that Ratis omits before it installs a snapshot. */
 final class InstallPreparation {
@@ -108,7 +107,8 @@ final class InstallPreparation {
     require(
         division.getInfo().getCurrentTerm() == chunk.getLeaderTerm(),
         "doesn't follow the sender yet");
-    IOUtils.getFromFuture(log.truncate(index), () -> "truncating the log", TimeDuration.ONE_MINUTE);
+    // No timeout: the flush index is wrong until this completes, so the guard must stay locked.
+    IOUtils.getFromFuture(log.truncate(index), () -> "truncating the log");
   }
 
   private static void require(boolean condition, String otherwise) throws IOException {

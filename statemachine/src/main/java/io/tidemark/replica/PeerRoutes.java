@@ -2,7 +2,6 @@ package io.tidemark.replica;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -16,6 +15,7 @@ import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
@@ -55,14 +55,20 @@ public final class PeerRoutes implements InvocationHandler {
   private final RaftServer server;
   private final GrpcServicesImpl services;
   private final Addresses addresses;
+  private final AcknowledgementGuard guard;
 
   /** Mirrors the addresses in Ratis' map of connections. */
   private final Map<RaftPeerId, String> routes = new ConcurrentHashMap<>();
 
-  private PeerRoutes(RaftServer server, GrpcServicesImpl services, Addresses addresses) {
+  private PeerRoutes(
+      RaftServer server,
+      GrpcServicesImpl services,
+      Addresses addresses,
+      AcknowledgementGuard guard) {
     this.server = server;
     this.services = services;
     this.addresses = addresses;
+    this.guard = guard;
   }
 
   /** Makes the server that is built with these parameters use the given addresses. */
@@ -72,14 +78,17 @@ public final class PeerRoutes implements InvocationHandler {
 
   /** Wraps the transport of a server. */
   static GrpcServices wrap(
-      RaftServer server, GrpcServices services, @Nullable Parameters parameters) {
+      RaftServer server,
+      GrpcServices services,
+      AcknowledgementGuard guard,
+      @Nullable Parameters parameters) {
     Addresses given = parameters == null ? null : parameters.get(KEY, Addresses.class);
     Addresses addresses = Objects.requireNonNullElse(given, (_, configured) -> configured);
     return (GrpcServices)
         Proxy.newProxyInstance(
             PeerRoutes.class.getClassLoader(),
             new Class<?>[] {GrpcServices.class},
-            new PeerRoutes(server, (GrpcServicesImpl) services, addresses));
+            new PeerRoutes(server, (GrpcServicesImpl) services, addresses, guard));
   }
 
   static PeerRoutes of(RaftServer.Division division) {
@@ -91,12 +100,19 @@ public final class PeerRoutes implements InvocationHandler {
     return services;
   }
 
+  AcknowledgementGuard guard() {
+    return guard;
+  }
+
   @Override
   public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
     switch (method.getName()) {
       case "addRaftPeers" -> remember(arguments[0]);
       case "requestVote" -> {
-        ByteString voter = ((RequestVoteRequestProto) arguments[0]).getServerRequest().getReplyId();
+        RaftRpcRequestProto header = ((RequestVoteRequestProto) arguments[0]).getServerRequest();
+        // If all its requests fail, a candidate becomes a follower for another election timeout.
+        guard.requireFlushedLog(header);
+        ByteString voter = header.getReplyId();
         routeTo(voter);
         resetConnectBackoff(RaftPeerId.valueOf(voter));
       }
@@ -194,9 +210,9 @@ public final class PeerRoutes implements InvocationHandler {
     PeerProxyMap<? extends Closeable> proxies = services.getProxies();
     CheckedSupplier<? extends Closeable, IOException> former;
     // Ratis takes this lock before it concludes that a peer is missing.
-    synchronized (field(proxies, "resetLock")) {
+    synchronized (PrivateFields.read(proxies, "resetLock")) {
       former = proxies.computeIfAbsent(peer);
-      ((Map<?, ?>) field(proxies, "peers")).remove(peer.getId());
+      ((Map<?, ?>) PrivateFields.read(proxies, "peers")).remove(peer.getId());
       proxies.addRaftPeers(List.of(peer));
     }
     routes.put(peer.getId(), peer.getAddress());
@@ -209,16 +225,6 @@ public final class PeerRoutes implements InvocationHandler {
       connection.get().close();
     } catch (IOException | RuntimeException e) {
       LOG.debug("the connection to a former address was not closed", e);
-    }
-  }
-
-  private static Object field(PeerProxyMap<?> proxies, String name) {
-    try {
-      Field field = PeerProxyMap.class.getDeclaredField(name);
-      field.setAccessible(true);
-      return field.get(proxies);
-    } catch (ReflectiveOperationException e) {
-      throw new LinkageError("this version of Ratis has no PeerProxyMap." + name, e);
     }
   }
 }

@@ -23,13 +23,6 @@ final class RaftFileSync {
     this.faults = faults;
   }
 
-  /**
-   * Makes this member's vote durable before it acknowledges anything to the leader it voted for.
-   */
-  void syncVote() {
-    onRaftFiles("the vote", RaftFiles::fsyncDirectory);
-  }
-
   /** Fsyncs the directory entries of new log segments before their contents are acknowledged. */
   void syncSegments() {
     onRaftFiles("a segment of the log", RaftFiles::fsyncNewSegments);

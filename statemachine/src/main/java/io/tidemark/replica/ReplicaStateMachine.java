@@ -64,6 +64,8 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final Replica replica;
   private final PendingConfigurations configurations = new PendingConfigurations();
   private final AtomicReference<@Nullable RaftGroupId> group = new AtomicReference<>();
+  private volatile DurableFiles.Fsync directoryFsync = DurableFiles::fsyncDirectory;
+  private volatile @Nullable DurableVote vote;
   private volatile boolean closeExpected;
   private volatile @Nullable Thread loader;
 
@@ -172,18 +174,21 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   // Start, installation, close.
 
+  /** Replaces how Ratis' directory is fsynced. For tests, before the server starts. */
+  void useDirectoryFsync(DurableFiles.Fsync fsync) {
+    directoryFsync = fsync;
+  }
+
   @Override
   public void initialize(RaftServer raftServer, RaftGroupId groupId, RaftStorage storage)
       throws IOException {
     requireOnlyGroup(groupId);
     super.initialize(raftServer, groupId, storage);
+    RaftFiles files = new RaftFiles(storage, directoryFsync);
+    vote = DurableVote.install(storage, files, faults);
     getLifeCycle()
         .startAndTransition(
-            () ->
-                replica.start(
-                    groupId.getUuid().toString(),
-                    new RaftFiles(storage, DurableFiles::fsyncDirectory)),
-            IOException.class);
+            () -> replica.start(groupId.getUuid().toString(), files), IOException.class);
     setLastAppliedTermIndex(termIndex(replica.applied()));
   }
 
@@ -423,7 +428,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
-    replica.fileSync().syncVote();
+    Objects.requireNonNull(vote).confirmLeader(groupMemberId.getPeerId(), newLeaderId);
     events.leaderChanged(nodeOf(newLeaderId));
   }
 

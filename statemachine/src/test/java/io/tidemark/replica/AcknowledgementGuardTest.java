@@ -194,6 +194,28 @@ class AcknowledgementGuardTest {
     assertEquals("installed", guard.install(() -> "installed"));
   }
 
+  @Test
+  void aFormerLeaderCannotRunForElectionUntilItsOwnEntriesAreFsynced() throws IOException {
+    RaftRpcRequestProto request = RaftRpcRequestProto.getDefaultInstance();
+    member.last = 7;
+    member.synced = 6;
+    assertThrows(IOException.class, () -> guard.requireFlushedLog(request));
+    member.synced = 7;
+    guard.requireFlushedLog(request);
+  }
+
+  @Test
+  void aMemberCannotRunForElectionWhileATruncationIsQueued() throws IOException {
+    RaftRpcRequestProto request = RaftRpcRequestProto.getDefaultInstance();
+    CompletableFuture<AppendEntriesReplyProto> truncating = inFlight();
+    guard.append(entries());
+    member.last = 7;
+    member.synced = 7; // Still the entry that is being replaced.
+    assertThrows(IOException.class, () -> guard.requireFlushedLog(request));
+    truncating.complete(reply(AppendResult.SUCCESS, 7));
+    guard.requireFlushedLog(request);
+  }
+
   private static void assertNotLeader(CompletableFuture<AppendEntriesReplyProto> response) {
     assertEquals(AppendResult.NOT_LEADER, response.join().getResult());
     assertFalse(response.join().getServerReply().getSuccess());
@@ -232,6 +254,7 @@ class AcknowledgementGuardTest {
     private final Queue<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayDeque<>();
     private OnAppend onAppend = () -> {};
     private volatile long synced;
+    private volatile long last;
     private volatile long term = TERM;
 
     /** Votes and heartbeats. */
@@ -265,6 +288,11 @@ class AcknowledgementGuardTest {
     @Override
     public long syncedIndex(RaftRpcRequestProto request) {
       return synced;
+    }
+
+    @Override
+    public long lastIndex(RaftRpcRequestProto request) {
+      return last;
     }
 
     @Override

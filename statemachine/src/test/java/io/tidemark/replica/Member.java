@@ -37,6 +37,7 @@ final class Member implements AutoCloseable {
 
   private final RaftPeer peer;
   private final Path home;
+  private final StallingFsync directoryFsync = new StallingFsync();
   private int segmentBytes = SEGMENT_BYTES;
   private Consumer<RaftProperties> changes = properties -> {};
   private StoreFactory stores = directory -> new MemoryStore();
@@ -91,6 +92,7 @@ final class Member implements AutoCloseable {
     machine =
         new ReplicaStateMachine(
             replicaDirectory(), stores, () -> masterKeys, bounds, faults, listener, listener);
+    machine.useDirectoryFsync(directoryFsync);
     RaftProperties properties = settings(group.getPeers().size()).toProperties();
     changes.accept(properties);
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
@@ -109,6 +111,7 @@ final class Member implements AutoCloseable {
   /** Shuts down gracefully. */
   void stop() throws IOException {
     if (server != null) {
+      directoryFsync.resume();
       machine().expectClose();
       server.close();
       server = null;
@@ -138,6 +141,10 @@ final class Member implements AutoCloseable {
 
   Path raftDirectory() {
     return home.resolve("raft");
+  }
+
+  StallingFsync directoryFsync() {
+    return directoryFsync;
   }
 
   RecordingFaults faults() {

@@ -299,16 +299,9 @@ class ReplicaTest {
   }
 
   @Test
-  void everyVoteIsFsynced() {
-    replica.fileSync().syncVote();
-    replica.fileSync().syncVote();
-    assertEquals(2, fsynced.size());
-  }
-
-  @Test
   void aFailedDirectoryFsyncHalts() {
     diskFails = true;
-    assertThrows(IllegalStateException.class, replica.fileSync()::syncVote);
+    assertThrows(IllegalStateException.class, replica.fileSync()::syncSegments);
     assertEquals(List.of(Fault.Cause.LOG_FAILED), faults.causes());
   }
 

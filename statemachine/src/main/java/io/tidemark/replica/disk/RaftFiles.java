@@ -43,7 +43,7 @@ public final class RaftFiles {
   private @Nullable Path syncedSegment;
 
   /** The index from which entries were last replaced by another leader's. */
-  private long replacedFrom = RaftLog.INVALID_LOG_INDEX;
+  private volatile long replacedFrom = RaftLog.INVALID_LOG_INDEX;
 
   public RaftFiles(RaftStorage storage, DurableFiles.Fsync fsync) {
     this.storage = storage;
@@ -130,7 +130,7 @@ public final class RaftFiles {
   }
 
   /** Notes that the log is about to be truncated from this index. */
-  public synchronized void replaceFrom(long index) {
+  public void replaceFrom(long index) {
     replacedFrom = index;
   }
 
