@@ -52,10 +52,14 @@ final class MinorityIT {
     }
     Measured.print("minority_refusal_max_millis", refusals.millisAt(1));
     Bounds.check("minority_refusal_p95", refusals.millisAt(0.95), REFUSAL_MILLIS_MAX);
-    // Until its time window ends, the node can still stamp IDs of other kinds.
-    Awaitility.await("nothing is held any more")
+    Awaitility.await("its time window has ended")
         .atMost(RealCluster.PATIENCE)
         .until(() -> alone.get("/health/readiness").status() == 503);
+    Answer plain = alone.generate("{}");
+    assertEquals(200, plain.status(), plain::toString);
+    Answer decoded = alone.get("/v1/ids/" + plain.json().path("id").asText());
+    assertTrue(
+        decoded.ok() && decoded.body().contains('"' + alone.name() + '"'), decoded::toString);
     assertEquals(200, alone.get("/health/liveness").status());
     assertEquals(503, alone.get("/v1/namespaces/small").status(), "a linearizable read");
     assertEquals(200, alone.get("/v1/namespaces/small?consistency=local").status());

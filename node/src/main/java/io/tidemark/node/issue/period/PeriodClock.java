@@ -106,6 +106,11 @@ public final class PeriodClock {
     return seen > 0 ? seen : millis();
   }
 
+  /** Returns replicated time as last sampled, or 0. Reads neither a clock nor the state. */
+  public long sampledMillis() {
+    return observed.millis();
+  }
+
   /** Returns the time that a majority's clocks reached at most about a second ago; 0 if unknown. */
   public long majorityMillis() {
     long now = nanos.getAsLong();

@@ -66,13 +66,13 @@ public final class Confirmation {
   }
 
   /**
-   * Renews the confirmation once a quarter of its duration has passed. Call it periodically; it
-   * never blocks.
+   * Renews the confirmation once a fifth of its duration has passed, so that three quarters remain
+   * even if the renewal takes a while. Call it periodically; it never blocks.
    *
    * @param deadlineNanos when to give up; a later call may retry
    */
   public void keep(long deadlineNanos) {
-    boolean due = nanos.getAsLong() - untilNanos >= -holdNanos / 4 * 3;
+    boolean due = nanos.getAsLong() - untilNanos >= -holdNanos / 5 * 4;
     if (due && renewing.compareAndSet(false, true)) {
       var _ =
           Thread.ofVirtual()

@@ -9,12 +9,24 @@ import io.tidemark.layout.StampCounter;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.ReservationResult;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The time line of this incarnation, with two counters: milliseconds for {@code uuid7}, {@code
  * ulid}, {@code typeid} and {@code ksuid}, and seconds for {@code objectid}. Each stamp is used
  * once across all namespaces.
+ *
+ * <p>These IDs are unique by incarnation and counter. Windows only keep their timestamps plausible,
+ * so stamping can outlast a loss of quorum:
+ *
+ * <ol>
+ *   <li>Nothing is stamped before the first window. With an archive in {@code sync}, that window
+ *       proves that the incarnation is archived, so that no restore assigns it again.
+ *   <li>While the node's state is confirmed, stamps may pass the window's end by the time that has
+ *       elapsed since it was requested. A clock that steps ahead gains nothing from this.
+ *   <li>No stamp lies before the replicated time that the node has sampled.
+ * </ol>
  */
 public final class TimeLine extends WindowLine {
 
@@ -25,6 +37,12 @@ public final class TimeLine extends WindowLine {
   private final Stamps seconds;
   private long grantedEndMillis; // Accessed by one reservation at a time.
   private volatile boolean started;
+
+  /**
+   * The highest limit that applied while the clock was past the window. It stays valid, because the
+   * next window can end before the last stamp if the clock was corrected meanwhile.
+   */
+  private final AtomicLong overrunLimitMillis = new AtomicLong();
 
   /**
    * Creates the time line of a registered process.
@@ -64,7 +82,7 @@ public final class TimeLine extends WindowLine {
     return started;
   }
 
-  /** Returns whether IDs could be stamped now. */
+  /** Returns whether IDs could be stamped now without passing the end of the window. */
   public boolean isStampable() {
     return isLive();
   }
@@ -98,8 +116,8 @@ public final class TimeLine extends WindowLine {
     }
 
     /**
-     * Takes a block of stamps. A tick that extends past the window may be used as long as it starts
-     * before the window's end, because only this incarnation uses the line.
+     * Takes a block of stamps. A tick that extends past the limit may be used as long as it starts
+     * before it, because only this incarnation uses the line.
      *
      * @param endMillis the first time that the kind can't represent
      * @return the first stamp; a negative number if none is available now; or {@link #KIND_ENDED}
@@ -107,23 +125,32 @@ public final class TimeLine extends WindowLine {
      */
     long take(int count, long endMillis) {
       long nowMillis = context().wall().millis();
-      WindowHolding held = held(nowMillis);
-      if (held == null) {
+      long nowNanos = context().nanos().getAsLong();
+      WindowHolding held = lastGranted(nowMillis, nowNanos);
+      boolean confirmed = context().confirmation().isLive(nowNanos);
+      if (held == null || (!confirmed && held.isExpired(nowNanos))) {
         return StampCounter.WINDOW_EXHAUSTED;
       }
       long windowEnd = held.window().endMillis();
+      long limit =
+          confirmed
+              ? Math.max(windowEnd + ageMillis(held, nowNanos), overrunLimitMillis.get())
+              : windowEnd;
+      long floor = Math.max(held.window().startMillis(), context().periodClock().sampledMillis());
       long first =
           counter.next(
               Math.floorDiv(nowMillis, tickMillis),
-              Math.floorDiv(held.window().startMillis(), tickMillis),
-              Math.ceilDiv(Math.min(windowEnd, endMillis), tickMillis),
+              Math.floorDiv(floor, tickMillis),
+              Math.ceilDiv(Math.min(limit, endMillis), tickMillis),
               count,
               context().quick().next());
       if (first == StampCounter.WINDOW_EXHAUSTED) {
-        if (windowEnd >= endMillis) {
+        if (limit >= endMillis) {
           return KIND_ENDED;
         }
         usedUp(held);
+      } else if (nowMillis >= windowEnd && limit > overrunLimitMillis.get()) {
+        overrunLimitMillis.accumulateAndGet(limit, Math::max);
       }
       return first;
     }

@@ -50,6 +50,7 @@ public abstract class WindowLine {
 
   private final IssuingContext context;
   private final Replenishment replenishment;
+  private final long holdNanos;
   private volatile @Nullable WindowHolding holding;
   private volatile @Nullable WindowHolding usedUp;
   private volatile boolean dropped;
@@ -61,6 +62,7 @@ public abstract class WindowLine {
   WindowLine(Kind kind, IssuingContext context) {
     this.context = context;
     this.replenishment = new Replenishment(kind, context, this::reserve);
+    this.holdNanos = context.limits().get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
   /** An extension that was proposed and whose outcome is not known yet. */
@@ -76,19 +78,26 @@ public abstract class WindowLine {
 
   /** Returns the window to stamp in, or null. Requests the next window ahead of time. */
   final @Nullable WindowHolding held(long nowMillis) {
+    long nowNanos = context.nanos().getAsLong();
+    WindowHolding held = lastGranted(nowMillis, nowNanos);
+    return held == null || held.isExpired(nowNanos) ? null : held;
+  }
+
+  /** Like {@link #held}, but also returns a window whose holding has expired. */
+  final @Nullable WindowHolding lastGranted(long nowMillis, long nowNanos) {
     if (!used) {
       used = true; // Written once per call of keepReady, not per request.
     }
     WindowHolding held = holding;
-    long nowNanos = context.nanos().getAsLong();
-    if (held == null || held.isExpired(nowNanos)) {
-      replenishment.trigger();
-      return null;
-    }
-    if (isLow(held, nowMillis, nowNanos)) {
+    if (held == null || isLow(held, nowMillis, nowNanos)) {
       replenishment.trigger();
     }
     return held;
+  }
+
+  /** Returns the time that has elapsed since a window was requested. */
+  final long ageMillis(WindowHolding held, long nowNanos) {
+    return (nowNanos - held.expiryNanos() + holdNanos) / NANOS_PER_MILLI;
   }
 
   /**
@@ -100,7 +109,7 @@ public abstract class WindowLine {
     if (used) {
       used = false;
       kept = true;
-      keptUntilNanos = nowNanos + context.limits().get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
+      keptUntilNanos = nowNanos + holdNanos;
     } else if (kept && nowNanos - keptUntilNanos >= 0) {
       kept = false;
     }
@@ -116,7 +125,7 @@ public abstract class WindowLine {
     replenishment.trigger();
   }
 
-  /** Returns whether an ID could be stamped now. */
+  /** Returns whether a window is held that ends after the present. */
   final boolean isLive() {
     WindowHolding held = holding;
     return held != null
@@ -176,7 +185,7 @@ public abstract class WindowLine {
    * speed of real time, so that issuing continues and the clock still catches up.
    */
   private long catchUpEndMillis(WindowHolding held) {
-    long ageMillis = (context.expiryNanos() - held.expiryNanos()) / NANOS_PER_MILLI;
+    long ageMillis = ageMillis(held, context.nanos().getAsLong());
     return Math.min(
         held.window().endMillis() + ageMillis / 2, latestMillis() + CATCH_UP_AHEAD_MILLIS_MAX);
   }
@@ -228,8 +237,7 @@ public abstract class WindowLine {
   }
 
   private boolean endsSoon(WindowHolding held, long nowNanos) {
-    return held.isExpired(
-        nowNanos + context.limits().get(Limit.HOLD_MILLIS_MAX) / 4 * NANOS_PER_MILLI);
+    return held.isExpired(nowNanos + holdNanos / 4);
   }
 
   private static ReservationResult tooFast() {

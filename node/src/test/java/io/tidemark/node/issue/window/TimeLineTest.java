@@ -39,6 +39,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class TimeLineTest {
 
@@ -160,6 +162,7 @@ final class TimeLineTest {
 
   @Test
   void aRejectionOutlastsTheCorrectionOfTheClockBy200MillisAtMost() {
+    cluster.passMillis(HOUR); // Without a confirmation, stamps stay within the window.
     id(node.issue(generator, 1));
     cluster.passMillis(node.limits.get(Limit.WINDOW_AHEAD_MILLIS) - 100);
     node.clock.stepMillis(HOUR);
@@ -256,7 +259,7 @@ final class TimeLineTest {
   }
 
   @Test
-  void theTimeBetweenTwoWindowsIsNeverStamped() {
+  void aClockThatStepsBackBetweenTwoWindowsIsNotFollowed() {
     id(node.issue(generator, 1));
     cluster.passMillis(50_000);
     long granted = cluster.replicatedMillis();
@@ -289,15 +292,81 @@ final class TimeLineTest {
     assertFalse(line.isStampable());
   }
 
-  @Test
-  void withoutALeaderItStampsToTheEndOfItsWindowAndThenFailsAtOnce() {
-    id(node.issue(generator, 1));
+  private void confirm() {
+    assertNull(node.context.confirmation().await(node.leaderTracker.deadlineNanos()));
+  }
+
+  private void loseQuorum() {
     node.log.always(Fate.LOSE_ENTRY);
     node.log.loseLeader();
-    cluster.passMillis(node.limits.get(Limit.WINDOW_AHEAD_MILLIS) - 1);
-    assertNotNull(id(node.issue(generator, 1)));
-    cluster.passMillis(1);
-    assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(generator, 1)).code());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"UUID7", "ULID", "TYPEID", "KSUID", "OBJECTID"})
+  void withoutALeaderItStampsUntilTheConfirmationExpiresAndThenFailsAtOnce(Kind kind) {
+    Form form = kind == Kind.TYPEID ? new Form.Prefixed("user") : Form.standardOf(kind);
+    StampedGenerator ofKind = new StampedGenerator(kind, form, line, node.context);
+    String last = id(node.issue(ofKind, 1));
+    loseQuorum();
+    for (long passed = 0; passed < node.limits.get(Limit.HOLD_MILLIS_MAX); passed += 500) {
+      for (String next : ids(ofKind.tryIssue(3))) {
+        assertTrue(next.compareTo(last) > 0, next + " after " + last);
+        last = next;
+      }
+      cluster.passMillis(500);
+    }
+    assertEquals(Problem.Code.NO_QUORUM, problem(node.issue(ofKind, 1)).code());
+  }
+
+  @Test
+  void aNodeThatWasIdleForADayOutlastsALossOfQuorumToo() {
+    line.warmUp();
+    cluster.passMillis(24 * HOUR);
+    confirm();
+    loseQuorum();
+    cluster.passMillis(45_000);
+    assertEquals(node.clock.millis(), millisOf(id(generator.tryIssue(1))));
+    assertFalse(line.isStampable(), "readiness still follows the window");
+  }
+
+  @Test
+  void pastTheWindowAClockThatStepsAheadIsNotFollowed() {
+    line.warmUp();
+    cluster.passMillis(HOUR);
+    confirm();
+    loseQuorum();
+    long lead = node.limits.get(Limit.WINDOW_AHEAD_MILLIS);
+    node.clock.stepMillis(lead);
+    assertNull(generator.tryIssue(1));
+    node.clock.stepMillis(-lead);
+    assertEquals(node.clock.millis(), millisOf(id(generator.tryIssue(1))));
+  }
+
+  @Test
+  void pastTheWindowNothingIsStampedBeforeReplicatedTime() {
+    line.warmUp();
+    cluster.passMillis(HOUR);
+    confirm();
+    loseQuorum();
+    node.clock.stepMillis(-HOUR);
+    assertEquals(TestingClock.START_MILLIS + HOUR, millisOf(id(generator.tryIssue(1))));
+  }
+
+  @Test
+  void stampingContinuesIfTheNextWindowEndsBeforeTheLastStamp() {
+    node.clock.stepMillis(30_000);
+    line.warmUp();
+    node.clock.stepMillis(-30_000);
+    cluster.passMillis(HOUR);
+    confirm();
+    node.log.next(Fate.HOLD);
+    id(generator.tryIssue(1));
+    node.clock.stepMillis(30_000);
+    String last = id(generator.tryIssue(1));
+    node.clock.stepMillis(-30_000);
+    node.log.release(0);
+    assertTrue(node.clock.millis() + line.headroomMillis() < millisOf(last));
+    assertTrue(id(generator.tryIssue(1)).compareTo(last) > 0);
   }
 
   @Test
