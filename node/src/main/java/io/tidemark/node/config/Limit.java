@@ -20,7 +20,7 @@ public enum Limit {
    */
   HOLD_MILLIS_MAX(60_000, 1_000, 86_400_000),
   /** How much demand a holding covers, so that a leader failover stalls no client. */
-  DEMAND_MILLIS(10_000, 100, 600_000),
+  DEMAND_MILLIS(10_000, 100, 3_600_000),
   /** How far ahead of the clock a time window is requested; below {@code 60_000}. */
   WINDOW_AHEAD_MILLIS(20_000, 1_000, WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 1),
   /**

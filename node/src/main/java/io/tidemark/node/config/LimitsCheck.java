@@ -26,29 +26,23 @@ final class LimitsCheck {
         values.put(limit, value);
       }
     }
-    requireOrder(values, Limit.ELECTION_MILLIS_MIN, Limit.ELECTION_MILLIS_MAX, false);
-    requireOrder(values, Limit.DEMAND_MILLIS, Limit.HOLD_MILLIS_MAX, true);
+    requireOrder(values, Limit.ELECTION_MILLIS_MIN, Limit.ELECTION_MILLIS_MAX);
     requireWindowsInTime(values);
     return values.size() < Limit.values().length ? null : new NodeLimits(values);
   }
 
-  private void requireOrder(
-      Map<Limit, Long> values, Limit small, Limit large, boolean equalAllowed) {
+  private void requireOrder(Map<Limit, Long> values, Limit small, Limit large) {
     Long smallValue = values.get(small);
     Long largeValue = values.get(large);
     if (smallValue == null || largeValue == null) {
       return;
     }
-    if (smallValue > largeValue || (!equalAllowed && smallValue.equals(largeValue))) {
+    if (smallValue >= largeValue) {
       given.error(
           Settings.of(small),
-          "%d must be %s %s, which is %d (from %s); lower the one or raise the other"
+          "%d must be below %s, which is %d (from %s); lower the one or raise the other"
               .formatted(
-                  smallValue,
-                  equalAllowed ? "at most" : "below",
-                  Settings.of(large),
-                  largeValue,
-                  given.origin(Settings.of(large))));
+                  smallValue, Settings.of(large), largeValue, given.origin(Settings.of(large))));
     }
   }
 

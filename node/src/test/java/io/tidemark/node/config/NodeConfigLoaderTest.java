@@ -414,10 +414,6 @@ final class NodeConfigLoaderTest {
         "limits.election_millis_min (from --limit election_millis_min): 1200 must be below",
         "1200 (from the default)");
     assertReported(
-        refused("", with("limits.demand_millis", "60001"), Map.of()),
-        "limits.demand_millis",
-        "at most limits.hold_millis_max");
-    assertReported(
         refused("", with("limits.window_ahead_millis", "60000"), Map.of()), "1000..59999");
     assertReported(
         refused("", with("limits.window_ahead_millis", "40001"), Map.of()),
