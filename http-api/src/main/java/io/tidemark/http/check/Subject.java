@@ -29,6 +29,10 @@ record Subject(
     return new Subject(null, unlessOwn(caller, key.tenant()), key.name().value(), null, null, end);
   }
 
+  static Subject tenant(Caller caller, TenantId tenant) {
+    return new Subject(null, unlessOwn(caller, tenant), null, null, null, null);
+  }
+
   static Subject transaction(Caller caller, TenantId tenant, String id) {
     return new Subject(null, unlessOwn(caller, tenant), null, id, null, null);
   }

@@ -77,6 +77,15 @@ public final class StateSurvey {
     return recentScan().map(scan -> state.read(view -> report(view, scan)));
   }
 
+  /** Scans only the tenants and keys, unless the scan thread is busy or closed. Blocks. */
+  public Optional<TenantReport> tenants() {
+    try {
+      return Optional.of(scans.runOwn(() -> TenantScan.run(state, scans)));
+    } catch (ProblemException e) {
+      return Optional.empty();
+    }
+  }
+
   private static StateReport report(View view, Scan scan) {
     return new StateReport(
         LimitService.status(view, HistoryLimits.of(view)),
