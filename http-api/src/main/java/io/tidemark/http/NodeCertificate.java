@@ -6,6 +6,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -44,9 +45,12 @@ final class NodeCertificate implements CertificateProvider {
     this.first = identity.keyStore();
   }
 
-  /** Returns when the certificate that new connections get expires. */
+  /** Returns when the certificate that new connections get, or a CA in its file, expires. */
   Instant end() {
-    return served.getFirst().getNotAfter().toInstant();
+    return served.stream()
+        .map(one -> one.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   @Override

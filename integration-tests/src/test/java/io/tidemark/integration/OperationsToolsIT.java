@@ -235,6 +235,8 @@ final class OperationsToolsIT {
       assertTrue(entries.get(own + "/threads.txt").contains("tidemark-node"), node::name);
       assertTrue(entries.get(own + "/config.json").contains("limits.hold_millis_max"), node::name);
       assertTrue(entries.get(own + "/metrics.txt").contains("tidemark_raft_term"), node::name);
+      assertTrue(metric(node, "tidemark_raft_log_fsync_seconds_count") > 0, node::name);
+      assertTrue(metric(node, "tidemark_commit_seconds_count") > 0, node::name);
     }
     assertFalse(entries.containsKey(root + dead.name() + "/log.txt"));
     JsonNode noted = new JsonMapper().readTree(entries.get(root + "manifest.json"));

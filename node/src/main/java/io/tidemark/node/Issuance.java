@@ -22,6 +22,7 @@ import io.tidemark.node.log.QuorumRead;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.meter.IssuingMeters;
+import io.tidemark.node.meter.LatencyMeters;
 import io.tidemark.node.meter.MeteredIssuing;
 import io.tidemark.node.meter.ServingMeters;
 import io.tidemark.node.operate.DrainService;
@@ -82,6 +83,7 @@ final class Issuance implements DrainService.Work {
         new PeriodClock(known::replicatedMillis, environment.nanos(), environment.wall(), limits);
     this.service = new IssuingService(limits, leaderTracker, log);
     this.meters = new IssuingMeters(environment.registry());
+    proposer.reportDurations(environment.nanos(), LatencyMeters.commits(environment.registry()));
   }
 
   TrafficCounts traffic() {

@@ -27,6 +27,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.TenantShares;
+import io.tidemark.node.meter.CertificateMeters;
 import io.tidemark.node.meter.NodeMeters;
 import io.tidemark.node.operate.ClusterObservation.Check;
 import io.tidemark.node.operate.ClusterObservation.Health;
@@ -113,7 +114,9 @@ public final class IssuerNode implements NodeServices {
     this.config = config;
     NodeMeters.ofIssuer(registry, config.zone());
     this.environment = new Environment(registry, untilLeft, wall, nanos);
-    this.voters = new Voters(config, new PeerTransport(config.peerTls(), wall), untilLeft, nanos);
+    PeerTransport transport = new PeerTransport(config.peerTls(), wall);
+    CertificateMeters.register(registry, "peer", transport::certificateExpiry, wall);
+    this.voters = new Voters(config, transport, untilLeft, nanos);
     this.log = new RemoteLog(voters, state, processNonce, untilLeft, nanos);
     this.proposer =
         new Proposer(

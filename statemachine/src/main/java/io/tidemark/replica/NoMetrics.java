@@ -11,11 +11,12 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.metrics.RatisMetricRegistry;
 import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 
 /**
  * Discards the metrics that Ratis records at every step of an entry. The node has its own metrics,
- * and these are never read. Ratis loads this class as a service.
+ * and takes only the {@link LogSyncTimer} from here. Ratis loads this class as a service.
  */
 public final class NoMetrics extends MetricRegistries {
 
@@ -39,7 +40,7 @@ public final class NoMetrics extends MetricRegistries {
 
     @Override
     public Timekeeper timer(String name) {
-      return TIMER;
+      return name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME) ? LogSyncTimer::start : TIMER;
     }
 
     @Override

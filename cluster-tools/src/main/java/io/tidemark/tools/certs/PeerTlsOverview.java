@@ -41,7 +41,7 @@ public record PeerTlsOverview(Cluster cluster) {
         .expiringCertificates(now).entrySet().stream()
             .map(
                 due ->
-                    "%s: its certificate for peers %s; renew it: tidemark certs renew %s"
+                    "%s: its certificate for peers %s; replace its CA if that is what expires, or else renew it: tidemark certs renew %s"
                         .formatted(due.getKey(), due.getValue(), due.getKey()))
             .toList();
   }

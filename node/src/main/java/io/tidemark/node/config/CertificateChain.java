@@ -48,7 +48,7 @@ final class CertificateChain {
         && !now.isAfter(certificate.getNotAfter().toInstant());
   }
 
-  private static boolean isIssuerOf(X509Certificate issuer, X509Certificate certificate) {
+  static boolean isIssuerOf(X509Certificate issuer, X509Certificate certificate) {
     if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
       return false;
     }

@@ -13,6 +13,8 @@ import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -65,6 +67,31 @@ public record TrustedCas(List<X509Certificate> certificates) {
     } catch (GeneralSecurityException e) {
       throw new CertificateException("it was not issued by a trusted CA", e);
     }
+  }
+
+  /**
+   * Returns when the first certificate on a chain's path to one of these CAs expires, the CA
+   * included. Of several paths, as while a CA is renewed, the one that lasts longest counts.
+   *
+   * @param chain the certificate, followed by its issuers in order
+   */
+  public Instant expiryOf(List<X509Certificate> chain) {
+    List<Instant> pathEnds = new ArrayList<>();
+    Instant end = Instant.MAX;
+    for (X509Certificate link : chain) {
+      end = earlier(end, link);
+      for (X509Certificate ca : certificates) {
+        if (CertificateChain.isIssuerOf(ca, link)) {
+          pathEnds.add(earlier(end, ca));
+        }
+      }
+    }
+    return pathEnds.isEmpty() ? end : Collections.max(pathEnds);
+  }
+
+  private static Instant earlier(Instant end, X509Certificate certificate) {
+    Instant own = certificate.getNotAfter().toInstant();
+    return own.isBefore(end) ? own : end;
   }
 
   /** Returns a client context that trusts only these certificates and those they signed. */

@@ -32,8 +32,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,6 +105,9 @@ public final class Proposer {
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
   private volatile long lastDecidedMillis;
+  private volatile @Nullable Timing timing;
+
+  private record Timing(LongSupplier nanos, LongConsumer durations) {}
 
   /**
    * Creates a proposer for a process that is not registered yet.
@@ -122,6 +127,11 @@ public final class Proposer {
     this.limits = limits;
     this.faults = faults;
     this.nonces = new AtomicLong(firstNonce);
+  }
+
+  /** Reports how many nanoseconds each further proposal takes, whatever its result. */
+  public void reportDurations(LongSupplier nanos, LongConsumer durations) {
+    timing = new Timing(nanos, durations);
   }
 
   /** Sets the incarnation for all further proposals. */
@@ -159,6 +169,10 @@ public final class Proposer {
    */
   public CompletableFuture<Proposal> propose(Command command, long nonce, RequestContext context) {
     Pending pending = new Pending(command, nonce, context);
+    if (timing instanceof Timing(LongSupplier nanos, LongConsumer durations)) {
+      long begun = nanos.getAsLong();
+      var _ = pending.result.thenRun(() -> durations.accept(nanos.getAsLong() - begun));
+    }
     if (queue(pending)) {
       flush();
     }

@@ -10,6 +10,7 @@ import io.tidemark.encoding.Schema;
 import io.tidemark.encoding.TableEncoding;
 import io.tidemark.node.member.RaftMember;
 import io.tidemark.node.member.RaftState;
+import io.tidemark.replica.LogSyncTimer;
 import java.time.InstantSource;
 import java.util.function.ToDoubleFunction;
 
@@ -84,15 +85,8 @@ public final class RaftMeters {
             m -> Math.max(0, wall.millis() - m.files().snapshotMillis()) / 1e3)
         .description("Age of the newest snapshot, or time since startup if there is none")
         .register(registry);
-    Gauge.builder(
-            "tidemark.peer.certificate.seconds",
-            member,
-            m ->
-                m.certificateExpiry()
-                    .map(end -> (end.toEpochMilli() - wall.millis()) / 1e3)
-                    .orElse(Double.NaN))
-        .description("Time until this node's peer certificate expires")
-        .register(registry);
+    CertificateMeters.register(registry, "peer", member::certificateExpiry, wall);
+    LogSyncTimer.reportTo(LatencyMeters.logSyncs(registry));
   }
 
   /** Registers the gauges of a table that has its own row limit, outside the overall one. */

@@ -175,9 +175,8 @@ public final class PeerTransport {
     }
   }
 
-  /** Returns when the current certificate expires; empty for plaintext. */
+  /** Returns when the current certificate or one of its CAs expires; empty for plaintext. */
   public Optional<Instant> certificateExpiry() {
-    return Optional.ofNullable(secure)
-        .map(with -> with.keyMaterial().current().chain().getFirst().getNotAfter().toInstant());
+    return Optional.ofNullable(secure).map(with -> with.keyMaterial().current().expiry());
   }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -35,8 +36,10 @@ final class TlsKeyMaterial {
    * The material from one load.
    *
    * @param chain starts with the node's own certificate
+   * @param expiry when the first of the chain and its CA expires
    */
-  record Loaded(PrivateKey key, List<X509Certificate> chain, TrustedCas authorities) {}
+  record Loaded(
+      PrivateKey key, List<X509Certificate> chain, TrustedCas authorities, Instant expiry) {}
 
   /**
    * @param settings must enable TLS
@@ -71,7 +74,7 @@ final class TlsKeyMaterial {
             "new connections to peers get the new certificate in {}, valid until {}, and trust {}"
                 + " CAs",
             own.certificate(),
-            found.chain().getFirst().getNotAfter().toInstant(),
+            found.expiry(),
             found.authorities().certificates().size());
       }
     } catch (RuntimeException e) {
@@ -98,7 +101,9 @@ final class TlsKeyMaterial {
 
   private Loaded read() {
     TlsFiles.Identity identity = own.identity();
-    return new Loaded(identity.key(), identity.chain(), TrustedCas.read(caFile));
+    TrustedCas authorities = TrustedCas.read(caFile);
+    return new Loaded(
+        identity.key(), identity.chain(), authorities, authorities.expiryOf(identity.chain()));
   }
 
   /** Returns attributes that change when a file is replaced or deleted. */

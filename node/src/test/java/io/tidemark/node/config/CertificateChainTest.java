@@ -76,6 +76,23 @@ final class CertificateChainTest {
   }
 
   @Test
+  void aChainExpiresWithTheFirstCertificateOnItsLongestLastingPath() {
+    X509Certificate ending =
+        root.issue(new NodeName("middle"), middleKey.getPublic(), now, Duration.ofHours(1));
+    X509Certificate unrelated =
+        CertificateAuthority.create(now, Duration.ofMinutes(1)).certificate();
+    Instant early = ending.getNotAfter().toInstant();
+
+    assertEquals(
+        early,
+        new TrustedCas(List.of(root.certificate(), unrelated)).expiryOf(List.of(leaf, ending)));
+    assertEquals(early, new TrustedCas(List.of(ending)).expiryOf(List.of(leaf)));
+    assertEquals(
+        leaf.getNotAfter().toInstant(),
+        new TrustedCas(List.of(ending, middle)).expiryOf(List.of(leaf)));
+  }
+
+  @Test
   void aCertificateInDerIsAccepted() throws Exception {
     assertEquals(
         List.of(leaf),

@@ -27,7 +27,11 @@ public final class CertificateWatch {
     Instant end = transport.certificateExpiry().orElse(Instant.MAX);
     CertificateValidity term = new CertificateValidity(end, wall.instant());
     if (!end.equals(Instant.MAX) && term.isRenewalDue()) {
-      LOG.warn("this node's peer certificate {}; renew it: tidemark certs renew {}", term, node);
+      LOG.warn(
+          "this node's peer certificate {}; replace its CA if that is what expires, or else renew"
+              + " it: tidemark certs renew {}",
+          term,
+          node);
     }
   }
 }
