@@ -9,10 +9,12 @@ import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.ssl.CertificateProvider;
 import io.micronaut.inject.qualifiers.Qualifiers;
+import io.tidemark.http.capacity.ClientLimits;
+import io.tidemark.http.capacity.HttpConnections;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.check.HttpsCertificate;
 import io.tidemark.http.console.ConsoleConfig;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Http2Connections;
 import io.tidemark.http.edge.RequestContexts;
@@ -77,7 +79,7 @@ public final class HttpServer {
    * @param random generates the prefix of request ids
    * @param wall the clock for the {@code Date} header
    * @param ticker the clock for durations in the access log
-   * @param waiting how many requests may wait for the node at once
+   * @param limits what the clients may hold
    */
   public record Dependencies(
       NodeServices node,
@@ -87,7 +89,7 @@ public final class HttpServer {
       RandomGenerator random,
       InstantSource wall,
       Ticker ticker,
-      BlockingLimit waiting) {}
+      ClientLimits limits) {}
 
   /**
    * Starts the server, which accepts requests once this returns.
@@ -146,7 +148,10 @@ public final class HttpServer {
     context.registerSingleton(RandomGenerator.class, content.random());
     context.registerSingleton(Ticker.class, content.ticker());
     context.registerSingleton(InstantSource.class, content.wall());
-    context.registerSingleton(BlockingLimit.class, content.waiting());
+    WaitingRequests waiting =
+        new WaitingRequests(content.limits().blockingMax(), content.limits().longPollsMax());
+    waiting.bindTo(content.registry(), "http", WaitingRequests.Kind.values());
+    context.registerSingleton(WaitingRequests.class, waiting);
     context.registerSingleton(CorsPolicy.class, crossOrigin);
     context.registerSingleton(ConsoleConfig.class, console);
     HttpsCertificate served = () -> Optional.ofNullable(certificate).map(NodeCertificate::end);
@@ -159,6 +164,7 @@ public final class HttpServer {
     try {
       context.start();
       NettyEmbeddedServer server = context.getBean(NettyEmbeddedServer.class);
+      server.register(new HttpConnections(content.limits(), content.registry()));
       Forwarding voters = content.node().forwarding();
       server.register(
           new GenerateRoute(
@@ -171,7 +177,14 @@ public final class HttpServer {
               new RequestMeters(content.registry()),
               content.wall(),
               content.ticker(),
-              voters == null ? null : new Forwarder(content.node().self(), voters, crossOrigin)));
+              voters == null
+                  ? null
+                  : new Forwarder(
+                      content.node().self(),
+                      voters,
+                      crossOrigin,
+                      content.node().admission(),
+                      waiting)));
       Http2Connections http2 = new Http2Connections();
       server.register(http2);
       server.start();

@@ -1,6 +1,7 @@
 package io.tidemark.redis;
 
 import io.tidemark.access.Permission;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.NodeServices;
@@ -193,7 +194,10 @@ final class ConnectionCommands {
       return null;
     }
     return executor
-        .run(() -> node.admission().authenticate(credential), Result::<Caller>failure)
+        .run(
+            Claim.blocking(Caller.pending(credential)),
+            () -> node.admission().authenticate(credential),
+            Result::<Caller>failure)
         .thenApply(
             result -> late -> completeAuthentication(session, credential, result, onSuccess, late));
   }

@@ -8,6 +8,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.AccessLog;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;
@@ -50,6 +51,9 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
 
   private @Nullable ByteBuf responses;
   private @Nullable IncrementBatch increase;
+  private @Nullable ClientConnection connection;
+  private long chargedBytes;
+  private boolean chargedRunning;
   private boolean proceeding;
   private boolean waiting;
   private boolean ended;
@@ -64,6 +68,11 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     this.keyCommands = keyCommands;
     this.connectionCommands = connectionCommands;
     this.transactions = new TransactionCommands(session, keyCommands, connectionCommands);
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    connection = ClientConnection.of(context.channel());
   }
 
   @Override
@@ -159,10 +168,26 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
     } else if (unread != null) {
       unread.discardSomeReadBytes(); // Otherwise it grows while reads end mid-command.
     }
+    charge();
     context
         .channel()
         .config()
         .setAutoRead(!waiting && !session.isClosing() && context.channel().isWritable());
+  }
+
+  /** Tells the port's limits whose connection this is, and what it holds. */
+  private void charge() {
+    if (connection == null) {
+      return;
+    }
+    connection.identify(session.context().caller());
+    long bytes = (received == null ? 0L : received.capacity()) + transactions.queuedBytes();
+    connection.addReceived(bytes - chargedBytes);
+    chargedBytes = bytes;
+    if (waiting != chargedRunning) {
+      connection.addRunning(waiting ? 1 : -1);
+      chargedRunning = waiting;
+    }
   }
 
   private void processCommands(ChannelHandlerContext context) {

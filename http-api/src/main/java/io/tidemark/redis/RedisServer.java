@@ -1,10 +1,9 @@
 package io.tidemark.redis;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -20,8 +19,11 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.tidemark.http.capacity.ClientConnections;
+import io.tidemark.http.capacity.ClientLimits;
+import io.tidemark.http.capacity.WaitingRequests;
+import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.Ticker;
@@ -34,7 +36,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
@@ -42,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the Redis protocol for a node. Call {@link #start} and {@link #stop} from one thread. */
 public final class RedisServer {
-
-  /** The same as Redis's default. */
-  static final int CONNECTIONS_MAX = 10_000;
 
   /** How long an incomplete command or unread responses may make no progress. */
   private static final int IDLE_SECONDS_MAX = 120;
@@ -59,6 +57,7 @@ public final class RedisServer {
 
   private final RequestIds requestIds;
   private final BlockingExecutor executor;
+  private final ClientConnections clients;
   private final IncrementCommands increaseCommands;
   private final RedisKeyCommands keyCommands;
   private final ConnectionCommands connectionCommands;
@@ -73,23 +72,37 @@ public final class RedisServer {
    *
    * @param random generates the prefix of request ids
    * @param ticker measures the duration of commands
-   * @param waiting how many commands may wait for the node at once
+   * @param limits what the clients may hold
    */
   public record Dependencies(
       NodeServices node,
       MeterRegistry registry,
       RandomGenerator random,
       Ticker ticker,
-      BlockingLimit waiting) {}
+      ClientLimits limits) {}
 
   private RedisServer(Dependencies content, @Nullable ServerCertificate certificate) {
     this.content = content;
     this.certificate = certificate;
+    this.clients = new ClientConnections(content.limits(), content.registry(), "redis");
+    Gauge.builder("tidemark.redis.connections.max", content.limits()::connectionsMax)
+        .description("The limit of connections to the Redis port")
+        .register(content.registry());
+    WaitingRequests waiting =
+        new WaitingRequests(content.limits().blockingMax(), content.limits().longPollsMax());
+    waiting.bindTo(content.registry(), "redis", Kind.BLOCKING, Kind.FORWARDED);
     Forwarding voters = content.node().forwarding();
     this.forwarder =
-        voters == null ? null : new Forwarder(content.node().self(), voters, CorsPolicy.NONE);
+        voters == null
+            ? null
+            : new Forwarder(
+                content.node().self(),
+                voters,
+                CorsPolicy.NONE,
+                content.node().admission(),
+                waiting);
     this.requestIds = new RequestIds(content.random());
-    this.executor = new BlockingExecutor(content.waiting());
+    this.executor = new BlockingExecutor(waiting);
     CommandLog commandLog = new CommandLog(content.registry(), content.ticker(), connections::size);
     Sequences sequences = new Sequences(content.node(), executor);
     this.increaseCommands = new IncrementCommands(sequences, commandLog);
@@ -145,6 +158,7 @@ public final class RedisServer {
         new ServerBootstrap()
             .group(eventLoops)
             .channel(type)
+            .handler(clients.acceptLimit())
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childHandler(new PipelineInitializer())
             .bind(new InetSocketAddress(address.host(), address.port()))
@@ -163,15 +177,7 @@ public final class RedisServer {
 
     @Override
     protected void initChannel(Channel channel) {
-      if (connections.size() >= CONNECTIONS_MAX) {
-        var _ =
-            channel
-                .writeAndFlush(
-                    Unpooled.copiedBuffer(
-                        "-ERR max number of clients reached\r\n", StandardCharsets.US_ASCII))
-                .addListener(ChannelFutureListener.CLOSE);
-        return;
-      }
+      clients.add(channel);
       connections.add(channel);
       if (certificate != null) {
         channel.pipeline().addLast(certificate.current().newHandler(channel.alloc()));

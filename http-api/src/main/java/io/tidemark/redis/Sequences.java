@@ -5,6 +5,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
@@ -84,7 +85,10 @@ final class Sequences {
       return issueOnThread(context, login, name, count);
     }
     BlockingRunner blocking =
-        task -> executor.<Result<IssuedIds>>run(task, Result::failure).toCompletableFuture();
+        task ->
+            executor
+                .<Result<IssuedIds>>run(Claim.blocking(context.caller()), task, Result::failure)
+                .toCompletableFuture();
     return node.issue(request(context, name, count), blocking)
         .thenCompose(
             result ->
@@ -93,10 +97,16 @@ final class Sequences {
                     : CompletableFuture.completedStage(result));
   }
 
+  private Claim claim(Login login) {
+    Caller known = node.admission().authenticateCached(login.credential());
+    return Claim.blocking(known == null ? Caller.pending(login.credential()) : known);
+  }
+
   /** Authenticates the credential again, and checks or creates the namespace before issuing. */
   private CompletionStage<Result<IssuedIds>> issueOnThread(
       RequestContext context, Login login, NamespaceName name, int count) {
     return executor.run(
+        claim(login),
         () ->
             authorized(
                 login,
@@ -127,6 +137,7 @@ final class Sequences {
       NamespaceName name,
       Consistency consistency) {
     return executor.run(
+        claim(login),
         () ->
             authorized(
                 login, requestId, permissions, name, client -> find(client, name, consistency)),
@@ -157,6 +168,7 @@ final class Sequences {
   CompletionStage<Result<SetResult>> begin(
       Login login, String requestId, NamespaceName name, RedisKeyRequest.Create create) {
     return executor.run(
+        claim(login),
         () ->
             authorized(
                 login,

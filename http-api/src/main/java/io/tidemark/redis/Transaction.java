@@ -43,6 +43,10 @@ final class Transaction {
     this.watching = watching;
   }
 
+  int bytes() {
+    return bytes;
+  }
+
   /**
    * Queues a command. The caller {@linkplain #fail fails} the transaction if it is refused.
    *

@@ -99,6 +99,10 @@ final class TransactionCommands {
     out.error(error);
   }
 
+  int queuedBytes() {
+    return open == null ? 0 : open.bytes();
+  }
+
   void discard() {
     open = null;
     watching = false;

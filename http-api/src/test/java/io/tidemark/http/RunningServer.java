@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.console.ConsoleConfig;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.NodeServices;
@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class RunningServer implements AutoCloseable {
 
   static final long DRAIN_MILLIS_MAX = 5_000;
+  private static final ClientLimits LIMITS = new ClientLimits(56, 56, 2_000, 128 << 20);
+
+  /** One tenant's share of the limit. */
   static final int WAITING_CALLS_MAX = 50;
+
   static final int REQUEST_MILLIS_MAX = 20_000;
 
   private static final JsonMapper JSON = new JsonMapper();
@@ -56,8 +60,16 @@ final class RunningServer implements AutoCloseable {
 
   RunningServer(@Nullable TlsFiles tls, CorsPolicy crossOrigin, ConsoleConfig console)
       throws IOException {
+    this(tls, crossOrigin, console, LIMITS);
+  }
+
+  RunningServer(
+      @Nullable TlsFiles tls, CorsPolicy crossOrigin, ConsoleConfig console, ClientLimits limits)
+      throws IOException {
     try {
-      server = HttpServer.start(content(node, registry), "127.0.0.1", 0, tls, crossOrigin, console);
+      server =
+          HttpServer.start(
+              content(node, registry, limits), "127.0.0.1", 0, tls, crossOrigin, console);
     } catch (IOException | RuntimeException e) {
       client.close();
       node.close();
@@ -66,6 +78,11 @@ final class RunningServer implements AutoCloseable {
   }
 
   static HttpServer.Dependencies content(NodeServices node, PrometheusMeterRegistry registry) {
+    return content(node, registry, LIMITS);
+  }
+
+  private static HttpServer.Dependencies content(
+      NodeServices node, PrometheusMeterRegistry registry, ClientLimits limits) {
     return new HttpServer.Dependencies(
         node,
         registry,
@@ -74,7 +91,7 @@ final class RunningServer implements AutoCloseable {
         RandomGenerator.of("L64X128MixRandom"),
         InstantSource.system(),
         System::nanoTime,
-        new BlockingLimit(WAITING_CALLS_MAX));
+        limits);
   }
 
   @Override

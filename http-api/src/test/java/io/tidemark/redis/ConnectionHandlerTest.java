@@ -21,8 +21,8 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RecentRequests;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.problem.ServerLimits;
@@ -48,7 +48,7 @@ final class ConnectionHandlerTest {
   private static final NamespaceRule FROM_MEMORY = NamespaceRule.of(SequenceRule.DEFAULT);
 
   @AutoClose private final ObservedNode node = new ObservedNode();
-  private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
+  private final BlockingExecutor executor = new BlockingExecutor(new WaitingRequests(8, 0));
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final CommandLog journal = new CommandLog(registry, System::nanoTime, () -> 1);
   private final Sequences sequences = new Sequences(node, executor);

@@ -12,7 +12,7 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.BlockingLimit;
+import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.node.InMemoryNode;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
@@ -30,6 +30,7 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
@@ -60,7 +61,7 @@ final class RedisServerTest {
             new SimpleMeterRegistry(),
             RandomGenerator.of("L64X128MixRandom"),
             System::nanoTime,
-            new BlockingLimit(8)),
+            new ClientLimits(8, 0, 32, 1 << 20)),
         address,
         tls);
   }
@@ -84,6 +85,30 @@ final class RedisServerTest {
       server.stop();
     }
     assertThrows(IOException.class, () -> new Socket(address.host(), address.port()).close());
+  }
+
+  @Test
+  void leakedConnectionsMakeRoomForNewOnes() throws IOException {
+    HostPort address = freeAddress();
+    RedisServer server = start(address, null);
+    List<Socket> leaked = new ArrayList<>();
+    try {
+      for (int i = 0; i < 100; i++) {
+        Socket socket = new Socket(address.host(), address.port());
+        leaked.add(socket);
+        socket.setSoTimeout(RESPONSE_MILLIS_MAX);
+        socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
+        assertEquals(
+            "+PONG\r\n",
+            new String(socket.getInputStream().readNBytes(7), StandardCharsets.US_ASCII));
+      }
+      assertEquals(-1, leaked.getFirst().getInputStream().read());
+    } finally {
+      server.stop();
+      for (Socket socket : leaked) {
+        socket.close();
+      }
+    }
   }
 
   @Test

@@ -7,8 +7,8 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.tidemark.http.ObservedNode;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.RequestIds;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +24,7 @@ import org.awaitility.Awaitility;
 /** A connection to a node that renders each response on one line, such as {@code [:1, :2]}. */
 final class TestConnection implements AutoCloseable {
 
-  private final BlockingExecutor executor = new BlockingExecutor(new BlockingLimit(8));
+  private final BlockingExecutor executor = new BlockingExecutor(new WaitingRequests(8, 0));
   private final EmbeddedChannel channel;
 
   TestConnection(ObservedNode node) {

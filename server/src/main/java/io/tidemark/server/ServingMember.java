@@ -7,8 +7,8 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.tidemark.http.HttpServer;
+import io.tidemark.http.capacity.ClientLimits;
 import io.tidemark.http.console.ConsoleConfig;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.IssuerNode;
@@ -155,7 +155,7 @@ public final class ServingMember implements Member {
             new SecureRandom(),
             InstantSource.system(),
             System::nanoTime,
-            new BlockingLimit(setup.limits().getInt(Limit.WAITERS_MAX)));
+            resources(setup, node).http());
     try {
       return HttpServer.start(
           content,
@@ -179,17 +179,20 @@ public final class ServingMember implements Member {
     try {
       return RedisServer.start(
           new RedisServer.Dependencies(
-              node,
-              registry,
-              new SecureRandom(),
-              System::nanoTime,
-              new BlockingLimit(setup.limits().getInt(Limit.WAITERS_MAX))),
+              node, registry, new SecureRandom(), System::nanoTime, resources(setup, node).redis()),
           address,
           setup.ports().tls());
     } catch (IOException e) {
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  private static ClientLimits.Resources resources(Setup setup, NodeServices node) {
+    return ClientLimits.Resources.ofProcess(
+        setup.limits().getInt(Limit.WAITERS_MAX),
+        node.forwarding() != null,
+        setup.ports().redis() != null);
   }
 
   private static JvmGcMetrics bindProcess(PrometheusMeterRegistry registry) {

@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.RouteMatch;
 import io.tidemark.access.Permission;
@@ -7,8 +8,11 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.annotation.RequiresPermission;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
+import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -69,6 +73,36 @@ final class AuthenticationFilter {
     }
     admission.require(caller, permission, namespace);
     return exchange.withContext(new RequestContext(caller, exchange.id()));
+  }
+
+  /** Returns the request's claim to a thread, from memory. It grants no access. */
+  Claim claim(Exchange exchange) {
+    Permission permission =
+        RouteAttributes.getRouteMatch(exchange.request())
+            .flatMap(
+                route ->
+                    route
+                        .getAnnotationMetadata()
+                        .enumValue(RequiresPermission.class, Permission.class))
+            .orElse(null);
+    boolean operates =
+        permission != null
+            && (permission == Permission.KEYS
+                || permission.scope() == Permission.PermissionScope.CLUSTER);
+    boolean polls =
+        exchange.request() instanceof NettyHttpRequest<?> netty
+            && LongPolls.matches(netty.getNativeRequest());
+    return new Claim(knownCaller(exchange), polls ? Kind.LONG_POLL : Kind.BLOCKING, operates);
+  }
+
+  private Caller knownCaller(Exchange exchange) {
+    try {
+      Credential credential = contexts.credential(exchange);
+      Caller caller = admission.authenticateCached(credential);
+      return caller == null ? Caller.pending(credential) : caller;
+    } catch (ProblemException e) {
+      return Caller.unknown(false, "", ""); // admit reports the problem.
+    }
   }
 
   private static @Nullable TenantId tenant(Exchange exchange) {

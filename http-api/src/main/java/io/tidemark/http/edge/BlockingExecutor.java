@@ -1,5 +1,7 @@
 package io.tidemark.http.edge;
 
+import io.tidemark.http.capacity.WaitingRequests;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.node.service.request.Problem;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
@@ -8,7 +10,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -18,38 +19,37 @@ public final class BlockingExecutor {
 
   private final ExecutorService virtualThreads =
       Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("http-", 0).factory());
-  private final BlockingLimit bound;
-  private final Semaphore permits;
+  private final WaitingRequests waiting;
 
-  /** Creates an executor with the given limit. */
-  public BlockingExecutor(BlockingLimit bound) {
-    this.bound = bound;
-    this.permits = new Semaphore(bound.callsMax());
+  /** Creates an executor with the given limits. */
+  public BlockingExecutor(WaitingRequests waiting) {
+    this.waiting = waiting;
+  }
+
+  /** Returns the limits, for requests that wait without a thread. */
+  public WaitingRequests waiting() {
+    return waiting;
   }
 
   /**
    * Runs a task.
    *
    * @param refused produces the result instead if the limit is reached or the node is stopping
-   * @return a stage that completes after the task's permit is released
+   * @return a stage that completes after the task's place is released
    */
-  public <T> CompletionStage<T> run(Supplier<T> task, Function<Problem, T> refused) {
-    if (!permits.tryAcquire()) {
-      String detail = "%d requests are already waiting on this node".formatted(bound.callsMax());
-      return refused(refused, Problem.Code.OVERLOADED, detail);
+  public <T> CompletionStage<T> run(Claim claim, Supplier<T> task, Function<Problem, T> refused) {
+    WaitingRequests.Place place = waiting.tryEnter(claim);
+    if (place == null) {
+      return CompletableFuture.completedFuture(refused.apply(waiting.refusal(claim.kind())));
     }
     try {
       return CompletableFuture.supplyAsync(task, virtualThreads)
-          .whenComplete((result, failure) -> permits.release());
+          .whenComplete((result, failure) -> place.release());
     } catch (RejectedExecutionException e) {
-      permits.release();
-      return refused(refused, Problem.Code.DRAINING, "this node is stopping");
+      place.release();
+      return CompletableFuture.completedFuture(
+          refused.apply(Problem.unavailable(Problem.Code.DRAINING, "this node is stopping")));
     }
-  }
-
-  private static <T> CompletionStage<T> refused(
-      Function<Problem, T> refused, Problem.Code code, String detail) {
-    return CompletableFuture.completedFuture(refused.apply(Problem.unavailable(code, detail)));
   }
 
   /** Interrupts the running tasks and rejects new ones. */

@@ -6,8 +6,11 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.ServerHttpRequest;
 import io.micronaut.http.body.ByteBody;
+import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.UriRouteInfo;
+import io.tidemark.http.capacity.ClientConnection;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -79,7 +82,12 @@ final class RequestRunner {
   }
 
   private CompletionStage<HttpResponse<?>> blocking(Exchange exchange, Handler handler) {
+    Claim claim = authentication.claim(exchange);
+    if (exchange.request() instanceof NettyHttpRequest<?> netty) {
+      ClientConnection.identify(netty.getChannelHandlerContext().channel(), claim.caller());
+    }
     return executor.run(
+        claim,
         () -> respond(exchange, handler),
         problem -> responses.complete(exchange, responses.problem(exchange, problem)));
   }

@@ -16,6 +16,8 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.Future;
+import io.tidemark.http.capacity.WaitingRequests.Kind;
+import io.tidemark.http.capacity.WaitingRequests.Place;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
 import io.tidemark.http.problem.HttpProblems;
@@ -26,6 +28,7 @@ import java.io.ByteArrayOutputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +57,7 @@ public final class ForwardedRequest {
   private final Forwarder forwarder;
   private final Channel client;
   private final boolean reads;
-  private final int bodyBytes;
+  private final Supplier<@Nullable Place> entry;
 
   /** Who holds this request open, if it is a long poll. */
   private final @Nullable Object poller;
@@ -64,6 +67,7 @@ public final class ForwardedRequest {
   private final Function<Target, FullHttpRequest> message;
   private final ResponseSink sink;
   private final ChannelFutureListener clientClosed = _ -> end();
+  private @Nullable Place place;
   private long startNanos;
   private int attempts;
   private boolean ended;
@@ -73,14 +77,14 @@ public final class ForwardedRequest {
       Forwarder forwarder,
       Channel client,
       HttpMethod method,
-      int bodyBytes,
+      Supplier<@Nullable Place> entry,
       @Nullable Object poller,
       Function<Target, FullHttpRequest> message,
       ResponseSink sink) {
     this.forwarder = forwarder;
     this.client = client;
     this.reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
-    this.bodyBytes = bodyBytes;
+    this.entry = entry;
     this.poller = poller;
     this.message = message;
     this.sink = sink;
@@ -107,16 +111,14 @@ public final class ForwardedRequest {
   }
 
   private boolean acquire() {
-    if (forwarder.requests().tryAcquire()) {
-      if (forwarder.bodyBytes().tryAcquire(bodyBytes)) {
-        if (poller == null || forwarder.longPolls().tryAcquire(poller, 1)) {
-          return true;
-        }
-        forwarder.bodyBytes().release(bodyBytes);
-      }
-      forwarder.requests().release();
+    Place entered = entry.get();
+    if (entered != null && poller != null && !forwarder.longPolls().tryAcquire(poller, 1)) {
+      entered.release();
+      forwarder.waiting().countRefusal(Kind.LONG_POLL);
+      return false;
     }
-    return false;
+    place = entered;
+    return entered != null;
   }
 
   /** Abandons the request without telling the sink. Thread-safe. */
@@ -222,8 +224,9 @@ public final class ForwardedRequest {
       attempt.finish(false);
     }
     var _ = client.closeFuture().removeListener(clientClosed);
-    forwarder.requests().release();
-    forwarder.bodyBytes().release(bodyBytes);
+    if (place != null) {
+      place.release();
+    }
     if (poller != null) {
       forwarder.longPolls().release(poller, 1);
     }

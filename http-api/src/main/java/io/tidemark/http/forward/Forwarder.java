@@ -8,29 +8,39 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.capacity.ClientConnection;
+import io.tidemark.http.capacity.Holder;
+import io.tidemark.http.capacity.WaitingRequests;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
+import io.tidemark.http.capacity.WaitingRequests.Kind;
+import io.tidemark.http.capacity.WaitingRequests.Place;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.edge.ForwardedClient;
 import io.tidemark.http.edge.LeaderHeader;
+import io.tidemark.http.edge.LongPolls;
 import io.tidemark.http.edge.ResponseFactory;
+import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.Shares;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Locale;
-import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to voters on behalf of an issuer's clients. The HTTP port and the Redis port each
  * have one, so that neither can exhaust the other's limits. Thread-safe; never blocks.
  */
 public final class Forwarder {
-  /** Also the limit of the connections to voters that are in use. */
-  static final int REQUESTS_MAX = 2_048;
+  /** The routes that may use the reserve for operators. */
+  private static final Pattern OPERATIONS = Pattern.compile("/v1/(keys|cluster|tenants|access)\\b");
 
   /** Request bodies are kept until their response ends, so that they can be sent again. */
   static final int BODY_BYTES_MAX = 32 << 20;
@@ -44,16 +54,17 @@ public final class Forwarder {
   private final Forwarding voters;
   private final CorsPolicy crossOrigin;
   private final String via;
-  private final Semaphore requests = new Semaphore(REQUESTS_MAX);
-  private final Semaphore bodyBytes = new Semaphore(BODY_BYTES_MAX);
+  private final Admission admission;
+  private final WaitingRequests waiting;
+  private final Shares bodyBytes = new Shares(BODY_BYTES_MAX);
 
   /**
    * By client address. A share is most of the whole, because the address may be a load balancer's.
    */
   private final Budget arrivingBytes = new Budget(16 << 20, 12 << 20);
 
-  /** By caller. They always leave a quarter of the requests to others. */
-  private final Budget longPolls = new Budget(REQUESTS_MAX * 3 / 4, REQUESTS_MAX / 2);
+  /** By credential, so that one of a tenant's applications leaves some to the others. */
+  private final Budget longPolls = new Budget(Integer.MAX_VALUE, 1_024);
 
   private final FastThreadLocal<VoterConnections> connections =
       new FastThreadLocal<>() {
@@ -64,7 +75,14 @@ public final class Forwarder {
       };
 
   /** Creates the instance for the issuer with the given name. */
-  public Forwarder(NodeName self, Forwarding voters, CorsPolicy crossOrigin) {
+  public Forwarder(
+      NodeName self,
+      Forwarding voters,
+      CorsPolicy crossOrigin,
+      Admission admission,
+      WaitingRequests waiting) {
+    this.admission = admission;
+    this.waiting = waiting;
     this.voters = voters;
     this.crossOrigin = crossOrigin;
     this.via = "1.1 " + self;
@@ -73,13 +91,14 @@ public final class Forwarder {
   /** Forwards a request. Call it on the client's event loop; the sink is called later. */
   public ForwardedRequest send(
       Channel client, HttpRequest head, String requestId, byte[] body, ResponseSink sink) {
+    boolean polls = LongPolls.matches(head);
     ForwardedRequest request =
         new ForwardedRequest(
             this,
             client,
             head.method(),
-            body.length,
-            isLongPoll(head) ? caller(client, head) : null,
+            () -> tryEnter(client, head, polls, body.length),
+            polls ? caller(client, head) : null,
             target -> request(client, head, requestId, body, target),
             sink);
     client.eventLoop().execute(request::start);
@@ -129,15 +148,32 @@ public final class Forwarder {
     return credential != null ? credential : address;
   }
 
-  /** Returns whether a request asks to wait or for a stream of events. */
-  private static boolean isLongPoll(HttpRequest head) {
-    try {
-      return new QueryStringDecoder(head.uri()).parameters().containsKey("wait")
-          || head.headers().getAll(HttpHeaderNames.ACCEPT).stream()
-              .anyMatch(type -> type.toLowerCase(Locale.ROOT).contains("text/event-stream"));
-    } catch (IllegalArgumentException e) {
-      return false; // The voter refuses a malformed query.
+  /** Takes what a request needs until its response ends, or returns null if a limit is reached. */
+  private @Nullable Place tryEnter(Channel client, HttpRequest head, boolean polls, int bytes) {
+    Credential credential =
+        Credentials.of(
+            head.headers().get(HttpHeaderNames.AUTHORIZATION),
+            head.headers().get(Credentials.API_KEY),
+            address(client));
+    Caller known = admission.authenticateCached(credential);
+    Caller caller = known == null ? Caller.pending(credential) : known;
+    ClientConnection.identify(client, caller);
+    Kind kind = polls ? Kind.LONG_POLL : Kind.FORWARDED;
+    Holder holder = Holder.of(caller);
+    if (!bodyBytes.tryAcquire(holder, bytes)) {
+      waiting.countRefusal(kind);
+      return null;
     }
+    Place place =
+        waiting.tryEnter(new Claim(caller, kind, OPERATIONS.matcher(head.uri()).lookingAt()));
+    if (place == null) {
+      bodyBytes.release(holder, bytes);
+      return null;
+    }
+    return () -> {
+      place.release();
+      bodyBytes.release(holder, bytes);
+    };
   }
 
   /** Returns the headers of a voter's response as the client gets them. */
@@ -158,12 +194,8 @@ public final class Forwarder {
     return connections.get();
   }
 
-  Semaphore requests() {
-    return requests;
-  }
-
-  Semaphore bodyBytes() {
-    return bodyBytes;
+  WaitingRequests waiting() {
+    return waiting;
   }
 
   Budget arrivingBytes() {

@@ -4,6 +4,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -16,6 +17,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.ReferenceCountUtil;
+import io.tidemark.http.capacity.ClientConnection;
 import io.tidemark.http.edge.ContinueResponse;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.problem.HttpProblems;
@@ -46,6 +48,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private final ResponseQueue responses;
   private final DecodedRequests decoded;
   private final RequestEnvelopes envelopes;
+  private final BatchPacer pacer;
   private final PassedRequests passedRequests;
   private final GenerateRequestReader requestReader = new GenerateRequestReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
@@ -83,8 +86,14 @@ final class GenerateHandler extends ChannelDuplexHandler {
     this.service = service;
     this.responses = responses;
     this.decoded = decoded;
+    this.pacer = service.pacer();
     this.envelopes = service.requestFactory(ticker);
     this.passedRequests = service.passedRequests();
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    pacer.attach(ClientConnection.of(context.channel()), () -> proceed(context));
   }
 
   @Override
@@ -197,6 +206,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
 
   private void releaseAll() {
     responses.end();
+    pacer.close();
     requestReader.clear();
     held.forEach(ReferenceCountUtil::release);
     held.clear();
@@ -208,17 +218,21 @@ final class GenerateHandler extends ChannelDuplexHandler {
   }
 
   /**
-   * Returns whether a message can be processed now. A body always can; a new request waits until
-   * the other side (this handler or Micronaut) has sent its responses. On an issuer, Micronaut
-   * shares its side with the forwarded requests, so that side gets one at a time.
+   * Returns whether a message can be processed now. Unless a batch waits for memory, a body always
+   * can; a new request waits until the other side (this handler or Micronaut) has sent its
+   * responses. Micronaut gets one request at a time, because it would queue any number of unread
+   * responses.
    */
   private boolean canTake(ChannelHandlerContext context, Object message) {
+    if (pacer.isWaiting()) {
+      return false;
+    }
     if (reading != Reading.HEAD || lastRequestRead || !(message instanceof HttpRequest head)) {
       return true;
     }
-    return envelopes.handles(head)
-        ? passed == 0 && !responses.isFull() && context.channel().isWritable()
-        : responses.isEmpty() && (passed == 0 || service.forwarder() == null);
+    return passed == 0
+        && context.channel().isWritable()
+        && (envelopes.handles(head) ? !responses.isFull() : responses.isEmpty());
   }
 
   private void take(ChannelHandlerContext context, Object message) {
@@ -263,6 +277,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private void begin(ChannelHandlerContext context, HttpRequest head) {
     RequestEnvelope begun = envelopes.of(context.channel(), head);
     envelope = begun;
+    pacer.begin(begun.context().caller());
     lastRequestRead = !begun.keepsConnection();
     boolean continues = HttpUtil.is100ContinueExpected(head);
     HttpReply reply = envelopes.earlyResponse(begun);
@@ -326,6 +341,24 @@ final class GenerateHandler extends ChannelDuplexHandler {
       return;
     }
     byte[] body = requestReader.takeBody();
+    switch (pacer.decide(current.context().caller(), request.count(), body.length)) {
+      case SERVE -> issue(context, current, request, body);
+      case REFUSE -> respond(context, current, HttpReply.problem(current, BatchPacer.NO_ROOM));
+      case WAIT -> {
+        // The body is read again later, under the access rules of that time.
+        envelope = current;
+        reading = Reading.OWN_BODY;
+        continueWanted = false;
+        held.addFirst(new DefaultLastHttpContent(Unpooled.wrappedBuffer(body)));
+      }
+    }
+  }
+
+  private void issue(
+      ChannelHandlerContext context,
+      RequestEnvelope current,
+      GenerateRequest request,
+      byte[] body) {
     HttpReply reply = service.tryIssue(current, request, context.alloc());
     if (reply != null) {
       if (reply.hasIds() && current.isRepeatable()) {
@@ -359,6 +392,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
       GenerateRequest request,
       byte[] body) {
     ResponseQueue.Slot slot = responses.reserve(current, request.count(), lastRequestRead);
+    pacer.expect(request.count());
     service.issue(
         context,
         current,
@@ -366,6 +400,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
         body,
         reply -> {
           count(current, request.request().context(), reply);
+          pacer.expect(-request.count());
           responses.fill(slot, reply);
           proceed(context);
         });
@@ -433,6 +468,11 @@ final class GenerateHandler extends ChannelDuplexHandler {
         && !responses.hasEnded()
         && !lastRequestRead
         && closeWanted == null;
+  }
+
+  /** Returns whether there is memory for a response with this many IDs. */
+  boolean hasRoom(int count) {
+    return pacer.hasRoom(count);
   }
 
   private boolean noInputPending() {

@@ -6,6 +6,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2StreamChannel;
+import io.tidemark.http.capacity.ClientConnection;
+import io.tidemark.http.capacity.HttpAccounting;
+import io.tidemark.http.capacity.PipelineDepthLimit;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.MalformedBodyHandler;
@@ -29,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class GenerateRoute implements NettyServerCustomizer {
 
   private static final String HANDLER = "generate";
+  private static final String ACCOUNTING = "accounting";
+  private static final String DEPTH = "pipeline-depth";
   private static final String FORWARDING = "forwarding";
   private static final String BROKEN_HEADS = "broken-heads";
   private static final String BROKEN_BODIES = "broken-bodies";
@@ -103,6 +109,10 @@ public final class GenerateRoute implements NettyServerCustomizer {
             ChannelPipelineCustomizer.HANDLER_IDLE_STATE,
             REPEATED,
             new RepeatedRequests(handler, decoded, service, encoder));
+    ClientConnection connection = ClientConnection.of(channel);
+    if (connection != null) {
+      channel.pipeline().addAfter(REPEATED, DEPTH, new PipelineDepthLimit(connection));
+    }
   }
 
   @Override
@@ -115,6 +125,13 @@ public final class GenerateRoute implements NettyServerCustomizer {
     if (pipeline.get(HttpServerCodec.class) != null) {
       pipeline.addBefore(HANDLER, BROKEN_HEADS, new MalformedHeadHandler());
       pipeline.addAfter(HANDLER, BROKEN_BODIES, new MalformedBodyHandler());
+    }
+    ClientConnection connection = ClientConnection.of(channel);
+    if (connection != null) {
+      pipeline.addBefore(
+          HANDLER,
+          ACCOUNTING,
+          new HttpAccounting(connection, channel instanceof Http2StreamChannel));
     }
     Forwarder forwarder = service.forwarder();
     if (forwarder != null) {

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.ErrorHandler;
@@ -92,6 +93,11 @@ final class GenerateService {
     this.executor = executor;
     this.crossOrigin = crossOrigin;
     this.meters = meters;
+  }
+
+  /** Returns a pacer for one connection or stream. */
+  BatchPacer pacer() {
+    return new BatchPacer(executor.waiting());
   }
 
   /** Returns null on a voter. */
@@ -240,6 +246,7 @@ final class GenerateService {
   private CompletionStage<Result<IssuedIds>> runBlocking(
       RequestEnvelope envelope, Supplier<Result<IssuedIds>> task) {
     return executor.run(
+        Claim.blocking(envelope.context().caller()),
         () -> {
           try (var _ = envelope.logScope()) {
             return task.get();

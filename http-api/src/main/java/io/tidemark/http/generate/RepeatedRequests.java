@@ -145,6 +145,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     RequestPattern.Match match = cached.pattern().match(bytes);
     if (match == null
         || !handler.isIdle()
+        || !handler.hasRoom(cached.request().count())
         || !context.channel().isWritable()
         || AccessLog.isEnabled()) {
       return false;

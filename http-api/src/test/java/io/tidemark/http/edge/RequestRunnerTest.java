@@ -7,6 +7,7 @@ import io.micronaut.http.HttpMethod;
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.simple.SimpleHttpRequest;
+import io.tidemark.http.capacity.WaitingRequests;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ final class RequestRunnerTest {
 
   @Test
   void aRequestAfterTheInterruptIsRefusedBecauseTheNodeIsStopping() throws Exception {
-    BlockingExecutor waitingCalls = new BlockingExecutor(new BlockingLimit(1));
+    BlockingExecutor waitingCalls = new BlockingExecutor(new WaitingRequests(1, 1));
     RequestRunner exchanges =
         new RequestRunner(
             new RequestIds(RandomGenerator.of("L64X128MixRandom")),

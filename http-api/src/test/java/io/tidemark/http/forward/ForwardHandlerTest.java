@@ -8,14 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
+import io.tidemark.access.Grants;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.Forwarding;
@@ -26,12 +31,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class ForwardHandlerTest {
   private static final String DATE = "Sat, 26 Dec 2026 10:00:00 GMT";
 
+  private final FakeAdmission admission = new FakeAdmission();
   private final Forwarder forwarder =
       new Forwarder(
           new NodeName("i1"),
@@ -54,7 +61,9 @@ final class ForwardHandlerTest {
               return false;
             }
           },
-          CorsPolicy.NONE);
+          CorsPolicy.NONE,
+          admission,
+          new WaitingRequests(18, 18));
 
   /** Returns a connection that has sent a part of a body. */
   private EmbeddedChannel uploading(int bytes) {
@@ -70,6 +79,30 @@ final class ForwardHandlerTest {
         new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, path),
         new DefaultHttpContent(Unpooled.wrappedBuffer(new byte[bytes])));
     return client;
+  }
+
+  /** Sends a request that the voter never answers, and returns whether it was admitted. */
+  private boolean isForwarded(String uri, String key) {
+    RequestIds ids = new RequestIds(RandomGenerator.of("L64X128MixRandom"));
+    EmbeddedChannel client =
+        new EmbeddedChannel(new ForwardHandler(forwarder, ids.series(), () -> DATE, () -> 0));
+    var request = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, uri);
+    request.headers().set("Authorization", "Bearer " + key);
+    client.writeInbound(request);
+    return client.outboundMessages().isEmpty();
+  }
+
+  @Test
+  void aTenantWithSeveralKeysLeavesRoomForOtherTenantsAndOperators() {
+    admission.make("first", TenantId.DEFAULT, Grants.NONE);
+    admission.make("second", TenantId.DEFAULT, Grants.ROOT);
+    admission.make("other", new TenantId("other"), Grants.NONE);
+    for (String uri : List.of("/v1/leases/job?wait=30s", "/v1/leases/job")) {
+      assertFalse(IntStream.range(0, 2_048).allMatch(_ -> isForwarded(uri, "first")));
+      assertFalse(isForwarded(uri, "second"));
+      assertTrue(isForwarded(uri, "other"));
+    }
+    assertTrue(isForwarded("/v1/keys/first", "second"));
   }
 
   @Test

@@ -17,7 +17,9 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpVersion;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.CorsPolicy;
+import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.Forwarding.Target;
 import io.tidemark.node.service.ForwardingKey;
@@ -123,7 +125,12 @@ final class ForwarderTest {
             .sync()
             .channel();
     CompletableFuture<String> result = new CompletableFuture<>();
-    new Forwarder(new NodeName("i1"), voters, CorsPolicy.NONE)
+    new Forwarder(
+            new NodeName("i1"),
+            voters,
+            CorsPolicy.NONE,
+            new FakeAdmission(),
+            new WaitingRequests(18, 18))
         .send(
             client,
             new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, uri),

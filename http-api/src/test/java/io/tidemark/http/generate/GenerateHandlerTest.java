@@ -30,8 +30,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.ReferenceCountUtil;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.MalformedBodyHandler;
@@ -72,7 +72,7 @@ final class GenerateHandlerTest {
                   () -> true,
                   new RequestContexts(new FakeAdmission()),
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                  new BlockingExecutor(new BlockingLimit(1)),
+                  new BlockingExecutor(new WaitingRequests(1, 1)),
                   CorsPolicy.NONE,
                   new RequestMeters(new SimpleMeterRegistry()),
                   null),
@@ -189,7 +189,7 @@ final class GenerateHandlerTest {
                 () -> true,
                 new RequestContexts(new FakeAdmission()),
                 new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-                new BlockingExecutor(new BlockingLimit(1)),
+                new BlockingExecutor(new WaitingRequests(1, 1)),
                 CorsPolicy.NONE,
                 new RequestMeters(new SimpleMeterRegistry()),
                 InstantSource.system(),

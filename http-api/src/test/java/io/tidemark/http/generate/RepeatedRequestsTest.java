@@ -18,8 +18,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.ReferenceCountUtil;
+import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.edge.BlockingExecutor;
-import io.tidemark.http.edge.BlockingLimit;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.FakeAdmission;
 import io.tidemark.http.edge.RequestContexts;
@@ -119,7 +119,7 @@ final class RepeatedRequestsTest {
               () -> true,
               contexts,
               new RequestIds(RandomGenerator.of("L64X128MixRandom")),
-              new BlockingExecutor(new BlockingLimit(1)),
+              new BlockingExecutor(new WaitingRequests(1, 1)),
               CorsPolicy.NONE,
               new RequestMeters(new SimpleMeterRegistry()),
               null);

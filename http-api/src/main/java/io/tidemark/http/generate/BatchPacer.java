@@ -1,0 +1,131 @@
+package io.tidemark.http.generate;
+
+import io.tidemark.http.capacity.ClientConnection;
+import io.tidemark.http.capacity.WaitingRequests;
+import io.tidemark.http.capacity.WaitingRequests.Claim;
+import io.tidemark.http.capacity.WaitingRequests.Kind;
+import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Problem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays the large batches of one connection or stream while memory for responses is short, before
+ * any ID is issued for them. Confined to the connection's event loop.
+ */
+final class BatchPacer implements ClientConnection.Waiter {
+  static final Problem NO_ROOM =
+      Problem.unavailable(
+          Problem.Code.OVERLOADED,
+          "this node holds too many responses that clients have not read; read earlier responses"
+              + " first, or request fewer IDs");
+
+  /** Batches up to this size never wait. */
+  private static final int SMALL_COUNT_MAX = 100;
+
+  /** A UUID in a JSON array. */
+  private static final long BYTES_PER_ID = 39;
+
+  /** A waiting request keeps its body. */
+  private static final int BODY_BYTES_MAX = 4 << 10;
+
+  enum Decision {
+    SERVE,
+    WAIT,
+    REFUSE
+  }
+
+  private final WaitingRequests waiting;
+  private @Nullable ClientConnection connection;
+  private Runnable proceed = () -> {};
+  private long expectedBytes;
+  private WaitingRequests.@Nullable Place place;
+
+  /** How the wait of the current request has ended. */
+  private @Nullable Decision afterWait;
+
+  BatchPacer(WaitingRequests waiting) {
+    this.waiting = waiting;
+  }
+
+  /**
+   * Starts pacing.
+   *
+   * @param onResume presents the request that had to wait to {@link #decide} again
+   */
+  void attach(@Nullable ClientConnection tracked, Runnable onResume) {
+    connection = tracked;
+    proceed = onResume;
+  }
+
+  /** Starts a new request. */
+  void begin(Caller caller) {
+    afterWait = null;
+    if (connection != null) {
+      connection.identify(caller);
+    }
+  }
+
+  boolean hasRoom(int count) {
+    return count <= SMALL_COUNT_MAX
+        || connection == null
+        || (!connection.hasWaiters() && connection.hasRoom());
+  }
+
+  Decision decide(Caller caller, int count, int bodyBytes) {
+    if (afterWait != null) {
+      return afterWait;
+    }
+    if (connection == null || hasRoom(count)) {
+      return Decision.SERVE;
+    }
+    if (bodyBytes > BODY_BYTES_MAX) {
+      waiting.countRefusal(Kind.BATCH);
+      return Decision.REFUSE;
+    }
+    place = waiting.tryEnter(new Claim(caller, Kind.BATCH, false));
+    if (place == null) {
+      return Decision.REFUSE;
+    }
+    connection.awaitRoom(this);
+    return Decision.WAIT;
+  }
+
+  boolean isWaiting() {
+    return place != null;
+  }
+
+  /** Sets memory aside for IDs that arrive later, or frees it if the count is negative. */
+  void expect(int count) {
+    if (connection != null && Math.abs(count) > SMALL_COUNT_MAX) {
+      expectedBytes += count * BYTES_PER_ID;
+      connection.addExpected(count * BYTES_PER_ID);
+    }
+  }
+
+  @Override
+  public void resume(boolean hasRoom) {
+    leaveQueue();
+    if (!hasRoom) {
+      waiting.countRefusal(Kind.BATCH);
+    }
+    afterWait = hasRoom ? Decision.SERVE : Decision.REFUSE;
+    proceed.run();
+  }
+
+  /** Frees everything, because the client has left. */
+  void close() {
+    leaveQueue();
+    if (connection != null && expectedBytes > 0) {
+      connection.addExpected(-expectedBytes);
+    }
+    connection = null;
+  }
+
+  private void leaveQueue() {
+    if (place != null && connection != null) {
+      place.release();
+      place = null;
+      connection.cancel(this);
+    }
+  }
+}
