@@ -26,6 +26,7 @@ import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.HistoryReport;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
@@ -192,7 +193,8 @@ final class ObservationTest extends SharedServer {
                             null,
                             new Zones("a", "b"),
                             false)),
-                    new RaftStatus("follower", new NodeName("n2"), 7, 100, 98),
+                    new RaftStatus(
+                        "follower", new NodeName("n2"), 7, 100, 98, MemberHealth.UNKNOWN),
                     true,
                     "",
                     false),
@@ -376,7 +378,7 @@ final class ObservationTest extends SharedServer {
             MemberStatus.State.UP,
             "127.0.0.1:7400",
             new ProcessStatus("127.0.0.1:8080", "1.2.3", 0, null),
-            new RaftStatus("leader", self, 7, 100, 100),
+            new RaftStatus("leader", self, 7, 100, 100, MemberHealth.UNKNOWN),
             true,
             "",
             false);

@@ -20,6 +20,7 @@ import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
@@ -71,7 +72,7 @@ final class OperationsTest extends SharedServer {
         state,
         "127.0.0.1:1",
         new ProcessStatus(null, "1.2.3", 0, vitals),
-        new RaftStatus("follower", FakePeers.N1, 1, 1, 1),
+        new RaftStatus("follower", FakePeers.N1, 1, 1, 1, MemberHealth.UNKNOWN),
         true,
         "",
         false);

@@ -17,9 +17,11 @@ import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.member.MemberPorts;
 import io.tidemark.node.member.MemberStart;
 import io.tidemark.node.member.RaftMember;
+import io.tidemark.node.member.health.ProgressWatch;
 import io.tidemark.node.member.start.SelfReport;
 import io.tidemark.node.meter.HistoryMeters;
 import io.tidemark.node.meter.NodeMeters;
+import io.tidemark.node.meter.ProgressMeters;
 import io.tidemark.node.meter.RaftEventMeters;
 import io.tidemark.node.meter.RaftMeters;
 import io.tidemark.node.meter.VitalsMeters;
@@ -62,6 +64,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -186,6 +189,7 @@ public final class Node implements NodeServices {
             applied,
             new Environment(registry, faults, wall, nanos),
             scheduler);
+    ProgressMeters.register(registry, started.progress());
     RaftMeters.register(registry, started, config.name(), wall);
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
     clock = watch;
@@ -342,7 +346,7 @@ public final class Node implements NodeServices {
 
   @Override
   public Health issuingHealth() {
-    return ClusterStatusService.health(member, notReadyReason(Serving::notIssuingReason));
+    return ClusterStatusService.health(member, notReadyReason(this::notIssuingReason));
   }
 
   /** Returns the serving part, or null until access control is initialized. */
@@ -363,7 +367,20 @@ public final class Node implements NodeServices {
 
   /** Returns why this node can't issue IDs, or an empty string if it can. */
   private String notReadyReason() {
-    return notReadyReason(Serving::notReadyReason);
+    return notReadyReason(open -> stall(_ -> true).orElseGet(open::notReadyReason));
+  }
+
+  /** If all members are stalled, each keeps its traffic, because it can still issue from memory. */
+  private String notIssuingReason(Serving open) {
+    return stall(ProgressWatch::isLeftBehind).orElseGet(open::notIssuingReason);
+  }
+
+  private Optional<String> stall(Predicate<ProgressWatch> counts) {
+    return Optional.ofNullable(member)
+        .map(RaftMember::progress)
+        .filter(counts)
+        .map(ProgressWatch::stall)
+        .filter(reason -> !reason.isEmpty());
   }
 
   private String notReadyReason(Function<Serving, String> whileServing) {

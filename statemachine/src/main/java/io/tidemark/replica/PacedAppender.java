@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It follows the {@link SendingPace}.
  *   <li>While the follower downloads a checkpoint, it sends only heartbeats; see {@link
  *       FollowerCatchUp}.
+ *   <li>It sends nothing once the leader has resigned; see {@link LeadershipControl}.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
@@ -57,6 +58,8 @@ final class PacedAppender extends GrpcLogAppender {
       };
 
   private final FollowerCatchUp catchUp;
+  private final LeadershipControl leadership;
+  private final long term;
 
   /** Whether the follower needs a snapshot that can't be sent yet. */
   private volatile boolean waiting;
@@ -66,6 +69,9 @@ final class PacedAppender extends GrpcLogAppender {
 
   PacedAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
+    this.leadership = LeadershipControl.of(server);
+    this.term = server.getInfo().getCurrentTerm();
+    leadership.track(follower);
     this.catchUp =
         new FollowerCatchUp(
             ((ReplicaStateMachine) server.getStateMachine()).checkpointSender(),
@@ -103,9 +109,13 @@ final class PacedAppender extends GrpcLogAppender {
     }
     abandoned = abandoned || (catchUp.hasStalled() && isJoining());
     boolean responsive = silentMillis < RaftSettings.REQUEST_MILLIS;
-    SnapshotInfo snapshot = abandoned ? null : catchUp.snapshotToSend(newest, responsive);
+    SnapshotInfo snapshot = isSilent() ? null : catchUp.snapshotToSend(newest, responsive);
     waiting = snapshot == null;
     return snapshot;
+  }
+
+  private boolean isSilent() {
+    return abandoned || leadership.isSilenced(term);
   }
 
   private boolean isJoining() {
@@ -124,18 +134,20 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public boolean shouldSendAppendEntries() {
-    return waiting ? getHeartbeatWaitTimeMs() <= 0 : super.shouldSendAppendEntries();
+    return (waiting || isSilent())
+        ? getHeartbeatWaitTimeMs() <= 0
+        : super.shouldSendAppendEntries();
   }
 
   @Override
   public long getHeartbeatWaitTimeMs() {
-    return abandoned ? RaftSettings.REQUEST_MILLIS : super.getHeartbeatWaitTimeMs();
+    return isSilent() ? RaftSettings.REQUEST_MILLIS : super.getHeartbeatWaitTimeMs();
   }
 
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
-    if (!waiting) {
+    if (!waiting && !isSilent()) {
       return super.newAppendEntriesRequest(callId, heartbeat);
     }
     return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;

@@ -55,6 +55,7 @@ public final class PeerRoutes implements InvocationHandler {
   private final RaftServer server;
   private final GrpcServicesImpl services;
   private final Addresses addresses;
+  private final LeadershipControl leadership = new LeadershipControl();
   private final AcknowledgementGuard guard;
 
   /** Mirrors the addresses in Ratis' map of connections. */
@@ -100,6 +101,10 @@ public final class PeerRoutes implements InvocationHandler {
     return services;
   }
 
+  LeadershipControl leadership() {
+    return leadership;
+  }
+
   AcknowledgementGuard guard() {
     return guard;
   }
@@ -112,6 +117,7 @@ public final class PeerRoutes implements InvocationHandler {
         RaftRpcRequestProto header = ((RequestVoteRequestProto) arguments[0]).getServerRequest();
         // If all its requests fail, a candidate becomes a follower for another election timeout.
         guard.requireFlushedLog(header);
+        leadership.requireCandidacyAllowed();
         ByteString voter = header.getReplyId();
         routeTo(voter);
         resetConnectBackoff(RaftPeerId.valueOf(voter));

@@ -12,9 +12,11 @@ import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.CheckResult.Thresholds;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.CertificateValidity;
+import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.node.service.request.Caller;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,11 @@ public final class Diagnosis {
     checkCertificates(httpsEnd, now);
     checkZones();
     checkAccess();
+  }
+
+  /** Checks what the members measure about their disks and the network. */
+  public void checkProgress(List<MemberStatus> members) {
+    ProgressFindings.add(found, members);
   }
 
   /** Checks the replicated state. Names only what the caller may see. */

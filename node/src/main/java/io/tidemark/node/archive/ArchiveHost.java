@@ -25,6 +25,9 @@ public interface ArchiveHost extends StateReader {
   CompletableFuture<StoreProbe.Result> probe(
       NodeName voter, @Nullable UUID race, long timeoutMillis);
 
+  /** Returns false for another voter that reports being stalled or slow. */
+  boolean isHealthy(NodeName voter);
+
   /** Starts to transfer this node's leadership. */
   void handOver(NodeName successor);
 }

@@ -143,6 +143,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
         checks.entrySet().stream()
             .filter(check -> check.getValue().join())
             .map(Map.Entry::getKey)
+            .filter(host::isHealthy)
             .toList();
     if (!fit.isEmpty() && !fit.contains(self) && failing.isCurrent() && failing.error() != null) {
       NodeName successor = fit.get(random.nextInt(fit.size()));

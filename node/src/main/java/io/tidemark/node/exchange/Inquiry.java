@@ -1,5 +1,6 @@
 package io.tidemark.node.exchange;
 
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.Vitals;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,8 @@ public final class Inquiry {
 
   /**
    * @param clusterId the sender's cluster
-   * @param history whether the vitals should include the history report, which is too large for the
-   *     requests that confirm reads
+   * @param history whether to include the history report and the health, which are too large for
+   *     the requests that confirm reads
    */
   public record Request(String clusterId, boolean history) {
 
@@ -32,6 +33,7 @@ public final class Inquiry {
    * @param trouble why it can't issue IDs; empty if it can
    * @param clockMillis its wall clock
    * @param vitals null if the responder's version does not report them
+   * @param health null unless it was requested, Raft runs and the responder's version reports it
    */
   public record Response(
       @Nullable String clusterId,
@@ -44,5 +46,6 @@ public final class Inquiry {
       String version,
       String trouble,
       long clockMillis,
-      @Nullable Vitals vitals) {}
+      @Nullable Vitals vitals,
+      @Nullable MemberHealth health) {}
 }

@@ -1,6 +1,7 @@
 package io.tidemark.node.exchange;
 
 import io.tidemark.core.access.RootKey;
+import io.tidemark.node.peer.MemberHealth;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -35,6 +36,7 @@ public final class Probe {
    * @param rootKey the root key for a cluster that it founds, as {@link RootKey#text}; null for
    *     none
    * @param masterKeys the ids of its master keys, the primary first
+   * @param health null until Raft runs, and from a version that doesn't report it
    */
   public record Response(
       String node,
@@ -46,7 +48,8 @@ public final class Probe {
       ObservedProgress seen,
       @Nullable Skips skips,
       @Nullable String rootKey,
-      List<String> masterKeys) {
+      List<String> masterKeys,
+      @Nullable MemberHealth health) {
 
     public Response {
       peers = new TreeMap<>(peers);

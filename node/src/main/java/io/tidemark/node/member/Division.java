@@ -110,10 +110,9 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     return division.getInfo().getLastAppliedIndex();
   }
 
-  /** Returns the index of the last log entry, committed or not, or -1 if there is none. */
-  long lastIndex() {
-    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-    return last == null ? -1 : last.getIndex();
+  /** Returns a view of the log's progress that never blocks. */
+  DivisionProgress progress() {
+    return new DivisionProgress(this, division);
   }
 
   /** Returns the position of an entry that this node has just applied. */

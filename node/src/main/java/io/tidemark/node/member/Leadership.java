@@ -6,6 +6,7 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.HandOver;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.failure.Causes;
+import io.tidemark.node.member.health.PeerHealth;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -19,14 +20,16 @@ final class Leadership {
 
   private final Division division;
   private final ExchangeClient client;
+  private final PeerHealth health;
   private final long silentMillisMax;
 
   /**
    * @param silentMillisMax a follower that has been silent this long is not chosen as successor
    */
-  Leadership(Division division, ExchangeClient client, long silentMillisMax) {
+  Leadership(Division division, ExchangeClient client, PeerHealth health, long silentMillisMax) {
     this.division = division;
     this.client = client;
+    this.health = health;
     this.silentMillisMax = silentMillisMax;
   }
 
@@ -94,14 +97,16 @@ final class Leadership {
     return new HandOver.Response(null, detail);
   }
 
-  /** Returns the responsive voter with the most up-to-date log. */
+  /** Returns the responsive voter with the most up-to-date log, a healthy one if possible. */
   private Optional<NodeName> successor() {
     SortedMap<NodeName, Long> held = division.heldIndexes();
     SortedMap<NodeName, Long> silent = division.silentMillis();
     return division.voters().keySet().stream()
         .filter(voter -> !voter.equals(division.self()))
         .filter(voter -> silent.getOrDefault(voter, Long.MAX_VALUE) < silentMillisMax)
-        .max(Comparator.comparing(voter -> held.getOrDefault(voter, -1L)));
+        .max(
+            Comparator.comparing((NodeName voter) -> health.of(voter).fitToLead())
+                .thenComparing(voter -> held.getOrDefault(voter, -1L)));
   }
 
   private static CompletableFuture<HandOver.Response> notDone(String detail) {

@@ -28,6 +28,7 @@ import io.tidemark.node.feed.IssuerFeedService;
 import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.health.ProgressWatch;
 import io.tidemark.node.member.read.CatchUp;
 import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.member.start.PeerProgressStore;
@@ -36,6 +37,7 @@ import io.tidemark.node.member.start.StartExchange;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MemberChange;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.SnapshotResult;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -69,7 +71,8 @@ final class MemberExchange implements PeerExchange {
       CheckpointExchange checkpoints,
       EncryptionKeyReporter keys,
       IssuerFeedService issuers,
-      Archiver archiver) {}
+      Archiver archiver,
+      ProgressWatch progress) {}
 
   /**
    * @param directory must have an identity
@@ -99,7 +102,11 @@ final class MemberExchange implements PeerExchange {
   public CompletableFuture<Probe.Response> probe(Probe.Request request) {
     return CompletableFuture.completedFuture(
         StartExchange.recorded(
-            identity(), progressStore.of(new NodeName(request.node())), skips, masterKeys));
+            identity(),
+            progressStore.of(new NodeName(request.node())),
+            skips,
+            masterKeys,
+            health()));
   }
 
   @Override
@@ -331,6 +338,11 @@ final class MemberExchange implements PeerExchange {
                 .formatted(identity().node(), identity().clusterId(), action, clusterId)));
   }
 
+  private @Nullable MemberHealth health() {
+    Running now = running;
+    return now == null ? null : now.progress().health();
+  }
+
   private Identity identity() {
     return directory.identity().orElseThrow();
   }
@@ -353,6 +365,7 @@ final class MemberExchange implements PeerExchange {
         self.version(),
         self.notReadyReason(),
         self.clockMillis(),
-        request.history() ? self.vitals() : self.vitals().withHistory(null));
+        request.history() ? self.vitals() : self.vitals().withHistory(null),
+        request.history() ? health() : null);
   }
 }

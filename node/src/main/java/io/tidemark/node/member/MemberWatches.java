@@ -5,6 +5,9 @@ import io.tidemark.node.archive.Archiver;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.member.health.PeerHealth;
+import io.tidemark.node.member.health.ProgressWatch;
+import io.tidemark.node.member.health.SickLeaderWatch;
 import io.tidemark.node.member.start.SecondClusterGuard;
 import io.tidemark.node.member.watch.CertificateWatch;
 import io.tidemark.node.member.watch.ConnectionWatch;
@@ -18,7 +21,10 @@ import java.time.InstantSource;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** A member's periodic checks, which share one thread. Thread-safe. */
+/**
+ * A member's periodic checks. Those that may wait for the disk share one thread. The others share a
+ * second one, which keeps running while the disk hangs. Thread-safe.
+ */
 final class MemberWatches implements AutoCloseable {
 
   private static final long POLL_MILLIS = 100;
@@ -43,20 +49,36 @@ final class MemberWatches implements AutoCloseable {
   private final PeerProgressWatch progress;
   private final AddressUpdate addressUpdate;
   private final CertificateWatch certificate;
-  private final ScheduledExecutorService timer;
+  private final PeerHealth peerHealth;
+  private final DivisionProgress log;
+  private final ProgressWatch ownProgress;
+  private final long electionMillisMax;
+  private final ScheduledExecutorService timer = thread("tidemark-member");
+  private final ScheduledExecutorService diskTimer = thread("tidemark-member-disk");
 
   MemberWatches(
-      MemberSetup setup, Division division, ReplicaStateMachine stateMachine, InstantSource wall) {
+      MemberSetup setup,
+      Division division,
+      ReplicaStateMachine stateMachine,
+      PeerHealth peerHealth,
+      InstantSource wall) {
     this.division = division;
+    this.peerHealth = peerHealth;
+    this.log = division.progress();
+    this.ownProgress = new ProgressWatch(log, peerHealth);
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
     this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
-    long electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
+    this.electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
     this.majority = new MajorityWatch(division, electionMillisMax);
     this.connections =
         new ConnectionWatch(
             division, 2 * electionMillisMax, RECONNECT_MILLIS, setup.ports().nanoTicker());
     this.rollCallProbes =
-        new RollCallProbes(division, new ExchangeClient(setup.transport(), setup.peerIdentity()));
+        new RollCallProbes(
+            division,
+            new ExchangeClient(setup.transport(), setup.peerIdentity()),
+            peerHealth,
+            setup.ports().nanoTicker());
     this.rollCall =
         new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());
     this.guard = setup.guard();
@@ -65,12 +87,23 @@ final class MemberWatches implements AutoCloseable {
     this.certificate = new CertificateWatch(division.self(), setup.transport(), wall);
     this.progress =
         new PeerProgressWatch(stateMachine::read, division::heldIndexes, setup.progressStore());
-    this.timer =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("tidemark-member").factory());
   }
 
-  void start(PendingSubmissions pending, Archiver archiver) {
+  private static ScheduledExecutorService thread(String name) {
+    return Executors.newSingleThreadScheduledExecutor(
+        Thread.ofPlatform().daemon().name(name).factory());
+  }
+
+  void start(PendingSubmissions pending, Leadership leadership, Archiver archiver) {
+    SickLeaderWatch sickLeader =
+        new SickLeaderWatch(
+            log, new BackgroundTransfers(leadership, archiver), peerHealth, electionMillisMax);
+    Recurring.run(timer, "measure progress", ProgressWatch.POLL_MILLIS, ownProgress::poll);
+    Recurring.run(
+        timer,
+        "compare the leader with its followers",
+        ProgressWatch.POLL_MILLIS,
+        sickLeader::poll);
     Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
@@ -79,14 +112,23 @@ final class MemberWatches implements AutoCloseable {
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
     Recurring.run(timer, "call the other members", POLL_MILLIS, rollCall::poll);
     Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
-    Recurring.run(timer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
+    Recurring.run(diskTimer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
     Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
+    Recurring.run(diskTimer, "save the members' progress", PROGRESS_MILLIS, progress::save);
   }
 
   /** See {@link RaftMember#requireOnlyCluster}. */
   void requireOnlyCluster() throws StartRefusedException, InterruptedException {
     guard.listenBeforeServing();
     Recurring.run(timer, "watch for another cluster", POLL_MILLIS, () -> guard.poll(faults));
+  }
+
+  ProgressWatch progress() {
+    return ownProgress;
+  }
+
+  RaftState raftState() {
+    return log.state();
   }
 
   long leaderlessSinceNanos() {
@@ -96,6 +138,7 @@ final class MemberWatches implements AutoCloseable {
   @Override
   public void close() {
     timer.shutdownNow();
+    diskTimer.shutdownNow();
     rollCallProbes.client().close();
   }
 }

@@ -21,6 +21,7 @@ import io.tidemark.node.exchange.TakeSnapshot;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.EncryptionKeyReport;
 import io.tidemark.node.peer.LeadershipTransfer;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -389,7 +391,8 @@ final class PeerSurvey implements Peers {
             leader == null ? null : new NodeName(leader),
             response.term(),
             response.commitIndex(),
-            response.appliedIndex()),
+            response.appliedIndex(),
+            Objects.requireNonNullElse(response.health(), MemberHealth.UNKNOWN)),
         response.trouble().isEmpty(),
         response.trouble(),
         /* awaitsRejoin= */ false);

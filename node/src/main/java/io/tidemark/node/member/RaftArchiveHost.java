@@ -18,6 +18,7 @@ import io.tidemark.node.exchange.ProbeStore;
 import io.tidemark.node.exchange.ReportArchive;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.health.PeerHealth;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -33,6 +34,7 @@ record RaftArchiveHost(
     Submitter submitter,
     PeerSurvey peers,
     PeerExchange local,
+    PeerHealth health,
     InstantSource wall)
     implements ArchiveHost {
   private static final long TIMEOUT_MILLIS = 1_500;
@@ -99,6 +101,11 @@ record RaftArchiveHost(
     return peers
         .send(voter, PeerRpc.PROBE_STORE, request, local::probeStore, timeoutMillis)
         .thenApply(ProbeStore.Response::result);
+  }
+
+  @Override
+  public boolean isHealthy(NodeName voter) {
+    return health.of(voter).fitToLead();
   }
 
   @Override

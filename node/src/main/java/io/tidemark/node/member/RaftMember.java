@@ -21,6 +21,8 @@ import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.log.Submission;
+import io.tidemark.node.member.health.PeerHealth;
+import io.tidemark.node.member.health.ProgressWatch;
 import io.tidemark.node.member.read.CatchUp;
 import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.member.read.ReadPoints;
@@ -91,8 +93,10 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.gate = raft.archive().gate();
     Submitter submitter = new Submitter(division, pending, gate, setup.ports().nanoTicker());
     this.route = new LogRoute(division, submitter, client, pending);
+    PeerHealth peerHealth = new PeerHealth();
     this.leadership =
-        new Leadership(division, client, setup.config().limits().get(Limit.ELECTION_MILLIS_MAX));
+        new Leadership(
+            division, client, peerHealth, setup.config().limits().get(Limit.ELECTION_MILLIS_MAX));
     PeerSurvey survey =
         new PeerSurvey(
             division,
@@ -113,7 +117,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
     this.readPoints = new ReadPoints(rounds::round);
     InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
-    this.watches = new MemberWatches(setup, division, stateMachine, wall);
+    this.watches = new MemberWatches(setup, division, stateMachine, peerHealth, wall);
     this.changes =
         new MemberChanges(
             division,
@@ -153,7 +157,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     this.archiver =
         new Archiver(
             setup.config(),
-            new RaftArchiveHost(division, this, submitter, survey, raft.exchange(), wall),
+            new RaftArchiveHost(
+                division, this, submitter, survey, raft.exchange(), peerHealth, wall),
             raft.archive(),
             new BackupWorkspace(
                 stateMachine::openBackup,
@@ -176,7 +181,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                 checkpoints,
                 reload -> keyReporter.report(reload),
                 issuers,
-                archiver));
+                archiver,
+                watches.progress()));
     this.transport = setup.transport();
     this.peerIdentity = setup.peerIdentity();
   }
@@ -188,7 +194,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     try {
       raft.start();
       RaftMember member = new RaftMember(setup, raft);
-      member.watches.start(member.pending, member.archiver);
+      member.watches.start(member.pending, member.leadership, member.archiver);
       started = true;
       return member;
     } finally {
@@ -340,12 +346,12 @@ public final class RaftMember implements LocalMember, AutoCloseable {
 
   /** Returns this node's Raft state, for metrics. */
   public RaftState raftState() {
-    return new RaftState(
-        division.role(),
-        division.term(),
-        division.commitIndex(),
-        division.appliedIndex(),
-        division.lastIndex());
+    return watches.raftState();
+  }
+
+  /** Returns whether this member writes and applies its entries. */
+  public ProgressWatch progress() {
+    return watches.progress();
   }
 
   /**

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Decides when a leader outside the preferred zone hands over, and to whom.
  *
  * <ol>
- *   <li>The successor is a voter in that zone that has been serving and caught up for a while.
+ *   <li>The successor is a voter in that zone that has been serving, caught up and not slow for a
+ *       while.
  *   <li>It doesn't prefer another zone itself, so leadership never travels in a circle.
  *   <li>The wait starts over whenever a voter starts or stops serving, and is longer while one
  *       doesn't serve. A rolling restart therefore finishes first.
@@ -108,6 +109,7 @@ final class LeaderPlacement {
   private boolean isEligible(MemberStatus voter, long commitIndex) {
     Zones zones = voter.zones();
     return serves(voter)
+        && voter.raft().health().fitToLead()
         && self.equals(voter.raft().leader())
         && commitIndex - voter.raft().appliedIndex() <= LAG_ENTRIES_MAX
         && zones.own().equals(preferredZone)

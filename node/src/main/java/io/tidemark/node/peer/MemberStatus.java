@@ -56,9 +56,11 @@ public record MemberStatus(
       @Nullable NodeName leader,
       long term,
       long commitIndex,
-      long appliedIndex) {
+      long appliedIndex,
+      MemberHealth health) {
 
-    public static final RaftStatus UNKNOWN = new RaftStatus(null, null, -1, -1, -1);
+    public static final RaftStatus UNKNOWN =
+        new RaftStatus(null, null, -1, -1, -1, MemberHealth.UNKNOWN);
   }
 
   /** Returns whether the member responded and is ready to issue IDs. */

@@ -192,6 +192,11 @@ final class WriterTermTest {
     }
 
     @Override
+    public boolean isHealthy(NodeName voter) {
+      return true;
+    }
+
+    @Override
     public void handOver(NodeName successor) {
       throw new AssertionError("a writer calls no peer");
     }

@@ -252,7 +252,8 @@ class ExchangeTest {
               new ObservedProgress(7, "nonce", 42),
               new Probe.Skips("3:77", List.of("1:5")),
               null,
-              List.of("0123456789abcdef")));
+              List.of("0123456789abcdef"),
+              null));
     }
 
     @Override
@@ -265,7 +266,7 @@ class ExchangeTest {
     public CompletableFuture<Inquiry.Response> status(Inquiry.Request request) {
       return CompletableFuture.completedFuture(
           new Inquiry.Response(
-              request.clusterId(), "h:1", null, null, -1, -1, -1, "v", "", 0, VITALS));
+              request.clusterId(), "h:1", null, null, -1, -1, -1, "v", "", 0, VITALS, null));
     }
 
     @Override

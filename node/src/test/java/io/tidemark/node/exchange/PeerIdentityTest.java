@@ -324,7 +324,8 @@ class PeerIdentityTest {
               Probe.ObservedProgress.NOTHING,
               null,
               null,
-              List.of()));
+              List.of(),
+              null));
     }
 
     @Override

@@ -144,7 +144,8 @@ class SkippedEntryTest {
                 Probe.ObservedProgress.NOTHING,
                 new Probe.Skips(null, List.of("1:77")),
                 null,
-                List.of())));
+                List.of(),
+                null)));
     assertThrows(StartRefusedException.class, () -> agreement.settle(members));
     assertEquals(List.of(), none.skipped());
     new SkipAgreement(new NodeName("n4"), cluster, none, Optional.empty(), 76).settle(members);

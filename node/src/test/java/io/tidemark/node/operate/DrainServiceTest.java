@@ -12,6 +12,7 @@ import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.FakePeers;
 import io.tidemark.node.peer.LeadershipTransfer;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
@@ -78,7 +79,7 @@ final class DrainServiceTest {
         MemberStatus.State.UP,
         "h:1",
         ProcessStatus.UNKNOWN,
-        new RaftStatus(null, null, -1, commitIndex, -1),
+        new RaftStatus(null, null, -1, commitIndex, -1, MemberHealth.UNKNOWN),
         ready,
         ready ? "" : "draining",
         false);

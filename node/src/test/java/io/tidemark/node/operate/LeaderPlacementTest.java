@@ -10,11 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.Zones;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
 import io.tidemark.node.peer.Vitals;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,25 @@ final class LeaderPlacementTest {
     assertEquals(
         NEVER, waitMillis(N1, N2, member("n3", MemberStatus.Role.VOTER, N3.zones(), 0, true)));
     assertEquals(NEVER, waitMillis(N1, N2, voter("n3", N3.zones(), LAG_ENTRIES_MAX + 1)));
+  }
+
+  @Test
+  void aSlowVoterIsChosenOnlyOnceItHasBeenFastForAWhile() {
+    MemberHealth health = new MemberHealth(COMMIT_INDEX, "", "its disk is slow", 800, Map.of());
+    RaftStatus raft = new RaftStatus("follower", SELF, 3, COMMIT_INDEX, COMMIT_INDEX, health);
+    MemberStatus slow =
+        new MemberStatus(
+            N3.name(),
+            N3.role(),
+            N3.state(),
+            N3.raftAddress(),
+            N3.process(),
+            raft,
+            true,
+            "",
+            false);
+    assertEquals(NEVER, waitMillis(N1, N2, slow));
+    assertEquals(STEADY_MILLIS, waitMillis(N1, N2, N3));
   }
 
   @Test
@@ -153,7 +174,8 @@ final class LeaderPlacementTest {
             "1",
             1,
             new Vitals(drained, 0, 0, -1, 0, null, null, null, zones, false)),
-        new RaftStatus("follower", SELF, 3, COMMIT_INDEX - lag, COMMIT_INDEX - lag),
+        new RaftStatus(
+            "follower", SELF, 3, COMMIT_INDEX - lag, COMMIT_INDEX - lag, MemberHealth.UNKNOWN),
         true,
         "",
         false);

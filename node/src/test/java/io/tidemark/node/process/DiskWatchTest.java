@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
@@ -57,7 +58,7 @@ final class DiskWatchTest {
                 ? new Vitals(
                     false, freeMib * MIB, totalMib * MIB, 0, 0, null, null, null, null, false)
                 : null),
-        new RaftStatus(null, null, 1, 1, 1),
+        new RaftStatus(null, null, 1, 1, 1, MemberHealth.UNKNOWN),
         up,
         "",
         false);

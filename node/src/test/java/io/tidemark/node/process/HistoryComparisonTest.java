@@ -8,6 +8,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.HistoryReport.Sample;
 import io.tidemark.node.peer.HistoryReport.Totals;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
 import io.tidemark.node.peer.MemberStatus.ProcessStatus;
 import io.tidemark.node.peer.MemberStatus.RaftStatus;
@@ -136,7 +137,7 @@ final class HistoryComparisonTest {
         MemberStatus.State.UP,
         "h:1",
         new ProcessStatus(null, "v", 1, vitals),
-        new RaftStatus(null, null, 1, 1, 1),
+        new RaftStatus(null, null, 1, 1, 1, MemberHealth.UNKNOWN),
         true,
         "",
         false);

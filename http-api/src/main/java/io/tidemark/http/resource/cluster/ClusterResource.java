@@ -15,6 +15,7 @@ import io.tidemark.http.check.Diagnosis;
 import io.tidemark.http.check.HttpsCertificate;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.node.NodeServices;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -48,8 +49,10 @@ final class ClusterResource {
   @RequiresPermission(Permission.MONITOR)
   Findings getFindings(Exchange exchange) {
     RequestContext context = exchange.context();
+    Overview overview = node.overview();
     Diagnosis diagnosis =
-        new Diagnosis(Cluster.of(node.overview()), https.end().orElse(null), wall.instant());
+        new Diagnosis(Cluster.of(overview), https.end().orElse(null), wall.instant());
+    diagnosis.checkProgress(overview.members());
     Optional<StateReport> state = node.stateReport();
     state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
     if (diagnosis.hasQuorum()) {

@@ -23,6 +23,7 @@ import io.tidemark.node.identity.DataDirectory;
 import io.tidemark.node.identity.Identity;
 import io.tidemark.node.peer.DrainControl;
 import io.tidemark.node.peer.MemberChange;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.SnapshotResult;
 import java.io.IOException;
 import java.util.Map;
@@ -124,7 +125,11 @@ public final class StartExchange implements PeerExchange {
     }
     return CompletableFuture.completedFuture(
         recorded(
-            identity, now.progressStore().of(new NodeName(request.node())), skips, masterKeys));
+            identity,
+            now.progressStore().of(new NodeName(request.node())),
+            skips,
+            masterKeys,
+            /* health= */ null));
   }
 
   /** Builds a probe response from the node's configuration rather than its identity file. */
@@ -146,12 +151,17 @@ public final class StartExchange implements PeerExchange {
             Probe.ObservedProgress.NOTHING,
             skips,
             text(initialRootKey),
-            MasterKeyCheck.ids(masterKeys)));
+            MasterKeyCheck.ids(masterKeys),
+            null));
   }
 
   /** Builds a probe response from the identity file. */
   public static Probe.Response recorded(
-      Identity identity, Probe.ObservedProgress seen, Probe.Skips skips, MasterKeys masterKeys) {
+      Identity identity,
+      Probe.ObservedProgress seen,
+      Probe.Skips skips,
+      MasterKeys masterKeys,
+      @Nullable MemberHealth health) {
     return new Probe.Response(
         identity.node().value(),
         switch (identity.phase()) {
@@ -167,7 +177,8 @@ public final class StartExchange implements PeerExchange {
         seen,
         skips,
         text(identity.rootKey()),
-        MasterKeyCheck.ids(masterKeys));
+        MasterKeyCheck.ids(masterKeys),
+        health);
   }
 
   private static @Nullable String text(@Nullable RootKey rootKey) {
@@ -198,7 +209,8 @@ public final class StartExchange implements PeerExchange {
             self.version(),
             self.notReadyReason(),
             self.clockMillis(),
-            self.vitals()));
+            self.vitals(),
+            null));
   }
 
   @Override

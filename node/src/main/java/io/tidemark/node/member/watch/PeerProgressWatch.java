@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Records the progress of the other members each time it is polled. Not thread-safe. */
+/** Records the progress of the other members each time it is polled. Thread-safe. */
 public final class PeerProgressWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(PeerProgressWatch.class);
@@ -39,7 +39,7 @@ public final class PeerProgressWatch {
     this.progressStore = progressStore;
   }
 
-  /** Records the current progress. If the file can't be written, the next poll retries. */
+  /** Records the current progress in memory, which works even while the disk hangs. */
   public void poll() {
     state.read(PeerProgressWatch::incarnations).forEach(progressStore::record);
     Membership members = state.read(view -> view.cluster().members());
@@ -54,6 +54,11 @@ public final class PeerProgressWatch {
                 progressStore.record(node, new ObservedProgress(0, "", held));
               }
             });
+  }
+
+  /** Records the current progress, and writes it to disk. If that fails, the next call retries. */
+  public void save() {
+    poll();
     try {
       progressStore.save();
     } catch (IOException e) {

@@ -95,7 +95,7 @@ class ReadIndexesTest {
       inquiry(voter)
           .complete(
               new Inquiry.Response(
-                  "c", "h:1", "follower", null, itsTerm, 0, 0, "test", "", 0, null));
+                  "c", "h:1", "follower", null, itsTerm, 0, 0, "test", "", 0, null, null));
     }
 
     void fail(String voter) {

@@ -1,0 +1,96 @@
+package io.tidemark.http.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.node.peer.MemberHealth;
+import io.tidemark.node.peer.MemberStatus;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class ProgressFindingsTest {
+
+  private static final MemberHealth HEALTHY = late(Map.of());
+  private static final MemberHealth STALLED =
+      new MemberHealth(1, "its disk hangs", "", 0, Map.of());
+  private static final MemberHealth SLOW =
+      new MemberHealth(1, "", "its disk is slow", 800, Map.of());
+
+  @Test
+  void membersOfAnEarlierVersionRaiseNoFinding() {
+    assertEquals(List.of(), findings(HEALTHY, MemberHealth.UNKNOWN, MemberHealth.UNKNOWN));
+  }
+
+  @Test
+  void aSickFollowerIsAWarningAndAStalledLeaderIsCritical() {
+    assertEquals(
+        List.of("critical progress n1", "warning progress n2", "warning progress n3"),
+        findings(STALLED, STALLED, SLOW));
+  }
+
+  @Test
+  void aStalledLeaderThatWasReplacedIsOnlyAWarning() {
+    assertEquals(
+        List.of("warning progress n1"),
+        findings(List.of(member("n1", "leader", 1, STALLED), member("n2", "leader", 2, HEALTHY))));
+  }
+
+  @Test
+  void theMemberThatLosesPacketsIsNamedAndItsPeersAreNot() {
+    assertEquals(
+        List.of("warning network n1"),
+        findings(
+            late(Map.of("n2", 6, "n3", 4)), late(Map.of("n1", 5, "n3", 1)), late(Map.of("n1", 7))));
+  }
+
+  @Test
+  void oneBadLinkIsAttributedToNeitherEnd() {
+    assertEquals(
+        List.of("warning network null"),
+        findings(late(Map.of("n2", 6)), late(Map.of("n1", 5)), HEALTHY));
+  }
+
+  @Test
+  void lateResponsesOnAllLinksAreReportedOnlyIfTheyAreMany() {
+    MemberHealth few = late(Map.of("n1", 3, "n2", 3, "n3", 3));
+    MemberHealth many = late(Map.of("n1", 8, "n2", 8, "n3", 8));
+    assertEquals(List.of(), findings(few, few, few));
+    assertEquals(3, findings(many, many, many).size());
+  }
+
+  private static MemberHealth late(Map<String, Integer> responses) {
+    return new MemberHealth(1, "", "", 0, responses);
+  }
+
+  private static List<String> findings(
+      MemberHealth leader, MemberHealth second, MemberHealth third) {
+    return findings(
+        List.of(
+            member("n1", "leader", 1, leader),
+            member("n2", "follower", 1, second),
+            member("n3", "follower", 1, third)));
+  }
+
+  private static List<String> findings(List<MemberStatus> members) {
+    FindingList found = new FindingList(true);
+    ProgressFindings.add(found, members);
+    return found.toFindings().findings().stream()
+        .filter(each -> !each.severity().equals("ok"))
+        .map(each -> "%s %s %s".formatted(each.severity(), each.check(), each.node()))
+        .toList();
+  }
+
+  private static MemberStatus member(String name, String role, long term, MemberHealth health) {
+    return new MemberStatus(
+        new NodeName(name),
+        MemberStatus.Role.VOTER,
+        MemberStatus.State.UP,
+        name + ":7400",
+        MemberStatus.ProcessStatus.UNKNOWN,
+        new MemberStatus.RaftStatus(role, null, term, 1, 1, health),
+        !health.stalled(),
+        health.stall(),
+        false);
+  }
+}
