@@ -46,6 +46,8 @@ public final class Serving implements IdIssuing {
 
   private static final long CATCH_UP_RETRY_MILLIS = 50;
 
+  private static final String UNCONFIRMED = "no majority of the voters has confirmed its rules";
+
   private final NodeName name;
   private final MeterRegistry registry;
   private final FaultHandler faults;
@@ -164,7 +166,11 @@ public final class Serving implements IdIssuing {
       return "no leader is known and no IDs are reserved; a majority of the members must be"
           + " reachable";
     }
-    return parts.issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
+    if (!parts.issuance.hasWindow()) {
+      return ClockWatch.WINDOWLESS;
+    }
+    // Early, so that a load balancer moves away before requests are refused.
+    return parts.issuance.confirmation().endsSoon(nanos.getAsLong()) ? UNCONFIRMED : "";
   }
 
   /**
@@ -176,7 +182,7 @@ public final class Serving implements IdIssuing {
       return notReadyReason();
     }
     if (!parts.issuance.confirmation().isLive(nanos.getAsLong())) {
-      return "no majority of the voters has confirmed its rules";
+      return UNCONFIRMED;
     }
     return parts.issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
   }

@@ -51,6 +51,13 @@ public final class Confirmation {
     return nowNanos - untilNanos < 0;
   }
 
+  /**
+   * Returns whether less than a tenth of the confirmation is left, so renewals have been failing.
+   */
+  public boolean endsSoon(long nowNanos) {
+    return !isLive(nowNanos + holdNanos / 10);
+  }
+
   /** Returns how long the confirmation still lasts, or 0 if it has expired. */
   public double remainingSeconds() {
     return Math.max(0, untilNanos - nanos.getAsLong()) / 1e9;
