@@ -4,8 +4,10 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.schedule.BackgroundRead;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManagerFactory;
 import org.slf4j.Logger;
@@ -24,6 +26,7 @@ final class ServerCertificate {
   private final TlsFiles files;
   private final Ticker ticker;
   private final AtomicLong checkedNanos;
+  private final BackgroundRead<SslContext> reload;
   private volatile SslContext served;
 
   /**
@@ -40,6 +43,15 @@ final class ServerCertificate {
     } catch (IllegalArgumentException | GeneralSecurityException e) {
       throw new IOException("can't serve Redis clients by TLS: " + e.getMessage(), e);
     }
+    this.reload =
+        new BackgroundRead<>(
+            "the certificate for Redis clients " + files.certificate(),
+            served,
+            Duration.ZERO,
+            () -> {
+              renew();
+              return served;
+            });
   }
 
   /** Returns the context for a new connection. Never blocks: reloads run in the background. */
@@ -47,7 +59,7 @@ final class ServerCertificate {
     long before = checkedNanos.get();
     long now = ticker.nanos();
     if (now - before >= INTERVAL_NANOS && checkedNanos.compareAndSet(before, now)) {
-      var _ = Thread.startVirtualThread(this::renew);
+      var _ = reload.get();
     }
     return served;
   }

@@ -12,7 +12,9 @@ import io.tidemark.node.process.ClockWatch;
 import io.tidemark.node.process.DiskSpace;
 import io.tidemark.node.process.HistoryComparison;
 import io.tidemark.node.process.LiveStores;
+import io.tidemark.node.schedule.BackgroundRead;
 import io.tidemark.node.schedule.Recurring;
+import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -27,6 +29,7 @@ final class PeriodicChecks {
 
   private static final long CLOCK_MILLIS = 10_000;
   private static final long DISK_MILLIS = 5_000;
+  private static final Duration DISK_WAIT_MAX = Duration.ofSeconds(1);
   private static final long MIGRATION_MILLIS = 1_000;
   private static final long UNUSED_KEY_MILLIS = 1_000;
 
@@ -57,11 +60,13 @@ final class PeriodicChecks {
         "compare the clock and the history",
         CLOCK_MILLIS,
         () -> history.compare(clock.poll()));
-    Recurring.run(
-        executor,
-        "check disk usage",
-        DISK_MILLIS,
-        () -> disk = DiskSpace.of(config.dataDir(), stores));
+    BackgroundRead<DiskSpace> space =
+        new BackgroundRead<>(
+            "the free space of " + config.dataDir(),
+            disk,
+            DISK_WAIT_MAX,
+            () -> DiskSpace.of(config.dataDir(), stores));
+    Recurring.run(executor, "check disk usage", DISK_MILLIS, () -> disk = space.get());
     Recurring.run(executor, "check the migration", MIGRATION_MILLIS, () -> checkMigration(member));
     Recurring.run(
         executor,

@@ -3,6 +3,7 @@ package io.tidemark.node.backup;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.schedule.BlockingIo;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -21,6 +22,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +94,17 @@ public final class BackupService {
           Problem.Code.OVERLOADED,
           "%d backups are already being downloaded from this node".formatted(DOWNLOADS_MAX));
     }
+    try {
+      return CompletableFuture.supplyAsync(
+              () -> open(context, plaintext, stallMax), BlockingIo.THREADS)
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /** Starts a download that has a permit, and releases the permit if that fails. */
+  private Backup open(RequestContext context, boolean plaintext, Duration stallMax) {
     LogicalBackup backup = null;
     boolean handedOver = false;
     try {

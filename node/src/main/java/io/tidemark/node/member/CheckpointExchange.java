@@ -7,6 +7,7 @@ import io.tidemark.node.exchange.OfferCheckpoint;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.ReadCheckpoint;
 import io.tidemark.node.member.start.AddressBook;
+import io.tidemark.node.schedule.BlockingIo;
 import io.tidemark.replica.ReplicaStateMachine;
 import io.tidemark.replica.transfer.CheckpointOffers;
 import io.tidemark.replica.transfer.CheckpointSource;
@@ -17,6 +18,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 
 /**
  * Carries checkpoint transfers over the peer exchange. It has its own connections, so that
@@ -26,6 +28,10 @@ final class CheckpointExchange implements CheckpointOffers, AutoCloseable {
   private static final long OFFER_MILLIS_MAX = 3_000;
   private static final long READ_MILLIS_MAX = 10_000;
 
+  /** Bounds the threads that a hung disk can hold, because peers retry after their deadlines. */
+  private static final int TASKS_MAX = 32;
+
+  private final Semaphore tasks = new Semaphore(TASKS_MAX);
   private final Division division;
   private final ReplicaStateMachine replica;
   private final AddressBook addresses;
@@ -129,16 +135,22 @@ final class CheckpointExchange implements CheckpointOffers, AutoCloseable {
             .bytes();
   }
 
-  private static <T> CompletableFuture<T> inBackground(Callable<T> task) {
+  private <T> CompletableFuture<T> inBackground(Callable<T> task) {
+    if (!tasks.tryAcquire()) {
+      return CompletableFuture.failedFuture(
+          new IOException("the disk of node %s does not respond".formatted(division.self())));
+    }
     return CompletableFuture.supplyAsync(
         () -> {
           try {
             return task.call();
           } catch (Exception e) {
             throw new CompletionException(e);
+          } finally {
+            tasks.release();
           }
         },
-        Thread::startVirtualThread);
+        BlockingIo.THREADS);
   }
 
   private static <T> T await(CompletableFuture<T> response) throws IOException {

@@ -1,11 +1,13 @@
 package io.tidemark.node.member;
 
+import io.tidemark.node.schedule.BackgroundRead;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Manifest;
 import io.tidemark.snapshot.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -14,24 +16,50 @@ import java.util.stream.Stream;
 
 /**
  * Reports the sizes of a running member's files, for metrics. A file that disappears or can't be
- * read counts as empty; I/O errors are reported elsewhere.
+ * read counts as empty; I/O errors are reported elsewhere. While the disk hangs, the last figures
+ * are reported.
  */
 public final class MemberFiles {
 
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d{1,18}_(\\d{1,18})");
 
+  private static final Duration WAIT_MAX = Duration.ofSeconds(1);
+
   private final Path log;
   private final Path snapshots;
   private final long startedMillis;
+  private final BackgroundRead<Figures> figures;
+
+  private record Figures(
+      long logBytes, long snapshotBytes, long snapshotMillis, boolean logicalSnapshot) {}
 
   MemberFiles(Path log, Path snapshots, long startedMillis) {
     this.log = log;
     this.snapshots = snapshots;
     this.startedMillis = startedMillis;
+    this.figures =
+        new BackgroundRead<>(
+            "the file sizes in " + log.getParent(),
+            new Figures(0, 0, startedMillis, true),
+            WAIT_MAX,
+            this::measure);
+  }
+
+  private Figures measure() {
+    Optional<Path> newest = newestSnapshot();
+    return new Figures(
+        segmentBytes(),
+        newest.map(file -> sizeOf(file) + checkpointBytes(file)).orElse(0L),
+        newest.map(this::writtenMillis).orElse(startedMillis),
+        newest.isPresent() && isLogical(newest.get()));
   }
 
   /** Returns the size of all log segments, including preallocated space. */
   public long logBytes() {
+    return figures.get().logBytes();
+  }
+
+  private long segmentBytes() {
     return list(log).stream()
         .filter(file -> file.getFileName().toString().startsWith("log_"))
         .mapToLong(MemberFiles::sizeOf)
@@ -40,7 +68,7 @@ public final class MemberFiles {
 
   /** Returns the size of the newest snapshot with its checkpoint, or 0 if there is none. */
   public long snapshotBytes() {
-    return newestSnapshot().map(file -> sizeOf(file) + checkpointBytes(file)).orElse(0L);
+    return figures.get().snapshotBytes();
   }
 
   private long checkpointBytes(Path snapshot) {
@@ -56,7 +84,7 @@ public final class MemberFiles {
 
   /** Returns the Unix time of the newest snapshot, or the member's start time if there is none. */
   public long snapshotMillis() {
-    return newestSnapshot().map(this::writtenMillis).orElse(startedMillis);
+    return figures.get().snapshotMillis();
   }
 
   /**
@@ -64,9 +92,12 @@ public final class MemberFiles {
    * being replaced.
    */
   public boolean hasLogicalSnapshot() {
-    Optional<Path> newest = newestSnapshot();
+    return figures.get().logicalSnapshot();
+  }
+
+  private static boolean isLogical(Path snapshot) {
     try {
-      return newest.isPresent() && SnapshotFile.claimedManifest(newest.get()).isEmpty();
+      return SnapshotFile.claimedManifest(snapshot).isEmpty();
     } catch (IOException e) {
       return true;
     }

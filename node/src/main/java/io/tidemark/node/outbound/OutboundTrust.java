@@ -1,13 +1,16 @@
 package io.tidemark.node.outbound;
 
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.schedule.BackgroundRead;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -24,23 +27,38 @@ public final class OutboundTrust {
 
   private static final Logger LOG = LoggerFactory.getLogger(OutboundTrust.class);
 
-  private final @Nullable Path file;
-  private List<X509Certificate> added;
-  private @Nullable SSLContext context;
+  private static final Duration WAIT_MAX = Duration.ofSeconds(1);
+
+  private final Supplier<List<X509Certificate>> certificates;
+
+  // Accessed by one read at a time.
+  private List<X509Certificate> lastRead = List.of();
   private boolean failing;
+
+  // Guarded by this.
+  private List<X509Certificate> added = List.of();
+  private @Nullable SSLContext context;
 
   /**
    * @param file null to trust only the JDK's CAs
    */
   public OutboundTrust(@Nullable Path file) {
-    this.file = file;
-    this.added = List.of();
-    reload();
+    if (file == null) {
+      this.certificates = List::of;
+    } else {
+      this.certificates =
+          new BackgroundRead<>("outbound_ca_file " + file, read(file), WAIT_MAX, () -> read(file))
+              ::get;
+    }
   }
 
-  /** Returns the same instance until the file changes. Reads the file, so it may block. */
+  /** Returns the same instance until the file changes. Waits for the file for a second at most. */
   public synchronized SSLContext context() {
-    reload();
+    List<X509Certificate> found = certificates.get();
+    if (!found.equals(added)) {
+      added = found;
+      context = null;
+    }
     if (context == null) {
       try {
         context = added.isEmpty() ? SSLContext.getDefault() : trustingAlso(added);
@@ -51,23 +69,17 @@ public final class OutboundTrust {
     return context;
   }
 
-  private synchronized void reload() {
-    if (file == null) {
-      return;
-    }
+  private List<X509Certificate> read(Path file) {
     try {
-      List<X509Certificate> found = TlsFiles.certificates(file);
+      lastRead = TlsFiles.certificates(file);
       failing = false;
-      if (!found.equals(added)) {
-        added = found;
-        context = null;
-      }
     } catch (IllegalArgumentException e) {
       if (!failing) {
         LOG.warn("outbound_ca_file is not reloaded: {}", e.getMessage());
       }
       failing = true;
     }
+    return lastRead;
   }
 
   private static SSLContext trustingAlso(List<X509Certificate> added)
