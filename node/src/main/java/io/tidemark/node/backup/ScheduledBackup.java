@@ -7,6 +7,7 @@ import io.tidemark.files.PrivateFiles;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +39,9 @@ public final class ScheduledBackup {
   static final long RETRY_MILLIS_MAX = 60_000;
 
   private static final long FIRST_MILLIS = 1_000;
+  private static final long WATCH_MILLIS = 1_000;
+  private static final long OVERDUE_MILLIS_MAX = 3_600_000;
+  private static final long IDLE = Long.MAX_VALUE;
 
   private final BackupSchedule schedule;
   private final BackupService backups;
@@ -45,10 +50,14 @@ public final class ScheduledBackup {
   private final ScheduledExecutorService thread;
   private final Counter saved;
   private final Counter failed;
+  private final long startedMillis;
   private volatile long newestMillis = -1;
 
+  /** When the running attempt began or was last reported as overdue; {@link #IDLE} if none runs. */
+  private final AtomicLong busySinceMillis = new AtomicLong(IDLE);
+
   /**
-   * @param thread used only by this schedule
+   * @param thread used only by this schedule; needs a second thread to notice that a backup hangs
    */
   public ScheduledBackup(
       BackupSchedule schedule,
@@ -62,6 +71,7 @@ public final class ScheduledBackup {
     this.files = files;
     this.wall = wall;
     this.thread = thread;
+    this.startedMillis = wall.millis();
     this.saved = counter(registry, "ok");
     this.failed = counter(registry, "failed");
     Gauge.builder("tidemark.backup.age.seconds", this, ScheduledBackup::ageSeconds)
@@ -70,9 +80,9 @@ public final class ScheduledBackup {
   }
 
   /**
-   * Starts the configured backup schedule on a new thread.
+   * Starts the configured backup schedule on new threads.
    *
-   * @return the thread; null if no schedule is configured
+   * @return their executor; null if no schedule is configured
    */
   public static @Nullable ScheduledExecutorService begin(
       NodeConfig config,
@@ -85,8 +95,8 @@ public final class ScheduledBackup {
       return null;
     }
     ScheduledExecutorService thread =
-        Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("tidemark-backup").factory());
+        Executors.newScheduledThreadPool(
+            2, Thread.ofPlatform().daemon().name("tidemark-backup").factory());
     BackupRetention files =
         new BackupRetention(
             schedule.directory(), state.read(view -> view.cluster().clusterId()), config.name());
@@ -104,9 +114,25 @@ public final class ScheduledBackup {
   /** Schedules the first backup: soon, or one interval after the newest existing backup. */
   public void start() {
     var _ = thread.schedule(this::first, FIRST_MILLIS, TimeUnit.MILLISECONDS);
+    Recurring.run(thread, "watch the backup", WATCH_MILLIS, this::reportIfOverdue);
+  }
+
+  /** Counts an attempt that doesn't end as a failure. It goes on, because I/O can't be aborted. */
+  void reportIfOverdue() {
+    long since = busySinceMillis.get();
+    long now = wall.millis();
+    long millisMax = Math.min(schedule.intervalMillis(), OVERDUE_MILLIS_MAX);
+    if (since <= now - millisMax && busySinceMillis.compareAndSet(since, now)) {
+      failed.increment();
+      LOG.warn(
+          "the backup in {} has not finished within {} s; check that the directory responds",
+          schedule.directory(),
+          millisMax / 1_000);
+    }
   }
 
   private void first() {
+    busySinceMillis.set(wall.millis());
     if (PrivateFiles.isOpenToOthers(schedule.directory())) {
       LOG.warn(
           "other users have access to the backup directory; new backups are private, but older ones"
@@ -127,6 +153,7 @@ public final class ScheduledBackup {
     } catch (IOException e) {
       LOG.warn("backups in {} can't be read: {}", schedule.directory(), e.toString());
     }
+    busySinceMillis.set(IDLE);
     var _ = thread.schedule(this::run, waitMillis, TimeUnit.MILLISECONDS);
   }
 
@@ -139,6 +166,7 @@ public final class ScheduledBackup {
 
   /** Attempts one backup and returns whether it succeeded. A failure does not stop the schedule. */
   boolean attempt() {
+    busySinceMillis.set(wall.millis());
     try {
       save();
       newestMillis = wall.millis();
@@ -149,6 +177,8 @@ public final class ScheduledBackup {
       String why = e instanceof ProblemException ? e.getMessage() : e.toString();
       LOG.warn("no backup was saved in {}: {}", schedule.directory(), why);
       return false;
+    } finally {
+      busySinceMillis.set(IDLE);
     }
   }
 
@@ -175,8 +205,9 @@ public final class ScheduledBackup {
     LOG.info("saved backup {}, {} bytes", file, summary.sizeBytes());
   }
 
+  /** If every attempt has failed, the age counts from the start, so that alerts on it fire. */
   private double ageSeconds() {
-    long newest = newestMillis;
+    long newest = newestMillis < 0 && failed.count() > 0 ? startedMillis : newestMillis;
     return newest < 0 ? Double.NaN : Math.max(0, wall.millis() - newest) / 1e3;
   }
 }

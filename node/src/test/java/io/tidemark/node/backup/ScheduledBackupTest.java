@@ -1,10 +1,12 @@
 package io.tidemark.node.backup;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
@@ -12,6 +14,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.BackupSchedule;
 import io.tidemark.node.issue.TestingNode;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.schedule.HungFile;
 import io.tidemark.node.schedule.TestingScheduler;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotExport;
@@ -114,6 +117,32 @@ final class ScheduledBackupTest {
     Files.writeString(key, "correct horse battery staple");
     assertTrue(schedule(key).attempt());
     assertTrue(EncryptedBackup.isEncrypted(newest()));
+  }
+
+  @Test
+  void aBackupThatHangsCountsAsFailedAndAges() throws Exception {
+    ScheduledBackup schedule = schedule(key);
+    Counter failed = metrics.get("tidemark.backups").tag("result", "failed").counter();
+    Thread attempt;
+    try (var _ = HungFile.at(key)) {
+      attempt = Thread.ofPlatform().daemon().start(schedule::attempt);
+      await()
+          .until(
+              () -> {
+                node.clock.stepMillis(60_000);
+                schedule.reportIfOverdue();
+                return failed.count() >= 2;
+              });
+      assertTrue(metrics.get("tidemark.backup.age.seconds").gauge().value() >= 120);
+    }
+    attempt.join();
+
+    double failures = failed.count();
+    Files.writeString(key, "0f".repeat(32));
+    assertTrue(schedule.attempt());
+    node.clock.stepMillis(60_000);
+    schedule.reportIfOverdue();
+    assertEquals(failures, failed.count());
   }
 
   @Test
