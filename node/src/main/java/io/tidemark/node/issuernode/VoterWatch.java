@@ -14,6 +14,7 @@ import io.tidemark.node.service.request.Result;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -47,6 +48,8 @@ public final class VoterWatch implements Forwarding, Runnable {
   private final RemoteLog log;
   private final CachedState state;
   private final long requestMillisMax;
+  private final VoterAddresses addresses =
+      new VoterAddresses(host -> Optional.ofNullable(new InetSocketAddress(host, 0).getAddress()));
   private volatile Supplier<Set<TokenIssuerName>> staleTokenIssuers = Set::of;
   private volatile Supplier<@Nullable TrafficCounts> traffic = () -> null;
 
@@ -141,7 +144,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   }
 
   /** Resolves the address here, because the threads that forward requests must not block. */
-  private static @Nullable Target target(Voters.Voter voter, IssuerWatch.@Nullable Http http) {
+  private @Nullable Target target(Voters.Voter voter, IssuerWatch.@Nullable Http http) {
     if (http == null) {
       return null;
     }
@@ -153,7 +156,10 @@ public final class VoterWatch implements Forwarding, Runnable {
             : address.host();
     return new Target(
         voter.name(),
-        new InetSocketAddress(host, address.port()),
+        addresses
+            .of(host)
+            .map(found -> new InetSocketAddress(found, address.port()))
+            .orElseGet(() -> InetSocketAddress.createUnresolved(host, address.port())),
         http.certificates(),
         new ForwardingKey(http.key()));
   }
@@ -268,8 +274,7 @@ public final class VoterWatch implements Forwarding, Runnable {
     }
   }
 
-  private static boolean resolvesToLoopback(HostPort address) {
-    InetAddress resolved = new InetSocketAddress(address.host(), address.port()).getAddress();
-    return resolved != null && resolved.isLoopbackAddress();
+  private boolean resolvesToLoopback(HostPort address) {
+    return addresses.of(address.host()).filter(InetAddress::isLoopbackAddress).isPresent();
   }
 }
