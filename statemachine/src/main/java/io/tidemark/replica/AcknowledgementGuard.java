@@ -34,12 +34,23 @@ import org.jspecify.annotations.Nullable;
  * and anything else that raises the term, and only sends an acknowledgement if the request's term
  * is still current.
  *
+ * <p>While the disk hangs, peers keep sending requests on new streams. So at most one heartbeat and
+ * one other request block inside Ratis, the others fail after a timeout, and the size of the
+ * unanswered requests is limited.
+ *
  * <p>Thread-safe.
  */
 final class AcknowledgementGuard {
 
   /** The maximum number of times that an acknowledgement polls for the fsync. */
   static final int POLLS_MAX = 6_000;
+
+  /** More than the log's queue holds, which doesn't count entries that are sent twice. */
+  static final int UNANSWERED_BYTES_MAX =
+      RaftSettings.QUEUE_BYTES_MAX + 2 * RaftSettings.APPEND_BYTES_MAX;
+
+  /** What a request counts for besides its own size. */
+  private static final int REQUEST_OVERHEAD_BYTES = 2_048;
 
   private static final int ALL_PERMITS = Integer.MAX_VALUE;
   private static final int DRAIN_SECONDS = 1;
@@ -49,7 +60,10 @@ final class AcknowledgementGuard {
 
   private final Member member;
   private final Executor later;
+  private final long waitMillisMax;
   private final ReentrantLock order = new ReentrantLock();
+  private final ReentrantLock heartbeats = new ReentrantLock();
+  private final Semaphore unansweredBytes = new Semaphore(UNANSWERED_BYTES_MAX);
 
   /** Completes when all requests passed to the log so far have. Guarded by {@link #order}. */
   private CompletableFuture<@Nullable Void> begun = CompletableFuture.completedFuture(null);
@@ -84,10 +98,12 @@ final class AcknowledgementGuard {
   /**
    * @param later runs a task after a few milliseconds; a response waits for at most {@link
    *     #POLLS_MAX} such delays
+   * @param waitMillisMax the timeout of each wait for earlier requests
    */
-  AcknowledgementGuard(Member member, Executor later) {
+  AcknowledgementGuard(Member member, Executor later, long waitMillisMax) {
     this.member = member;
     this.later = later;
+    this.waitMillisMax = waitMillisMax;
   }
 
   /**
@@ -100,11 +116,14 @@ final class AcknowledgementGuard {
   CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
       throws IOException {
     if (request.getEntriesCount() > 0) {
-      return runExclusively(() -> track(() -> appendEntries(request)));
+      return holdUntilAnswered(
+          unansweredBytes,
+          request.getSerializedSize() + REQUEST_OVERHEAD_BYTES,
+          () -> runExclusively(() -> track(() -> appendEntries(request))));
     }
     // A heartbeat must not raise the term between another request's term check and its append.
     return request.getLeaderTerm() == member.currentTerm(request.getServerRequest())
-        ? track(() -> member.append(request))
+        ? runLocked(heartbeats, () -> track(() -> member.append(request)))
         : runExclusively(() -> track(() -> member.append(request)));
   }
 
@@ -121,13 +140,18 @@ final class AcknowledgementGuard {
   }
 
   private <T> CompletableFuture<T> track(Request<CompletableFuture<T>> request) throws IOException {
-    inFlight.acquireUninterruptibly();
+    return holdUntilAnswered(inFlight, 1, request);
+  }
+
+  private <T> CompletableFuture<T> holdUntilAnswered(
+      Semaphore limit, int permits, Request<CompletableFuture<T>> request) throws IOException {
+    awaitTurn((time, unit) -> limit.tryAcquire(permits, time, unit), waitMillisMax);
     try {
       CompletableFuture<T> response = request.run();
-      var _ = response.whenComplete((_, _) -> inFlight.release());
+      var _ = response.whenComplete((_, _) -> limit.release(permits));
       return response;
     } catch (IOException | RuntimeException | Error e) {
-      inFlight.release();
+      limit.release(permits);
       throw e;
     }
   }
@@ -166,12 +190,33 @@ final class AcknowledgementGuard {
 
   /** Runs a request exclusively: no append, vote or snapshot installation starts concurrently. */
   private <T> T runExclusively(Request<T> request) throws IOException {
-    order.lock();
+    return runLocked(order, request);
+  }
+
+  private <T> T runLocked(ReentrantLock lock, Request<T> request) throws IOException {
+    awaitTurn(lock::tryLock, waitMillisMax);
     try {
       return request.run();
     } finally {
-      order.unlock();
+      lock.unlock();
     }
+  }
+
+  /** Acquires a lock or permits, or fails the request. */
+  static void awaitTurn(Turn turn, long waitMillisMax) throws IOException {
+    try {
+      if (!turn.tryAcquire(waitMillisMax, TimeUnit.MILLISECONDS)) {
+        throw new IOException("this member is still busy with earlier requests; check its disk");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while waiting for earlier requests");
+    }
+  }
+
+  @FunctionalInterface
+  interface Turn {
+    boolean tryAcquire(long time, TimeUnit unit) throws InterruptedException;
   }
 
   /**

@@ -40,6 +40,9 @@ public final class GuardedGrpc implements RpcType {
 
   private static final int POLL_MILLIS = 10;
 
+  /** How long a request from a peer waits for earlier ones. */
+  static final int WAIT_MILLIS_MAX = 10_000;
+
   @Override
   public String name() {
     return GuardedGrpc.class.getName();
@@ -66,7 +69,9 @@ public final class GuardedGrpc implements RpcType {
 
   private static AcknowledgementGuard newGuard(RaftServer server) {
     return new AcknowledgementGuard(
-        new Member(server), CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS));
+        new Member(server),
+        CompletableFuture.delayedExecutor(POLL_MILLIS, TimeUnit.MILLISECONDS),
+        WAIT_MILLIS_MAX);
   }
 
   /** Returns a running server as its peers see it. For tests. */
@@ -135,6 +140,7 @@ public final class GuardedGrpc implements RpcType {
     if (request.getSnapshotChunk().getRequestIndex() == 0) {
       deletePartialTransfers(division);
     }
+    ListenerPromotion.prepare(division);
     InstallSnapshotRequestProto chunk = new InstallPreparation(division, request).run();
     return division.getStateMachine() instanceof ReplicaStateMachine replica
         ? replica.install(() -> server.installSnapshot(chunk))
@@ -183,6 +189,7 @@ public final class GuardedGrpc implements RpcType {
     @Override
     public CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
         throws IOException {
+      ListenerPromotion.prepare(division(server, request.getServerRequest()));
       return server.appendEntriesAsync(request);
     }
 

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>While the follower downloads a checkpoint, it sends only heartbeats; see {@link
  *       FollowerCatchUp}.
  *   <li>It sends nothing once the leader has resigned; see {@link LeadershipControl}.
+ *   <li>It reconnects if entries stall while heartbeats continue; see {@link AppendStreams}.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
@@ -40,6 +41,7 @@ final class PacedAppender extends GrpcLogAppender {
   private static final long JOIN_SILENCE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
 
   private final SendingPace pace = new SendingPace(PAUSE_NANOS_MAX, System::nanoTime);
+  private final AppendStreams streams = new AppendStreams(System::nanoTime);
   private final Wakeup work = new Wakeup();
 
   private final AwaitForSignal rest =
@@ -51,6 +53,7 @@ final class PacedAppender extends GrpcLogAppender {
 
         @Override
         public boolean await(long time, TimeUnit unit) throws InterruptedException {
+          reconnectIfStalled();
           boolean woken = work.await(unit.toNanos(time));
           pace.awaitTurn(getRaftLog()::getLastCommittedIndex, PacedAppender.this::silentNanos);
           return woken;
@@ -83,7 +86,40 @@ final class PacedAppender extends GrpcLogAppender {
   @Override
   public void run() throws IOException {
     try (catchUp) {
-      super.run();
+      ScopedValue.where(AppendStreams.CURRENT, streams)
+          .call(
+              () -> {
+                super.run();
+                return true;
+              });
+    } finally {
+      // The last entries may still arrive, but a follower that hangs would never end the streams.
+      CompletableFuture.delayedExecutor(AppendStreams.STALL_SECONDS, TimeUnit.SECONDS)
+          .execute(streams::cancel);
+    }
+  }
+
+  /** A follower that doesn't answer heartbeats either is left to the node's connection watch. */
+  private void reconnectIfStalled() {
+    if (getFollower().getLastRpcResponseTime().elapsedTimeMs() < RaftSettings.REQUEST_MILLIS
+        && streams.pollStalled()) {
+      LOG.warn("{} responds to heartbeats, but not to entries: reconnecting", getFollowerId());
+      // Closing takes seconds.
+      Thread.ofVirtual()
+          .name("tidemark-reconnect-" + getFollowerId())
+          .start(() -> getServerRpc().getProxies().resetProxy(getFollowerId()));
+    }
+  }
+
+  /**
+   * Heartbeats acknowledge nothing, so entries whose responses were lost would stay uncommitted
+   * until the next proposal. A new leader would never become ready. Called under Ratis' lock on the
+   * next index.
+   */
+  private void resendLastEntry() {
+    long last = getFollower().getNextIndex() - 1;
+    if (last > Math.max(getFollower().getMatchIndex(), getRaftLog().getLastCommittedIndex())) {
+      getFollower().setNextIndex(last);
     }
   }
 
@@ -147,6 +183,9 @@ final class PacedAppender extends GrpcLogAppender {
   @Override
   public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
+    if (streams.pollResponsesLost()) {
+      resendLastEntry();
+    }
     if (!waiting && !isSilent()) {
       return super.newAppendEntriesRequest(callId, heartbeat);
     }

@@ -44,7 +44,7 @@ final class SnapshotTransfer {
    */
   <T> T take(InstallSnapshotRequestProto chunk, AcknowledgementGuard.Request<T> request)
       throws IOException {
-    turn.lock();
+    AcknowledgementGuard.awaitTurn(turn::tryLock, GuardedGrpc.WAIT_MILLIS_MAX);
     try {
       if (chunk.getSnapshotChunk().getRequestIndex() == 0) {
         begin(chunk.getLeaderTerm(), chunk.getSnapshotChunk());

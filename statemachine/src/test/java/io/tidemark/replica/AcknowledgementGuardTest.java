@@ -24,6 +24,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -34,7 +36,8 @@ class AcknowledgementGuardTest {
 
   private final ScriptedMember member = new ScriptedMember();
   private final Queue<Runnable> later = new ArrayDeque<>();
-  private final AcknowledgementGuard guard = new AcknowledgementGuard(member, later::add);
+  private final AcknowledgementGuard guard = new AcknowledgementGuard(member, later::add, 60_000);
+  private final AcknowledgementGuard impatient = new AcknowledgementGuard(member, later::add, 1);
 
   @Test
   void aReplyWaitsForAllEarlierRequests() throws IOException {
@@ -216,6 +219,49 @@ class AcknowledgementGuardTest {
     guard.requireFlushedLog(request);
   }
 
+  @Test
+  void requestsDoNotPileUpBehindOnesThatHang() throws Exception {
+    CompletableFuture<Boolean> disk = new CompletableFuture<>();
+    member.onAppend = disk::join;
+    member.onHeartbeat = disk::join;
+    inFlight().complete(reply(AppendResult.SUCCESS, 0));
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      try {
+        var _ = threads.submit(() -> impatient.append(entries()).join());
+        var _ = threads.submit(() -> impatient.append(heartbeat(TERM)).join());
+        await().until(() -> disk.getNumberOfDependents() == 2);
+        assertThrows(IOException.class, () -> impatient.append(entries()));
+        assertThrows(IOException.class, () -> impatient.append(heartbeat(TERM)));
+        assertThrows(IOException.class, () -> impatient.append(heartbeat(TERM + 1)));
+        assertThrows(
+            IOException.class, () -> impatient.vote(RequestVoteRequestProto.getDefaultInstance()));
+      } finally {
+        disk.complete(true);
+      }
+    }
+    assertEquals("installed", impatient.install(() -> "installed"));
+  }
+
+  @Test
+  void resentEntriesDoNotPileUpWhileTheDiskHangs() throws IOException {
+    int bytes = 1 << 20;
+    var content =
+        StateMachineLogEntryProto.newBuilder().setLogData(ByteString.copyFrom(new byte[bytes]));
+    AppendEntriesRequestProto large =
+        entries().toBuilder()
+            .addEntries(LogEntryProto.newBuilder().setStateMachineLogEntry(content))
+            .build();
+    CompletableFuture<AppendEntriesReplyProto> first = inFlight();
+    for (int i = 1; i < AcknowledgementGuard.UNANSWERED_BYTES_MAX / bytes; i++) {
+      assertFalse(impatient.append(large).isDone());
+      inFlight().complete(reply(AppendResult.SUCCESS, 0));
+    }
+    assertThrows(IOException.class, () -> impatient.append(large));
+    assertTrue(impatient.append(heartbeat(TERM)).isDone());
+    first.complete(reply(AppendResult.SUCCESS, 0));
+    assertTrue(impatient.append(large).isDone());
+  }
+
   private static void assertNotLeader(CompletableFuture<AppendEntriesReplyProto> response) {
     assertEquals(AppendResult.NOT_LEADER, response.join().getResult());
     assertFalse(response.join().getServerReply().getSuccess());
@@ -253,6 +299,7 @@ class AcknowledgementGuardTest {
 
     private final Queue<CompletableFuture<AppendEntriesReplyProto>> replies = new ArrayDeque<>();
     private OnAppend onAppend = () -> {};
+    private Runnable onHeartbeat = () -> {};
     private volatile long synced;
     private volatile long last;
     private volatile long term = TERM;
@@ -269,6 +316,7 @@ class AcknowledgementGuardTest {
         throws IOException {
       if (request.getEntriesCount() == 0) {
         others.incrementAndGet();
+        onHeartbeat.run();
         return CompletableFuture.completedFuture(reply(AppendResult.SUCCESS, -1));
       }
       try {

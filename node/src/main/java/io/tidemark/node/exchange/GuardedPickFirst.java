@@ -16,7 +16,7 @@ import org.apache.ratis.thirdparty.io.grpc.util.ForwardingSubchannel;
 /**
  * gRPC's default connection policy, changed to ignore the connections that it has given up.
  *
- * <p>When a host name does not resolve, gRPC 1.77 shuts down the channel's connection (its
+ * <p>When a host name does not resolve, gRPC 1.82 shuts down the channel's connection (its
  * subchannel), but lets it run for another five seconds. {@code PickFirstLoadBalancer} still takes
  * its state for the channel's. If the name resolves again in that time, a late failure at the
  * former address overrides the working connection, and every request fails for as long as that

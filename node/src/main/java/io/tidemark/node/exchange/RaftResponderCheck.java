@@ -1,5 +1,6 @@
 package io.tidemark.node.exchange;
 
+import io.tidemark.replica.AppendStreams;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * credits an acknowledgement to the follower that it dialled, whichever node sent it.
  *
  * <p>Ratis has no hook for its client channels, so this interceptor is installed for all channels
- * of Ratis' private copy of gRPC. It also passes the messages through {@link HeartbeatClocks}, and
- * adds {@link MessageChecksums}.
+ * of Ratis' private copy of gRPC. It also passes the messages through {@link HeartbeatClocks}, adds
+ * {@link MessageChecksums}, and lets {@link AppendStreams} watch the calls.
  *
  * @see PeerIdentity
  */
@@ -63,7 +64,8 @@ public final class RaftResponderCheck implements ClientInterceptor {
   public <Q, A> ClientCall<Q, A> interceptCall(
       MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
     return RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
-        ? new CheckedCall<>(next.newCall(method, MessageChecksums.addTo(options)))
+        ? AppendStreams.watch(
+            method, () -> new CheckedCall<>(next.newCall(method, MessageChecksums.addTo(options))))
         : next.newCall(method, options);
   }
 

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Forwards TCP connections from one loopback port to another. */
@@ -17,8 +18,10 @@ public final class PortForward implements AutoCloseable {
   private final ServerSocket listener;
   private final CompletableFuture<Void> accepting;
   private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
-  private final UnaryOperator<OutputStream> requestFilter;
-  private final UnaryOperator<OutputStream> responseFilter;
+  private final Supplier<Filters> filters;
+
+  /** What the bytes of one connection pass through. */
+  record Filters(UnaryOperator<OutputStream> requests, UnaryOperator<OutputStream> responses) {}
 
   PortForward(HostPort from, HostPort to) throws IOException {
     this(from, to, UnaryOperator.identity(), UnaryOperator.identity());
@@ -30,8 +33,11 @@ public final class PortForward implements AutoCloseable {
       UnaryOperator<OutputStream> requestFilter,
       UnaryOperator<OutputStream> responseFilter)
       throws IOException {
-    this.requestFilter = requestFilter;
-    this.responseFilter = responseFilter;
+    this(from, to, () -> new Filters(requestFilter, responseFilter));
+  }
+
+  PortForward(HostPort from, HostPort to, Supplier<Filters> filters) throws IOException {
+    this.filters = filters;
     TestPorts.awaitFree(from.port());
     listener = new ServerSocket(from.port(), 50, InetAddress.getByName(from.host()));
     accepting = CompletableFuture.runAsync(() -> accept(to), Thread::startVirtualThread);
@@ -50,10 +56,11 @@ public final class PortForward implements AutoCloseable {
 
   private void forward(Socket caller, HostPort to) {
     sockets.add(caller);
+    Filters own = filters.get();
     try (caller;
         Socket target = new Socket(to.host(), to.port())) {
-      Thread.startVirtualThread(() -> copy(target, caller, responseFilter));
-      copy(caller, target, requestFilter);
+      Thread.startVirtualThread(() -> copy(target, caller, own.responses()));
+      copy(caller, target, own.requests());
     } catch (IOException targetIsDown) {
       // The caller sees its connection close.
     }
