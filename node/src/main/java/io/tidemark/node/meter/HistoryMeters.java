@@ -13,12 +13,13 @@ public final class HistoryMeters {
   /** Registers the gauges. A size is NaN while no store is open. */
   public static void register(
       MeterRegistry registry, LiveStores stores, HistoryComparison comparison) {
-    Gauge.builder("tidemark.history.size.bytes", () -> known(stores.historyBytes()))
+    Gauge.builder(
+            "tidemark.history.size.bytes", new DiskReading(() -> known(stores.historyBytes())))
         .description("Size of the history's current files")
         .register(registry);
     Gauge.builder(
             "tidemark.history.compaction.pending.bytes",
-            () -> known(stores.pendingCompactionBytes()))
+            new DiskReading(() -> known(stores.pendingCompactionBytes())))
         .description("Estimated bytes that compactions of the history still have to rewrite")
         .register(registry);
     Gauge.builder("tidemark.history.mismatches", () -> comparison.report().differsFrom().size())
