@@ -92,7 +92,7 @@ services:
     command:
       - --config.file=/etc/tidemark/prometheus.yaml
       - --storage.tsdb.path=/prometheus
-      - --storage.tsdb.retention.time=15d
+      - --storage.tsdb.retention.time=30d
     ports: ["127.0.0.1:9090:9090"]
     volumes:
       - ./prometheus:/etc/tidemark:ro

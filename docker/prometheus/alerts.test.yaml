@@ -607,3 +607,175 @@ tests:
       - expr: 'ALERTS{alertstate="firing"}'
         eval_time: 6m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBlocksRequests", alertstate="firing", severity="critical"}', value: 1}]
+
+  - name: one stalled voter is only a warning, even if it knows no leader
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n1"}', values: '0x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n2"}', values: '0x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1 0x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n3"}', values: '0+15x60'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 15s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 2m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkNodeStalled", alertstate="firing", node="n3", job="tidemark", severity="warning"}', value: 1}
+
+  - name: a stalled majority
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n1"}', values: '0x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n2"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n2"}', values: '1x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n2"}', values: '0+15x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n3"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n3"}', values: '1x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n3"}', values: '0+15x60'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 15s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 1m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkNodeStalled", alertstate="firing", node="n2", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkNodeStalled", alertstate="firing", node="n3", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkQuorumStalled", alertstate="firing", severity="critical"}', value: 1}
+
+  - name: a stalled sole voter
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_raft_voter{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_stalled_seconds{job="tidemark", node="n1"}', values: '0+15x60'}
+    promql_expr_test:
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 1m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkNodeStalled", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkQuorumStalled", alertstate="firing", severity="critical"}', value: 1}
+
+  - name: slow fsyncs
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_raft_log_fsync_seconds_bucket{job="tidemark", node="n1", le="0.1"}', values: '0+100x15 1500x30'}
+      - {series: 'tidemark_raft_log_fsync_seconds_bucket{job="tidemark", node="n1", le="1.0"}', values: '0+100x45'}
+      - {series: 'tidemark_raft_log_fsync_seconds_bucket{job="tidemark", node="n1", le="+Inf"}', values: '0+100x45'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 30m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkFsyncSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: slow commits
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_commit_seconds_bucket{job="tidemark", node="n1", le="0.5"}', values: '0+100x15 1500x30'}
+      - {series: 'tidemark_commit_seconds_bucket{job="tidemark", node="n1", le="1.0"}', values: '0+100x45'}
+      - {series: 'tidemark_commit_seconds_bucket{job="tidemark", node="n1", le="+Inf"}', values: '0+100x45'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 20m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 30m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkCommitSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: a slow node
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_slow{job="tidemark", node="n1"}', values: '0x5 1x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 16m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkNodeSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: a node that loses packets
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_peer_late_ratio{job="tidemark", node="n1"}', values: '0x5 0.3x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 16m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkNetworkSlow", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: leaked connections
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_http_connections{job="tidemark", node="n1"}', values: '0+100x20'}
+      - {series: 'tidemark_http_connections_max{job="tidemark", node="n1"}', values: '1000x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkConnectionsNearLimit", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: many open files
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'process_files_open_files{job="tidemark", node="n1"}', values: '0+100x20'}
+      - {series: 'process_files_max_files{job="tidemark", node="n1"}', values: '1000x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkOpenFilesNearLimit", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: an HTTPS certificate that ends within two weeks
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_https_certificate_seconds{job="tidemark", node="n1"}', values: '1209750-60x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 9m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: an API key that ends within a week alerts once for all nodes
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_api_key_expiry_seconds{job="tidemark", node="n1", tenant="acme"}', values: '604950-60x20'}
+      - {series: 'tidemark_api_key_expiry_seconds{job="tidemark", node="n2", tenant="acme"}', values: '604950-60x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 9m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkApiKeyEndsSoon", alertstate="firing", tenant="acme", severity="warning"}', value: 1}
+
+  - name: a quota that is nearly used up
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_tenant_quota_used{job="tidemark", node="n1", tenant="acme", quota="ids_per_day"}', values: '88+1x12'}
+      - {series: 'tidemark_tenant_quota_max{job="tidemark", node="n1", tenant="acme", quota="ids_per_day"}', values: '100x12'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 6m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 9m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkQuotaNearLimit", alertstate="firing", tenant="acme", quota="ids_per_day", severity="warning"}', value: 1}

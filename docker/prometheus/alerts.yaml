@@ -1,4 +1,4 @@
-# Alerts for conditions that need an operator. Tested by alerts.test.yaml.
+# Alerts for conditions that need an operator. Tested by alerts.test.yaml and availability.test.yaml.
 groups:
   - name: tidemark
     rules:
@@ -20,8 +20,10 @@ groups:
 
       - alert: TidemarkQuorumAtRisk
         # Only a bare majority of voters is up and follows a leader: the next failure stops the cluster.
+        # A stalled voter may know no leader, and has alerts of its own.
         expr: >-
-          sum(tidemark_raft_voter{job="tidemark"} * tidemark_raft_leader_known{job="tidemark"})
+          sum((tidemark_raft_voter{job="tidemark"} and tidemark_stalled_seconds{job="tidemark"} >= 10)
+          or tidemark_raft_voter{job="tidemark"} * tidemark_raft_leader_known{job="tidemark"})
           <= floor(max(tidemark_raft_voters{job="tidemark"}) / 2) + 1
           and max(tidemark_raft_voters{job="tidemark"}) >= 3
         for: 30s
@@ -144,12 +146,12 @@ groups:
           action: "Repair the store, or force the mode async: docs/operations/archive.md, When the store is down."
 
       - alert: TidemarkCertificateEndsSoon
-        # Never fires without peer TLS.
+        # Covers the CAs too. Never fires without peer TLS.
         expr: tidemark_peer_certificate_seconds{job="tidemark"} < 30 * 86400
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "the peer certificate of {{ $labels.node }} expires in {{ $value | humanizeDuration }}"
+          summary: "the peer certificate of {{ $labels.node }}, or one of its CAs, expires in {{ $value | humanizeDuration }}"
           action: "Renew it, without a restart: docs/operations/tls.md, Renew certificates."
 
       - alert: TidemarkDiskFull
@@ -251,3 +253,165 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the issuer leases are taken; at the limit no issuer can start"
           action: "A killed issuer keeps its lease for five minutes: look for issuers that restart in a loop."
+
+      - alert: TidemarkNodeStalled
+        expr: tidemark_stalled_seconds{job="tidemark"} >= 10
+        for: 15s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has not written or applied its log for {{ $value | humanizeDuration }}, and is not ready"
+          action: "Look at its disk. The node rejoins by itself when the disk responds."
+
+      - alert: TidemarkQuorumStalled
+        # When all disks hang, the leader stays, so TidemarkNoLeader doesn't fire.
+        expr: >-
+          (sum(tidemark_raft_voter{job="tidemark"} unless tidemark_stalled_seconds{job="tidemark"} >= 10) or vector(0))
+          <= max(tidemark_raft_voters{job="tidemark"}) / 2
+          and count(tidemark_raft_voter{job="tidemark"} == 1 and tidemark_stalled_seconds{job="tidemark"} >= 10)
+        for: 15s
+        labels: {severity: critical}
+        annotations:
+          summary: "only {{ $value }} voters make progress, which is no majority"
+          action: "Look at the storage of the stalled voters, and start those that are down; tidemark cluster findings."
+
+      - alert: TidemarkFsyncSlow
+        expr: histogram_quantile(0.9, rate(tidemark_raft_log_fsync_seconds_bucket{job="tidemark"}[5m])) > 0.1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "a tenth of the fsyncs of {{ $labels.node }} take over {{ $value | humanizeDuration }}"
+          action: "Look at its disk, and at what else writes to it."
+
+      - alert: TidemarkNodeSlow
+        expr: avg_over_time(tidemark_slow{job="tidemark"}[5m]) > 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} takes over 200 ms to write or apply most entries"
+          action: "Look at its disk and CPU."
+
+      - alert: TidemarkNetworkSlow
+        expr: avg_over_time(tidemark_peer_late_ratio{job="tidemark"}[5m]) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the responses to {{ $labels.node }} are late, even on its best link"
+          action: "Look for packet loss or a lack of CPU on that node; tidemark cluster findings."
+
+      - alert: TidemarkCommitSlow
+        expr: histogram_quantile(0.5, rate(tidemark_commit_seconds_bucket{job="tidemark"}[5m])) > 0.5
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "half of the commits through {{ $labels.node }} take over {{ $value | humanizeDuration }}"
+          action: "Look at the disks of the voters, the network and the archive; tidemark cluster findings."
+
+      - alert: TidemarkConnectionsNearLimit
+        expr: tidemark_http_connections{job="tidemark"} / tidemark_http_connections_max{job="tidemark"} > 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its HTTP connections"
+          action: "Look for a client that leaks connections, or spread the clients over more nodes."
+
+      - alert: TidemarkOpenFilesNearLimit
+        expr: process_files_open_files{job="tidemark"} / process_files_max_files{job="tidemark"} > 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its limit of open files"
+          action: "Raise the limit (ulimit -n, LimitNOFILE), and restart the node."
+
+      - alert: TidemarkHttpsCertificateEndsSoon
+        # ACME clients usually renew with 30 days left. Never fires without HTTPS.
+        expr: tidemark_https_certificate_seconds{job="tidemark"} < 14 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "the HTTPS certificate of {{ $labels.node }}, or one of its CAs, expires in {{ $value | humanizeDuration }}"
+          action: "Replace its certificate and key files, which it reloads within a minute."
+
+      - alert: TidemarkApiKeyEndsSoon
+        expr: min by (tenant) (tidemark_api_key_expiry_seconds{job="tidemark"}) < 7 * 86400
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "an API key of tenant {{ $labels.tenant }} expires in {{ $value | humanizeDuration }}"
+          action: "tidemark key list --tenant {{ $labels.tenant }} shows which; give its users a new key, and then revoke it."
+
+      - alert: TidemarkQuotaNearLimit
+        expr: >-
+          max by (tenant, quota)
+          (tidemark_tenant_quota_used{job="tidemark"} / tidemark_tenant_quota_max{job="tidemark"}) > 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "tenant {{ $labels.tenant }} has used {{ $value | humanizePercentage }} of its quota {{ $labels.quota }}"
+          action: "If it needs more, set all of its limits again with tidemark tenant put."
+
+  # The objective is that 99.99 % of the requests succeed in 30 days; see docs/operations/monitoring.md, Availability.
+  - name: tidemark-availability
+    rules:
+      - record: tidemark:failures:rate5m
+        expr: >-
+          sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded", status=~"5..", status!="507"}[5m]))
+          + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
+        labels: {job: tidemark}
+
+      # Callers' errors are left out, so that a flood of them can't hide failures.
+      - record: tidemark:requests:rate5m
+        expr: >-
+          sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded", status!~"4..|507"}[5m]))
+          + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
+          + (sum(rate(tidemark_redis_commands_total{job="tidemark", result="granted"}[5m])) or vector(0))
+        labels: {job: tidemark}
+
+      # At a burn rate of 1, the error budget lasts exactly 30 days.
+      - record: tidemark:burn_rate:5m
+        expr: >-
+          tidemark:failures:rate5m{job="tidemark"} / tidemark:requests:rate5m{job="tidemark"} / 0.0001
+        labels: {job: tidemark}
+      - record: tidemark:burn_rate:30m
+        expr: >-
+          sum_over_time(tidemark:failures:rate5m{job="tidemark"}[30m])
+          / sum_over_time(tidemark:requests:rate5m{job="tidemark"}[30m]) / 0.0001
+        labels: {job: tidemark}
+      - record: tidemark:burn_rate:1h
+        expr: >-
+          sum_over_time(tidemark:failures:rate5m{job="tidemark"}[1h])
+          / sum_over_time(tidemark:requests:rate5m{job="tidemark"}[1h]) / 0.0001
+        labels: {job: tidemark}
+      - record: tidemark:burn_rate:6h
+        expr: >-
+          sum_over_time(tidemark:failures:rate5m{job="tidemark"}[6h])
+          / sum_over_time(tidemark:requests:rate5m{job="tidemark"}[6h]) / 0.0001
+        labels: {job: tidemark}
+      - record: tidemark:burn_rate:3d
+        expr: >-
+          sum_over_time(tidemark:failures:rate5m{job="tidemark"}[3d])
+          / sum_over_time(tidemark:requests:rate5m{job="tidemark"}[3d]) / 0.0001
+        labels: {job: tidemark}
+
+      - alert: TidemarkErrorBudgetBurnsFast
+        # The short window ends the alert soon after the failures. Ten failures or fewer alert nobody, however quiet the cluster.
+        expr: >-
+          (tidemark:burn_rate:1h{job="tidemark"} > 14.4 and tidemark:burn_rate:5m{job="tidemark"} > 14.4
+          and sum_over_time(tidemark:failures:rate5m{job="tidemark"}[1h:1m]) * 60 > 10)
+          or
+          (tidemark:burn_rate:6h{job="tidemark"} > 6 and tidemark:burn_rate:30m{job="tidemark"} > 6
+          and sum_over_time(tidemark:failures:rate5m{job="tidemark"}[6h:1m]) * 60 > 10)
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "failed requests use the error budget {{ $value | humanize }} times as fast as 99.99 % allows"
+          action: "tidemark cluster findings names the cause, and /logs?status=5xx on each node lists the requests."
+
+      - alert: TidemarkErrorBudgetBurnsSlowly
+        expr: >-
+          tidemark:burn_rate:3d{job="tidemark"} > 1 and tidemark:burn_rate:6h{job="tidemark"} > 1
+          and sum_over_time(tidemark:failures:rate5m{job="tidemark"}[3d:5m]) * 300 > 10
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "failed requests use the error budget {{ $value | humanize }} times as fast as 99.99 % allows"
+          action: "Look for the node, tenant and time of the failures on the dashboard, and then in that node's log."
