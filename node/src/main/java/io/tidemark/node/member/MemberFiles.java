@@ -29,9 +29,9 @@ public final class MemberFiles {
   private final Path snapshots;
   private final long startedMillis;
   private final BackgroundRead<Figures> figures;
+  private final BackgroundRead<Boolean> logical;
 
-  private record Figures(
-      long logBytes, long snapshotBytes, long snapshotMillis, boolean logicalSnapshot) {}
+  private record Figures(long logBytes, long snapshotBytes, long snapshotMillis) {}
 
   MemberFiles(Path log, Path snapshots, long startedMillis) {
     this.log = log;
@@ -40,9 +40,15 @@ public final class MemberFiles {
     this.figures =
         new BackgroundRead<>(
             "the file sizes in " + log.getParent(),
-            new Figures(0, 0, startedMillis, true),
+            new Figures(0, 0, startedMillis),
             WAIT_MAX,
             this::measure);
+    this.logical =
+        new BackgroundRead<>(
+            "the newest snapshot in " + snapshots,
+            true,
+            WAIT_MAX,
+            () -> newestSnapshot().filter(MemberFiles::isLogical).isPresent());
   }
 
   private Figures measure() {
@@ -50,8 +56,7 @@ public final class MemberFiles {
     return new Figures(
         segmentBytes(),
         newest.map(file -> sizeOf(file) + checkpointBytes(file)).orElse(0L),
-        newest.map(this::writtenMillis).orElse(startedMillis),
-        newest.isPresent() && isLogical(newest.get()));
+        newest.map(this::writtenMillis).orElse(startedMillis));
   }
 
   /** Returns the size of all log segments, including preallocated space. */
@@ -92,7 +97,7 @@ public final class MemberFiles {
    * being replaced.
    */
   public boolean hasLogicalSnapshot() {
-    return figures.get().logicalSnapshot();
+    return logical.get();
   }
 
   private static boolean isLogical(Path snapshot) {
