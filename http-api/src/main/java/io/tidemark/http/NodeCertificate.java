@@ -2,6 +2,7 @@ package io.tidemark.http;
 
 import io.micronaut.http.ssl.CertificateProvider;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.schedule.BlockingIo;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -14,6 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 /**
  * Supplies Micronaut with the server's TLS certificate, and with a new one whenever the files
@@ -25,6 +28,9 @@ final class NodeCertificate implements CertificateProvider {
   static final String NAME = "node";
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeCertificate.class);
+
+  /** Keeps a file that hangs off Reactor's shared timer threads. */
+  private static final Scheduler READER = Schedulers.fromExecutor(BlockingIo.THREADS);
 
   private final TlsFiles files;
   private final Duration interval;
@@ -62,7 +68,7 @@ final class NodeCertificate implements CertificateProvider {
   public Publisher<KeyStore> getKeyStore() {
     return Flux.interval(interval)
         .onBackpressureDrop()
-        .concatMap(_ -> Mono.fromCallable(this::renewed))
+        .concatMap(_ -> Mono.fromCallable(this::renewed).subscribeOn(READER))
         .startWith(first);
   }
 

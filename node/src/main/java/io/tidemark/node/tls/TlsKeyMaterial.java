@@ -5,12 +5,14 @@ import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.TlsFiles;
 import io.tidemark.node.config.TrustedCas;
+import io.tidemark.node.schedule.BackgroundRead;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
@@ -21,15 +23,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * This node's peer certificate, private key and trusted CAs. Changed files are reloaded on the next
- * access; if they are unusable, the previous material stays in use. Thread-safe.
+ * access; if they are unusable or hang, the previous material stays in use. Thread-safe.
  */
 final class TlsKeyMaterial {
 
   private static final Logger LOG = LoggerFactory.getLogger(TlsKeyMaterial.class);
 
+  /** Well below an election timeout, because handshakes run on the event loops that carry Raft. */
+  private static final Duration WAIT_MAX = Duration.ofMillis(250);
+
   private final TlsFiles own;
   private final Path caFile;
-  private List<Object> seen;
+  private final BackgroundRead<Loaded> files;
+  private List<Object> seen; // Accessed by one read at a time.
   private volatile Loaded loaded;
 
   /**
@@ -46,20 +52,29 @@ final class TlsKeyMaterial {
    * @throws IllegalArgumentException if the files can't be used
    */
   TlsKeyMaterial(PeerTls settings) {
+    this(settings, WAIT_MAX);
+  }
+
+  TlsKeyMaterial(PeerTls settings, Duration waitMax) {
     this.own = Objects.requireNonNull(settings.own());
     this.caFile = Objects.requireNonNull(settings.authority());
     this.seen = fingerprints();
     this.loaded = read();
+    this.files =
+        new BackgroundRead<>(
+            "the peer certificate " + own.certificate(), loaded, waitMax, this::reloadIfChanged);
   }
 
-  /** Returns the current material, reloading it if a file has changed. */
+  /** Returns the current material, reloading it if a file has changed and can be read in time. */
   Loaded current() {
+    return files.get();
+  }
+
+  private Loaded reloadIfChanged() {
     List<Object> fingerprints = fingerprints();
-    synchronized (this) {
-      if (!fingerprints.equals(seen)) {
-        seen = fingerprints;
-        reload();
-      }
+    if (!fingerprints.equals(seen)) {
+      seen = fingerprints;
+      reload();
     }
     return loaded;
   }

@@ -1,5 +1,6 @@
 package io.tidemark.node.tls;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
@@ -7,6 +8,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.schedule.HungFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +17,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TlsKeyMaterialTest {
 
   private static final NodeName N1 = new NodeName("n1");
+  private static final Duration PATIENT = Duration.ofMinutes(1);
 
   @Test
   void unusableFilesChangeNothingAndTheNextGoodOneIsLoaded(@TempDir Path directory)
@@ -29,7 +33,7 @@ final class TlsKeyMaterialTest {
     Path file = Files.writeString(directory.resolve("both.pem"), joined(n1));
     TlsKeyMaterial material =
         new TlsKeyMaterial(
-            new PeerTls(PeerTlsMode.REQUIRED, new TlsFiles(file, file), authority.file()));
+            new PeerTls(PeerTlsMode.REQUIRED, new TlsFiles(file, file), authority.file()), PATIENT);
     TlsKeyMaterial.Loaded before = material.current();
 
     for (String unusable :
@@ -55,7 +59,7 @@ final class TlsKeyMaterialTest {
   @Test
   void anIssuerLoadsOnlyAnotherIssuerCertificate(@TempDir Path directory) throws IOException {
     TestingAuthority authority = new TestingAuthority(directory);
-    TlsKeyMaterial material = new TlsKeyMaterial(authority.issuedForIssuers());
+    TlsKeyMaterial material = new TlsKeyMaterial(authority.issuedForIssuers(), PATIENT);
     TlsKeyMaterial.Loaded before = material.current();
 
     Files.writeString(
@@ -66,6 +70,20 @@ final class TlsKeyMaterialTest {
     assertEquals(before, material.current());
     authority.issuedForIssuers();
     assertNotEquals(before, material.current());
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aFileThatHangsBlocksNoHandshake(@TempDir Path directory) throws Exception {
+    TestingAuthority authority = new TestingAuthority(directory);
+    TlsKeyMaterial material = new TlsKeyMaterial(authority.issuedForIssuers());
+    TlsKeyMaterial.Loaded before = material.current();
+
+    try (var _ = HungFile.at(directory.resolve("issuer.pem"))) {
+      assertEquals(before, material.current());
+    }
+    authority.issuedForIssuers();
+    await().until(() -> !material.current().equals(before));
   }
 
   private static String joined(TlsFiles files) throws IOException {
