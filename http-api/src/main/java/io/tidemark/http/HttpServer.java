@@ -29,6 +29,7 @@ import io.tidemark.http.resource.cluster.Release;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.TlsFiles;
+import io.tidemark.node.meter.CertificateMeters;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Forwarding;
 import java.io.IOException;
@@ -156,6 +157,7 @@ public final class HttpServer {
     context.registerSingleton(ConsoleConfig.class, console);
     HttpsCertificate served = () -> Optional.ofNullable(certificate).map(NodeCertificate::end);
     context.registerSingleton(HttpsCertificate.class, served);
+    CertificateMeters.register(content.registry(), "https", served::end, content.wall());
     if (certificate != null) {
       context.registerSingleton(
           CertificateProvider.class, certificate, Qualifiers.byName(NodeCertificate.NAME));

@@ -25,6 +25,7 @@ import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
+import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.peer.HistoryReport;
 import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.MemberStatus;
@@ -410,7 +411,12 @@ final class ObservationTest extends SharedServer {
     HistoryLimits limits = new HistoryLimits(100_000_000, 100_000_000, 100_000_000);
     server.node.stateReport =
         new StateReport(
-            new LimitService.Status(limits, 0, 0, 0), encrypted, 0, List.of(), List.of());
+            new LimitService.Status(limits, 0, 0, 0),
+            encrypted,
+            0,
+            List.of(),
+            List.of(),
+            TenantReport.EMPTY);
     List<String> found = new ArrayList<>();
     for (JsonNode finding : server.get("/v1/cluster/findings").json().required("findings")) {
       if (finding.path("check").asText().equals("encryption")) {

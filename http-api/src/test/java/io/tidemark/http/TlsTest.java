@@ -89,6 +89,12 @@ final class TlsTest {
     server.close();
   }
 
+  @Test
+  void theCertificatesExpiryIsAMetric() {
+    assertEquals(
+        86_400, server.registry.get("tidemark.https.certificate.seconds").gauge().value(), 3_600);
+  }
+
   @ParameterizedTest
   @CsvSource({"HTTP_2,TLSv1.3", "HTTP_2,TLSv1.2", "HTTP_1_1,TLSv1.3", "HTTP_1_1,TLSv1.2"})
   void bothVersionsOfHttpAreServed(HttpClient.Version version, String protocol) throws Exception {

@@ -15,6 +15,7 @@ import io.tidemark.node.issue.IssuingRules;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.member.LocalMember;
 import io.tidemark.node.meter.SequenceMeters;
+import io.tidemark.node.meter.TenantMeters;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.StateSurvey;
 import io.tidemark.node.process.ClockWatch;
@@ -230,6 +231,12 @@ public final class Serving implements IdIssuing {
     own.compareWith(member.read(View::cluster));
     new SequenceMeters(opened, member, new SequenceForecast(parts.printing, wall), wall)
         .register(registry);
+    TenantMeters tenants = new TenantMeters(registry, parts.survey::tenants, wall, nanos);
+    Recurring.run(
+        scheduler,
+        "measure quotas and keys",
+        TenantMeters.POLL_MILLIS,
+        () -> tenants.poll(Thread::startVirtualThread));
     parts.disk.poll();
     Recurring.run(
         scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, parts.disk::poll);

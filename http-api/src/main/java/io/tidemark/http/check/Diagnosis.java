@@ -33,6 +33,7 @@ public final class Diagnosis {
   private final Cluster cluster;
   private final ClusterChecks checks;
   private final FindingList found;
+  private final Instant now;
 
   /**
    * Checks the members.
@@ -41,6 +42,7 @@ public final class Diagnosis {
    */
   public Diagnosis(Cluster cluster, @Nullable Instant httpsEnd, Instant now) {
     this.cluster = cluster;
+    this.now = now;
     this.checks = new ClusterChecks(cluster);
     this.found = new FindingList(hasQuorum());
     checkQuorum();
@@ -76,6 +78,7 @@ public final class Diagnosis {
     found.otherwiseOk("limits", "The state and its history are within their limits");
     NamespaceFindings.add(found, state.risks(), caller);
     CompensationFindings.add(found, state, caller);
+    TenantFindings.add(found, state.tenants(), caller, now);
   }
 
   /** Checks the keys of a cluster that is encrypted. */
@@ -244,7 +247,12 @@ public final class Diagnosis {
         .expiringCertificates(now)
         .forEach(
             (name, validity) ->
-                addExpiry("peer", name, validity, "Run: tidemark certs renew " + name));
+                addExpiry(
+                    "peer",
+                    name,
+                    validity,
+                    "Replace its CA if that is what expires. Otherwise run: tidemark certs renew "
+                        + name));
     CertificateValidity https = httpsEnd == null ? null : new CertificateValidity(httpsEnd, now);
     if (https != null && https.isRenewalDue()) {
       addExpiry(

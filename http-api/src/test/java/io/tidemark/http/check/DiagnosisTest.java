@@ -27,6 +27,7 @@ import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.StateReport.Risk;
+import io.tidemark.node.operate.TenantReport;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.IdQuota;
 import java.io.IOException;
@@ -90,7 +91,8 @@ final class DiagnosisTest {
         false,
         deadLetters,
         List.of(),
-        List.of(risks));
+        List.of(risks),
+        TenantReport.EMPTY);
   }
 
   private static Risk risk(String tenant, String name, Cause cause) {
@@ -262,7 +264,13 @@ final class DiagnosisTest {
     CompensationKey key = new CompensationKey(TenantId.DEFAULT, "a".repeat(24), 1);
     FailingCall call = new FailingCall(key, "order-7", List.of(), 9);
     StateReport state =
-        new StateReport(state(0, 0).limits(), false, 0, Collections.nCopies(4, call), List.of());
+        new StateReport(
+            state(0, 0).limits(),
+            false,
+            0,
+            Collections.nCopies(4, call),
+            List.of(),
+            TenantReport.EMPTY);
 
     List<Finding> found = seenBy(Role.ROOT, state);
 

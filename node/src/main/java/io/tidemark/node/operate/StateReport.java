@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param failingCalls the compensations that keep failing; as old as the risks
  * @param risks the namespaces that need attention, the most urgent first; possibly a few minutes
  *     old
+ * @param tenants as old as the risks
  */
 public record StateReport(
     LimitService.Status limits,
     boolean encrypted,
     long deadLetters,
     List<FailingCall> failingCalls,
-    List<Risk> risks) {
+    List<Risk> risks,
+    TenantReport tenants) {
 
   /**
    * A namespace that can't issue IDs, now or soon.

@@ -57,7 +57,8 @@ public final class StateSurvey {
   private final ReentrantLock scanning = new ReentrantLock();
   private @Nullable Scan last;
 
-  private record Scan(List<Risk> risks, List<FailingCall> failingCalls, long untilNanos) {}
+  private record Scan(
+      List<Risk> risks, List<FailingCall> failingCalls, TenantReport tenants, long untilNanos) {}
 
   public StateSurvey(
       StateReader state,
@@ -92,7 +93,8 @@ public final class StateSurvey {
         EncryptionRecord.of(view) != null,
         view.table(CompensationRecord.DEAD).rows(),
         scan.failingCalls(),
-        scan.risks());
+        scan.risks(),
+        scan.tenants());
   }
 
   private Optional<Scan> recentScan() {
@@ -124,10 +126,11 @@ public final class StateSurvey {
     risks.sort(
         Comparator.comparing(Risk::cause).thenComparing(risk -> risk.end().orElse(Instant.MAX)));
     List<FailingCall> failingCalls = scans.isClosed() ? List.of() : state.read(FailingCalls::find);
+    TenantReport tenants = TenantScan.run(state, scans);
     long ended = nanos.getAsLong();
     long reuse =
         Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
-    return new Scan(List.copyOf(risks), failingCalls, ended + reuse);
+    return new Scan(List.copyOf(risks), failingCalls, tenants, ended + reuse);
   }
 
   /** Adds the risks of some namespaces, and returns where to continue. */
