@@ -348,7 +348,7 @@ final class ObservationTest extends SharedServer {
     server.node.traffic =
         List.of(
             new NodeTraffic(
-                "i1", NodeTraffic.ISSUER, 14L, new TrafficCounts(1_000, 30, 3, 2L, waits)));
+                "i1", NodeTraffic.ISSUER, 14L, new TrafficCounts(1_000, 30, 3, 2L, waits, null)));
 
     assertEquals(
         """

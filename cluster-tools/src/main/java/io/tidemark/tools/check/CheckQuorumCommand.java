@@ -85,6 +85,10 @@ final class CheckQuorumCommand implements Callable<Integer> {
     List<String> warnings =
         new ArrayList<>(new PeerTlsOverview(checks.cluster()).expiringCertificates(Instant.now()));
     warnings.addAll(checks.loneFounders().values());
+    checks.voters().stream()
+        .filter(
+            voter -> !silent.contains(voter.name()) && !voter.draining() && voter.trouble() != null)
+        .forEach(voter -> warnings.add(voter.name() + " is not ready: " + voter.trouble()));
     Collection<String> mismatches = checks.historyMismatches().values();
     warnings.addAll(mismatches);
     boolean healthy = silent.isEmpty() && warnings.isEmpty();

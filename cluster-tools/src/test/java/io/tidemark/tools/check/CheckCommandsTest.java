@@ -136,7 +136,7 @@ final class CheckCommandsTest {
   }
 
   @Test
-  void aQuorumThatCommitsIsOkUnlessAVoterIsDown() {
+  void aQuorumThatCommitsIsOkUnlessAVoterIsDownOrUnready() {
     String committed = "{\"term\":1,\"index\":5,\"leader\":\"n1\",\"millis\":2.346}";
     try (FakeNode node = FakeNode.answering(200, committed).first(up(0, 0, 900))) {
       assertEquals(
@@ -150,6 +150,10 @@ final class CheckCommandsTest {
       CommandRun oneDown = run(node.url(), "quorum");
       assertEquals(1, oneDown.exit());
       assertTrue(oneDown.out().contains("1 of 2 voters answer, not n2"), oneDown.out());
+      node.first(cluster("\"state\":\"up\",\"trouble\":\"its disk hangs\""));
+      CommandRun oneStalled = run(node.url(), "quorum");
+      assertEquals(1, oneStalled.exit());
+      assertTrue(oneStalled.out().contains("n2 is not ready: its disk hangs"), oneStalled.out());
       node.first(up(0, 0, 900));
       assertEquals(2, run(node.url(), "quorum", "-w", "1", "-c", "2").exit(), "slow");
     }

@@ -10,9 +10,10 @@ import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.Member;
 import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.CertificateValidity;
-import io.tidemark.node.peer.MemberStatus;
+import io.tidemark.node.peer.NodeTraffic;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.node.service.request.Caller;
 import java.time.Instant;
@@ -54,9 +55,14 @@ public final class Diagnosis {
     checkAccess();
   }
 
-  /** Checks what the members measure about their disks and the network. */
-  public void checkProgress(List<MemberStatus> members) {
-    ProgressFindings.add(found, members);
+  /** Checks what the nodes measure about their disks, the network and their requests. */
+  public void checkNodes(Overview overview, List<NodeTraffic> traffic) {
+    ProgressFindings.add(found, overview.members());
+    TrafficFindings.checkRequests(found, traffic);
+    if (hasQuorum()) {
+      TrafficFindings.checkIssuers(
+          found, overview.issuers(), traffic, overview.replicatedTimeMillis());
+    }
   }
 
   /** Checks the replicated state. Names only what the caller may see. */
@@ -112,6 +118,16 @@ public final class Diagnosis {
     return 2 * checks.silentVoters().size() < checks.voters().size();
   }
 
+  private boolean majorityHasLeader() {
+    return checks.voters().stream()
+        .filter(voter -> "leader".equals(voter.raftRole()))
+        .anyMatch(leader -> 2 * votersLedBy(leader) > checks.voters().size());
+  }
+
+  private long votersLedBy(Member leader) {
+    return checks.voters().stream().filter(voter -> leader.name().equals(voter.leader())).count();
+  }
+
   private void checkQuorum() {
     int voters = checks.voters().size();
     String responding =
@@ -124,6 +140,13 @@ public final class Diagnosis {
           "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
           "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from a backup"
               .formatted(String.join(" and ", checks.silentVoters())));
+    } else if (!hasQuorum() && majorityHasLeader()) {
+      found.add(
+          Severity.WARNING,
+          "quorum",
+          cluster.self(),
+          "%s knows no leader, but a majority of the voters has one".formatted(cluster.self()),
+          "If this lasts, check its disk and its network");
     } else if (!hasQuorum()) {
       found.add(
           Severity.CRITICAL,

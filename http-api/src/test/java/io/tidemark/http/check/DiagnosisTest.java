@@ -101,6 +101,22 @@ final class DiagnosisTest {
   }
 
   @Test
+  void aNodeThatHasMissedTheElectionRaisesOnlyAWarning() throws IOException {
+    String json =
+        """
+        {"self":"n1","members":[{"name":"n1","role":"voter","state":"up"},
+         {"name":"n2","role":"voter","state":"up","leader":"n2","raft_role":"leader"},
+         {"name":"n3","role":"voter","state":"up","leader":"n2"}]}
+        """;
+    Cluster cluster =
+        ApiJson.MAPPER
+            .readerFor(Cluster.class)
+            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .readValue(json);
+    assertEquals(List.of("warning quorum n1"), summary(new Diagnosis(cluster, null, NOW)));
+  }
+
+  @Test
   void aHealthyClusterPassesEveryCheck() throws IOException {
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkState(state(0, 0), Caller.ANYONE);

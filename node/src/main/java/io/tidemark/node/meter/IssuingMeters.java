@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.node.issue.support.IssuingMetrics;
 import io.tidemark.node.peer.TrafficCounts;
+import io.tidemark.node.service.request.Problem;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -22,6 +23,7 @@ public final class IssuingMeters implements IssuingMetrics {
 
   private final WaitHistogram waits = new WaitHistogram();
   private final LongAdder errors = new LongAdder();
+  private final FailureStreak failures = new FailureStreak();
   private final Map<Kind, IssuedTally> issued = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> granted = new EnumMap<>(Kind.class);
   private final Map<Kind, Timer> failed = new EnumMap<>(Kind.class);
@@ -92,13 +94,18 @@ public final class IssuingMeters implements IssuingMetrics {
   }
 
   /** Records a request that failed for a reason on the server. */
-  void error() {
+  void error(Problem.Code code) {
     errors.increment();
+    // With 507, a sequence or a limit is exhausted, which has findings of its own.
+    if (code.status() != 507) {
+      failures.failed(code);
+    }
   }
 
-  /** Keeps the counts of IDs from overflowing. */
+  /** Keeps the counts of IDs from overflowing, and measures how long failures last. */
   public void collect() {
     issued.values().forEach(IssuedTally::collect);
+    failures.tick();
   }
 
   /** Returns the counts of all kinds together. */
@@ -110,7 +117,8 @@ public final class IssuingMeters implements IssuingMetrics {
         totals.stream().mapToLong(IssuedTally.Totals::ids).sum(),
         requests,
         errors.sum(),
-        waits.buckets(requests));
+        waits.buckets(requests),
+        failures.current());
   }
 
   private static <M> M of(Map<Kind, M> meters, Kind kind) {

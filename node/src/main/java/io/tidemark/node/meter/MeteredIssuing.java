@@ -15,9 +15,7 @@ public record MeteredIssuing(IdIssuing issuing, IssuingMeters meters) implements
   @Override
   public @Nullable Result<IdText> tryIssue(IssueRequest request, IdText text) {
     Result<IdText> result = issuing.tryIssue(request, text);
-    if (isServerError(result)) {
-      meters.error();
-    }
+    countError(result);
     return result;
   }
 
@@ -27,13 +25,17 @@ public record MeteredIssuing(IdIssuing issuing, IssuingMeters meters) implements
         .issue(request, blocking)
         .whenComplete(
             (result, thrown) -> {
-              if (thrown != null || isServerError(result)) {
-                meters.error();
+              if (thrown == null) {
+                countError(result);
+              } else {
+                meters.error(Problem.Code.INTERNAL_ERROR);
               }
             });
   }
 
-  private static boolean isServerError(@Nullable Result<?> result) {
-    return result instanceof Result.Failure<?>(Problem problem) && problem.code().status() >= 500;
+  private void countError(@Nullable Result<?> result) {
+    if (result instanceof Result.Failure<?>(Problem problem) && problem.code().status() >= 500) {
+      meters.error(problem.code());
+    }
   }
 }

@@ -190,7 +190,7 @@ final class IssuerFeedServiceTest {
   }
 
   private void report(List<TrafficCounts.Bucket> waits) {
-    TrafficCounts counts = new TrafficCounts(1, 1, 1, 0L, waits);
+    TrafficCounts counts = new TrafficCounts(1, 1, 1, 0L, waits, null);
     voter.service.watch(new IssuerWatch.Request(own, NONCE, 0, 0, List.of(), counts)).join();
   }
 }

@@ -211,7 +211,7 @@ public final class LocalNode implements AutoCloseable, SelfReport, DrainControl,
 
   @Override
   public TrafficCounts traffic() {
-    return new TrafficCounts(clockMillis(), 0, 0, 0L, List.of());
+    return new TrafficCounts(clockMillis(), 0, 0, 0L, List.of(), null);
   }
 
   @Override

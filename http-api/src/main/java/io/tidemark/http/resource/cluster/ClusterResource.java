@@ -52,7 +52,7 @@ final class ClusterResource {
     Overview overview = node.overview();
     Diagnosis diagnosis =
         new Diagnosis(Cluster.of(overview), https.end().orElse(null), wall.instant());
-    diagnosis.checkProgress(overview.members());
+    diagnosis.checkNodes(overview, node.traffic());
     Optional<StateReport> state = node.stateReport();
     state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
     if (diagnosis.hasQuorum()) {

@@ -139,7 +139,12 @@ public final class ProgressWatch {
   /** Returns what this member reports to the others. */
   public synchronized MemberHealth health() {
     return new MemberHealth(
-        raft.appliedIndex(), stall, slowness(), writing.longestMillis(), peers.lateResponses());
+        raft.appliedIndex(),
+        stalledMillis,
+        stall,
+        slowness(),
+        writing.longestMillis(),
+        peers.lateResponses());
   }
 
   private String slowness() {

@@ -1,7 +1,9 @@
 package io.tidemark.node.issue.support;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
@@ -9,6 +11,18 @@ import io.tidemark.node.log.TestingTicker;
 import org.junit.jupiter.api.Test;
 
 final class ConfirmationTest {
+
+  @Test
+  void theEndIsAnnouncedWhileATenthRemains() {
+    TestingTicker ticker = new TestingTicker();
+    Confirmation confirmation = new Confirmation(_ -> null, ticker, 60_000);
+    assertNull(confirmation.await(0));
+    ticker.advanceMillis(53_999);
+    assertFalse(confirmation.endsSoon(ticker.getAsLong()));
+    ticker.advanceMillis(1);
+    assertTrue(confirmation.endsSoon(ticker.getAsLong()));
+    assertTrue(confirmation.isLive(ticker.getAsLong()));
+  }
 
   @Test
   void byDefaultEvenASlowRenewalEndsWhile45SecondsRemain() {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class ProgressWatchTest {
 
-  private static final MemberHealth AHEAD = new MemberHealth(1_000, "", "", 0, Map.of());
+  private static final MemberHealth AHEAD = new MemberHealth(1_000, 0, "", "", 0, Map.of());
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
@@ -80,7 +80,7 @@ final class ProgressWatchTest {
 
   @Test
   void nobodyIsLeftBehindIfAllAreStalled() {
-    peers.responded(FakeRaft.N2, new MemberHealth(1, "stalled", "", 0, Map.of()), 1);
+    peers.responded(FakeRaft.N2, new MemberHealth(1, 9_000, "", "", 0, Map.of()), 1);
     raft.append();
     pass(10_000);
     assertStall("unable to write");

@@ -1,0 +1,55 @@
+package io.tidemark.http.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.tidemark.core.value.IncarnationNumber;
+import io.tidemark.core.value.NodeName;
+import io.tidemark.http.api.cluster.Findings.Finding;
+import io.tidemark.node.operate.ClusterObservation.IssuerStatus;
+import io.tidemark.node.peer.NodeTraffic;
+import io.tidemark.node.peer.TrafficCounts;
+import io.tidemark.node.peer.TrafficCounts.Failures;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class TrafficFindingsTest {
+
+  private final FindingList found = new FindingList(true);
+
+  @Test
+  void onlyANodeThatKeepsFailingRequestsIsNamed() {
+    TrafficFindings.checkRequests(
+        found,
+        List.of(
+            traffic("i1", null),
+            traffic("i2", new Failures(3, "no_quorum")),
+            traffic("i3", new Failures(12, "overloaded"))));
+    assertEquals(
+        List.of("i3 has been failing requests for IDs for 12 s, most recently with overloaded"),
+        messages());
+  }
+
+  @Test
+  void aSilentIssuerIsNamedUnlessItHasJustStartedOrWasRestarted() {
+    TrafficFindings.checkIssuers(
+        found,
+        List.of(leased("silent", 0), leased("restarted", 0), leased("new", 59_000)),
+        List.of(traffic("restarted", null)),
+        60_000);
+    assertEquals(List.of("Issuer silent is in contact with no voter that responds"), messages());
+  }
+
+  private List<String> messages() {
+    return found.toFindings().findings().stream().map(Finding::message).toList();
+  }
+
+  private static NodeTraffic traffic(String name, Failures failures) {
+    return new NodeTraffic(
+        name, NodeTraffic.ISSUER, 2L, new TrafficCounts(0, 0, 0, 0L, List.of(), failures));
+  }
+
+  private static IssuerStatus leased(String name, long startedMillis) {
+    return new IssuerStatus(
+        new NodeName(name), new IncarnationNumber(1), "", "", "", startedMillis, 300_000);
+  }
+}
