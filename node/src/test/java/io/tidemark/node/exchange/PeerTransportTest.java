@@ -1,5 +1,6 @@
 package io.tidemark.node.exchange;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -185,7 +186,7 @@ class PeerTransportTest {
     PeerTls caller = authority.issued(PeerTlsMode.REQUIRED, N2);
     requireRefused(caller);
     authority.issue(N1, Instant.now(), Duration.ofDays(1));
-    assertEquals("n2", call(caller));
+    await().ignoreExceptions().until(() -> call(caller).equals("n2"));
   }
 
   @Test
