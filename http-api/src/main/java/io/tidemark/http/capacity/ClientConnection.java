@@ -11,6 +11,7 @@ import io.netty.util.AttributeKey;
 import io.netty.util.ReferenceCountUtil;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.Shares;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,8 @@ public final class ClientConnection extends ChannelDuplexHandler {
 
   /** While memory is short, a connection with more unsent than this gets no further batch. */
   private static final int BACKLOG_BYTES_MAX = 64 << 10;
+
+  private static final int SMALL_RESPONSE_BYTES_MAX = 8 << 10;
 
   /** A request that waits until there is memory for its response. */
   public interface Waiter {
@@ -124,6 +127,9 @@ public final class ClientConnection extends ChannelDuplexHandler {
   /** Changes the memory of HTTP/2 responses, which flow control keeps from the socket's queue. */
   void addUnsent(long bytes) {
     streamBytes += bytes;
+    if (bytes > BACKLOG_BYTES_MAX) {
+      report(); // A stream may not flush until all requests of a read have their responses.
+    }
   }
 
   /** Returns whether a large response may be produced now. */
@@ -180,6 +186,9 @@ public final class ClientConnection extends ChannelDuplexHandler {
 
   @Override
   public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+    if (disconnected) {
+      closeSocket(); // The task that does so may be queued behind thousands of responses.
+    }
     if (message instanceof ByteBuf bytes) {
       writtenTotal += bytes.readableBytes();
     }
@@ -288,6 +297,28 @@ public final class ClientConnection extends ChannelDuplexHandler {
   }
 
   // The remaining methods are thread-safe.
+
+  /** Returns whether the node has given up on this client. */
+  public boolean isDisconnected() {
+    return disconnected;
+  }
+
+  /**
+   * Returns whether a thread may hand a response to the event loop. Threads can produce responses
+   * faster than a busy event loop takes and counts them.
+   */
+  public boolean tryHandOff(Object sender, int bytes) {
+    if (bytes <= SMALL_RESPONSE_BYTES_MAX) {
+      return true;
+    }
+    Shares budget = all.handOffKibibytes();
+    int amount = Math.min(bytes / 1_024, budget.capacity() / 2);
+    if (!budget.tryAcquire(sender, amount)) {
+      return false;
+    }
+    channel.eventLoop().execute(() -> budget.release(sender, amount));
+    return true;
+  }
 
   Holder holder() {
     Caller latest = caller;

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
+import io.tidemark.node.service.request.Shares;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -64,12 +65,14 @@ public final class ClientConnections {
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
   private final AtomicLong unsentBytes = new AtomicLong();
+  private final Shares handOffKibibytes;
   private long nextLogNanos;
 
   /** Creates the instance for one port, and registers its metrics. */
   public ClientConnections(ClientLimits limits, MeterRegistry registry, String protocol) {
     this.limits = limits;
     this.protocol = protocol;
+    this.handOffKibibytes = new Shares(Math.toIntExact(limits.bufferedBytesMax() / 2 / 1_024));
     this.registry = registry;
     this.nextLogNanos = registry.config().clock().monotonicTime();
     for (Reason reason : Reason.values()) {
@@ -116,6 +119,11 @@ public final class ClientConnections {
   /** Returns a logical time, which advances with every new connection. */
   long now() {
     return accepted.get();
+  }
+
+  /** Returns the budget of responses that are on their way to an event loop. */
+  Shares handOffKibibytes() {
+    return handOffKibibytes;
   }
 
   boolean isShortOfMemory() {

@@ -16,7 +16,7 @@ import io.netty.handler.codec.http.LastHttpContent;
  */
 public final class HttpAccounting extends ChannelDuplexHandler {
   /** The estimated heap of a stream or a routed request that waits for its client. */
-  private static final int EXCHANGE_BYTES = 8 << 10;
+  private static final int EXCHANGE_BYTES = 16 << 10;
 
   /** The estimated heap of a decoded request that waits behind another. */
   private static final int PIPELINED_BYTES = 1 << 10;

@@ -10,6 +10,7 @@ import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.micronaut.web.router.RouteAttributes;
 import io.micronaut.web.router.UriRouteInfo;
 import io.tidemark.http.capacity.ClientConnection;
+import io.tidemark.http.capacity.Holder;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.node.service.request.Problem;
@@ -83,13 +84,37 @@ final class RequestRunner {
 
   private CompletionStage<HttpResponse<?>> blocking(Exchange exchange, Handler handler) {
     Claim claim = authentication.claim(exchange);
-    if (exchange.request() instanceof NettyHttpRequest<?> netty) {
-      ClientConnection.identify(netty.getChannelHandlerContext().channel(), claim.caller());
+    ClientConnection connection =
+        exchange.request() instanceof NettyHttpRequest<?> netty
+            ? ClientConnection.of(netty.getChannelHandlerContext().channel())
+            : null;
+    if (connection != null) {
+      connection.identify(claim.caller());
     }
+    Handler bounded =
+        connection != null && exchange.getMethod() == HttpMethod.GET
+            ? admitted -> read(admitted, handler, connection, claim)
+            : handler;
     return executor.run(
         claim,
-        () -> respond(exchange, handler),
+        () -> respond(exchange, bounded),
         problem -> responses.complete(exchange, responses.problem(exchange, problem)));
+  }
+
+  /** A read has no effect, so it can still be refused once the size of its response is known. */
+  private HttpResponse<?> read(
+      Exchange exchange, Handler handler, ClientConnection connection, Claim claim) {
+    if (!connection.isDisconnected()) {
+      HttpResponse<?> response = handler.handle(exchange);
+      Object sender = claim.operates() ? claim.caller().principal() : Holder.of(claim.caller());
+      if (!(response.body() instanceof byte[] body) || connection.tryHandOff(sender, body.length)) {
+        return response;
+      }
+    }
+    executor.waiting().countRefusal(claim.kind());
+    throw ProblemException.unavailable(
+        Problem.Code.OVERLOADED,
+        "this node holds too many unsent responses; retry with fewer requests at once");
   }
 
   /** Runs a handler on a virtual thread once the whole body has arrived, unless it is too large. */

@@ -72,6 +72,18 @@ final class ClientConnectionsTest {
   }
 
   @Test
+  void responsesThatWaitForABusyEventLoopAreBounded() {
+    Client client = connect("loud");
+    for (int i = 0; i < 57; i++) {
+      assertTrue(client.connection().tryHandOff("loud", 128 << 10));
+    }
+    assertFalse(client.connection().tryHandOff("loud", 128 << 10));
+    assertTrue(client.connection().tryHandOff("quiet", 128 << 10));
+    client.channel().runPendingTasks();
+    assertTrue(client.connection().tryHandOff("loud", 128 << 10));
+  }
+
+  @Test
   void aSlowReaderStays() {
     Client slow = connect("a").leavesUnread(9);
     for (int i = 0; i < 4; i++) {
