@@ -154,6 +154,13 @@ final class PacedAppender extends GrpcLogAppender {
     return abandoned || leadership.isSilenced(term);
   }
 
+  /** Ratis would send such a follower a heartbeat for every commit, and log each one's timeout. */
+  private boolean isBlocked() {
+    return hasPendingDataRequests()
+        && getFollower().getLastRpcResponseTime().elapsedTimeMs()
+            > getServer().properties().minRpcTimeoutMs();
+  }
+
   private boolean isJoining() {
     return getServer()
             .getRaftConf()
@@ -186,7 +193,7 @@ final class PacedAppender extends GrpcLogAppender {
     if (streams.pollResponsesLost()) {
       resendLastEntry();
     }
-    if (!waiting && !isSilent()) {
+    if (!waiting && !isSilent() && !(heartbeat && isBlocked())) {
       return super.newAppendEntriesRequest(callId, heartbeat);
     }
     return getHeartbeatWaitTimeMs() <= 0 ? super.newAppendEntriesRequest(callId, true) : null;
