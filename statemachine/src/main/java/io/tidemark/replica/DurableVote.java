@@ -9,7 +9,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Stores this member's term and vote for Ratis, which waits for that before it grants or requests a
@@ -24,23 +23,25 @@ import org.jspecify.annotations.Nullable;
  */
 final class DurableVote implements RaftStorageMetadataFile {
 
-  private final RaftStorageMetadataFile file;
   private final RaftFiles files;
   private final FaultLatch faults;
 
-  /** What this process last fsynced. Guarded by {@code this}. */
-  private @Nullable RaftStorageMetadata durable;
+  /** Written under the lock of {@code this}. */
+  private volatile RaftStorageMetadata durable;
 
-  private DurableVote(RaftStorageMetadataFile file, RaftFiles files, FaultLatch faults) {
-    this.file = file;
+  private DurableVote(RaftStorageMetadata durable, RaftFiles files, FaultLatch faults) {
+    this.durable = durable;
     this.files = files;
     this.faults = faults;
   }
 
   /** Takes the place of the storage's own metadata file. Ratis has no hook for this. */
   @SuppressWarnings("unchecked") // Ratis reads the reference only as the interface.
-  static DurableVote install(RaftStorage storage, RaftFiles files, FaultLatch faults) {
-    DurableVote vote = new DurableVote(storage.getMetadataFile(), files, faults);
+  static DurableVote install(RaftStorage storage, RaftFiles files, FaultLatch faults)
+      throws IOException {
+    RaftStorageMetadata found = storage.getMetadataFile().getMetadata();
+    files.replaceVote(found); // A killed process may have left it in the page cache only.
+    DurableVote vote = new DurableVote(found, files, faults);
     Object reference = PrivateFields.read(PrivateFields.read(storage, "metaFile"), "ref");
     ((AtomicReference<RaftStorageMetadataFile>) reference).set(vote);
     if (!vote.equals(storage.getMetadataFile())) {
@@ -50,8 +51,8 @@ final class DurableVote implements RaftStorageMetadataFile {
   }
 
   @Override
-  public RaftStorageMetadata getMetadata() throws IOException {
-    return file.getMetadata();
+  public RaftStorageMetadata getMetadata() {
+    return durable;
   }
 
   @Override
@@ -60,8 +61,7 @@ final class DurableVote implements RaftStorageMetadataFile {
       return;
     }
     try {
-      file.persist(next);
-      files.fsyncDirectory();
+      files.overwriteVote(next);
       durable = next;
     } catch (ClosedByInterruptException e) {
       throw e; // The server is closing; the disk is fine.
@@ -73,7 +73,7 @@ final class DurableVote implements RaftStorageMetadataFile {
 
   private boolean isSuperseded(RaftStorageMetadata next) {
     RaftStorageMetadata last = durable;
-    if (last == null || next.getTerm() > last.getTerm()) {
+    if (next.getTerm() > last.getTerm()) {
       return false;
     }
     return next.getTerm() < last.getTerm()
@@ -86,7 +86,7 @@ final class DurableVote implements RaftStorageMetadataFile {
    * didn't run. Ratis doesn't recheck the term between counting the votes and becoming leader.
    */
   synchronized void confirmLeader(RaftPeerId self, RaftPeerId leader) {
-    if (leader.equals(self) && (durable == null || !self.equals(durable.getVotedFor()))) {
+    if (leader.equals(self) && !self.equals(durable.getVotedFor())) {
       throw faults.halt(
           Fault.Cause.UNEXPECTED,
           "this member was about to lead with the votes of an earlier term; start the node again",

@@ -174,7 +174,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
 
   // Start, installation, close.
 
-  /** Replaces how Ratis' directory is fsynced. For tests, before the server starts. */
+  /**
+   * Replaces how Ratis' directory and the vote in it are fsynced. For tests, before the server
+   * starts.
+   */
   void useDirectoryFsync(DurableFiles.Fsync fsync) {
     directoryFsync = fsync;
   }
@@ -185,10 +188,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     requireOnlyGroup(groupId);
     super.initialize(raftServer, groupId, storage);
     RaftFiles files = new RaftFiles(storage, directoryFsync);
-    vote = DurableVote.install(storage, files, faults);
     getLifeCycle()
         .startAndTransition(
             () -> replica.start(groupId.getUuid().toString(), files), IOException.class);
+    vote = DurableVote.install(storage, files, faults);
     setLastAppliedTermIndex(termIndex(replica.applied()));
   }
 

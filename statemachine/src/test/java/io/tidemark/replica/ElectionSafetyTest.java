@@ -76,6 +76,16 @@ final class ElectionSafetyTest {
   }
 
   @Test
+  void aVoteSurvivesARestart() throws Exception {
+    requestVote();
+    voter.stop();
+    voter.start(cluster.group());
+    assertEquals(
+        RaftStorageMetadata.valueOf(TERM, candidate.peer().getId()),
+        voter.division().getRaftLog().loadMetadata());
+  }
+
+  @Test
   void aVoteThatCannotBeFsyncedIsNotGrantedEvenOnARetry() {
     voter.directoryFsync().fail();
     assertThrows(IOException.class, this::requestVote);

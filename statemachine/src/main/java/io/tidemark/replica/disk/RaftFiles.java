@@ -3,8 +3,10 @@ package io.tidemark.replica.disk;
 import io.tidemark.core.value.LogPosition;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -14,6 +16,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,8 @@ public final class RaftFiles {
       Pattern.compile("log_(?:inprogress_)?(\\d+)(?:-\\d+)?");
 
   private static final String CONFIGURATION = "raft-meta.conf";
+
+  private static final String VOTE = "raft-meta";
 
   /** The file name prefix of the open segment. */
   private static final String OPEN_SEGMENT = "log_inprogress_";
@@ -107,10 +112,25 @@ public final class RaftFiles {
     DurableFiles.replace(current.resolve(CONFIGURATION), entry.toByteArray());
   }
 
+  /** Replaces the file of the term and vote durably, with one that can be overwritten in place. */
+  public void replaceVote(RaftStorageMetadata vote) throws IOException {
+    DurableFiles.replace(current.resolve(VOTE), StoredTerm.encode(vote));
+  }
+
   /**
-   * Fsyncs the directory, which makes the renames of {@code raft-meta} (term and vote) and {@code
-   * raft-meta.conf} durable. Ratis fsyncs the files, but not the directory.
+   * Stores the term and vote durably, after {@link #replaceVote}. The write stays within one sector
+   * and keeps the file's size, so it is atomic. A rename would take a second fsync, and slow disks
+   * would then miss the election timeout.
    */
+  public void overwriteVote(RaftStorageMetadata vote) throws IOException {
+    Path file = current.resolve(VOTE);
+    try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE)) {
+      out.write(StoredTerm.encode(vote));
+      fsync.fsync(file);
+    }
+  }
+
+  /** Fsyncs the directory, which makes renames durable. Ratis fsyncs only the files. */
   public void fsyncDirectory() throws IOException {
     fsync.fsync(current);
   }

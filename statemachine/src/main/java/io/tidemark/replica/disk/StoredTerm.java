@@ -2,17 +2,28 @@ package io.tidemark.replica.disk;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 
 /**
- * Checks the term in Ratis' file {@code raft-meta}, which has no checksum. A term that is too high
+ * Encodes and checks Ratis' file {@code raft-meta}, which has no checksum. A term that is too high
  * is harmless. With a term below that of an acknowledged entry, the member could vote twice.
  */
 public final class StoredTerm {
 
+  /** Enough for any term and node name, and less than a disk sector. */
+  private static final int FILE_BYTES = 128;
+
   private StoredTerm() {}
+
+  /** Returns Ratis' format, padded to a fixed size with a comment. Node names need no escapes. */
+  static byte[] encode(RaftStorageMetadata vote) {
+    String values = "\nterm=" + vote.getTerm() + "\nvotedFor=" + vote.getVotedFor() + "\n";
+    return ("#".repeat(FILE_BYTES - values.length()) + values).getBytes(StandardCharsets.US_ASCII);
+  }
 
   /**
    * Throws unless the file is valid.
