@@ -22,12 +22,11 @@ public final class CertificateMeters {
       MeterRegistry registry, String use, Supplier<Optional<Instant>> expiry, InstantSource wall) {
     Gauge.builder(
             "tidemark.%s.certificate.seconds".formatted(use),
-            new DiskReading(
-                () ->
-                    expiry
-                        .get()
-                        .map(end -> (end.toEpochMilli() - wall.millis()) / 1e3)
-                        .orElse(Double.NaN)))
+            () ->
+                expiry
+                    .get()
+                    .map(end -> (end.toEpochMilli() - wall.millis()) / 1e3)
+                    .orElse(Double.NaN))
         .description("Time until this certificate, or a CA in its chain, expires")
         .register(registry);
   }

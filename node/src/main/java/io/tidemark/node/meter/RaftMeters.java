@@ -70,19 +70,19 @@ public final class RaftMeters {
         budget(registry, member, table.id());
       }
     }
-    Gauge.builder("tidemark.raft.log.bytes", new DiskReading(member.files()::logBytes))
+    Gauge.builder("tidemark.raft.log.bytes", member, m -> m.files().logBytes())
         .description("Size of the log's files")
         .register(registry);
     Gauge.builder("tidemark.snapshot.index", member, m -> m.latestSnapshot().index())
         .description("Last log index in the newest snapshot; -1 without one")
         .register(registry);
-    Gauge.builder("tidemark.snapshot.size.bytes", new DiskReading(member.files()::snapshotBytes))
+    Gauge.builder("tidemark.snapshot.size.bytes", member, m -> m.files().snapshotBytes())
         .description("Size of the newest snapshot with its checkpoint; 0 without one")
         .register(registry);
     Gauge.builder(
             "tidemark.snapshot.age.seconds",
-            new DiskReading(
-                () -> Math.max(0, wall.millis() - member.files().snapshotMillis()) / 1e3))
+            member,
+            m -> Math.max(0, wall.millis() - m.files().snapshotMillis()) / 1e3)
         .description("Age of the newest snapshot, or time since startup if there is none")
         .register(registry);
     CertificateMeters.register(registry, "peer", member::certificateExpiry, wall);
