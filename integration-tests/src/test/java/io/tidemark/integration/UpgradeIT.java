@@ -77,9 +77,13 @@ final class UpgradeIT {
                 IdKind.SEQUENCE,
                 IdKind.MONOTONIC,
                 IdKind.SNOWFLAKE)) {
-      upgradeAndHold();
-      rollBackAndUpgradeAgain();
-      finishAndKillDuringTheMigration();
+      if (level < FeatureLevel.LATEST) {
+        upgradeAndHold();
+        rollBackAndUpgradeAgain();
+        finishAndKillDuringTheMigration();
+      } else {
+        upgradeAndRollBackAtTheSameLevel();
+      }
       load.stop();
       Measured.print("upgrade_requests", (double) load.served());
       assertEquals(List.of(), load.wrong());
@@ -133,6 +137,20 @@ final class UpgradeIT {
         .atMost(RealCluster.PATIENCE)
         .until(
             () -> n1.put("/v1/namespaces/" + DocumentHistory.NAMESPACE, DocumentHistory.RULE).ok());
+  }
+
+  /** Without a new feature level there is nothing to finish, and a rollback stays possible. */
+  private void upgradeAndRollBackAtTheSameLevel() {
+    cluster.nodes().forEach(node -> restart(node, this::useThisVersion));
+    history.write(n1, "upgraded");
+    takeSnapshot(n2);
+    restart(n2, this::usePreviousVersion);
+    restart(n3, this::usePreviousVersion);
+    history.write(n2, "rolled-back");
+    history.verify(n2);
+    history.verify(n3);
+    restart(n2, this::useThisVersion);
+    restart(n3, this::useThisVersion);
   }
 
   private void upgradeAndHold() {
