@@ -106,6 +106,7 @@ public final class GuardedGrpc implements RpcType {
       RaftServer server, AcknowledgementGuard guard, StartLeaderElectionRequestProto request)
       throws IOException {
     guard.requireFlushedLog(request.getServerRequest());
+    LeadershipControl.of(division(server, request.getServerRequest())).requireCandidacyAllowed();
     return server.startLeaderElection(request);
   }
 

@@ -13,9 +13,9 @@ final class ProgressFindingsTest {
 
   private static final MemberHealth HEALTHY = late(Map.of());
   private static final MemberHealth STALLED =
-      new MemberHealth(1, 0, "its disk hangs", "", 0, Map.of());
+      new MemberHealth(1, true, "its disk hangs", "", 0, Map.of());
   private static final MemberHealth SLOW =
-      new MemberHealth(1, 0, "", "its disk is slow", 800, Map.of());
+      new MemberHealth(1, true, "", "its disk is slow", 800, Map.of());
 
   @Test
   void membersOfAnEarlierVersionRaiseNoFinding() {
@@ -60,7 +60,7 @@ final class ProgressFindingsTest {
   }
 
   private static MemberHealth late(Map<String, Integer> responses) {
-    return new MemberHealth(1, 0, "", "", 0, responses);
+    return new MemberHealth(1, true, "", "", 0, responses);
   }
 
   private static List<String> findings(

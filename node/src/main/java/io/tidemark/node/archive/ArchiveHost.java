@@ -3,6 +3,7 @@ package io.tidemark.node.archive;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.peer.MemberHealth;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -25,8 +26,8 @@ public interface ArchiveHost extends StateReader {
   CompletableFuture<StoreProbe.Result> probe(
       NodeName voter, @Nullable UUID race, long timeoutMillis);
 
-  /** Returns false for another voter that reports being stalled or slow. */
-  boolean isHealthy(NodeName voter);
+  /** Returns what another voter last reported about its health. */
+  MemberHealth healthOf(NodeName voter);
 
   /** Starts to transfer this node's leadership. */
   void handOver(NodeName successor);

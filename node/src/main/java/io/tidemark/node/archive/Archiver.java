@@ -6,6 +6,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.failure.Causes;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -143,13 +145,26 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
         checks.entrySet().stream()
             .filter(check -> check.getValue().join())
             .map(Map.Entry::getKey)
-            .filter(host::isHealthy)
             .toList();
-    if (!fit.isEmpty() && !fit.contains(self) && failing.isCurrent() && failing.error() != null) {
-      NodeName successor = fit.get(random.nextInt(fit.size()));
+    List<NodeName> successors = successors(fit, host::healthOf, feed.gate().isGated());
+    if (!successors.isEmpty()
+        && !fit.contains(self)
+        && failing.isCurrent()
+        && failing.error() != null) {
+      NodeName successor = successors.get(random.nextInt(successors.size()));
       LOG.warn("node {} hands leadership to {}, which can write the archive", self, successor);
       host.handOver(successor);
     }
+  }
+
+  /**
+   * In {@code sync}, a slow voter is better than none, because nothing is acknowledged meanwhile.
+   */
+  static List<NodeName> successors(
+      List<NodeName> voters, Function<NodeName, MemberHealth> health, boolean sync) {
+    List<NodeName> working = voters.stream().filter(it -> health.apply(it).working()).toList();
+    List<NodeName> fast = working.stream().filter(it -> !health.apply(it).slow()).toList();
+    return fast.isEmpty() && sync ? working : fast;
   }
 
   /** Completes with whether a voter can write the archive, or with true if there is none. */

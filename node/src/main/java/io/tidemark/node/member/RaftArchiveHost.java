@@ -19,6 +19,7 @@ import io.tidemark.node.exchange.ReportArchive;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.member.health.PeerHealth;
+import io.tidemark.node.peer.MemberHealth;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
@@ -104,8 +105,8 @@ record RaftArchiveHost(
   }
 
   @Override
-  public boolean isHealthy(NodeName voter) {
-    return health.of(voter).fitToLead();
+  public MemberHealth healthOf(NodeName voter) {
+    return health.of(voter);
   }
 
   @Override

@@ -6,7 +6,7 @@ import java.util.Map;
  * How well a member gets its work done, by its own measurements. Serialized between nodes.
  *
  * @param appliedIndex the last log index that it has applied; -1 if unknown
- * @param stalledMillis how long work has been waiting without an entry being applied
+ * @param working whether it knows a leader, and hasn't been waiting for seconds to apply an entry
  * @param stall why it makes no progress; empty unless it is stalled
  * @param slowness what it does slowly; empty unless it is slow
  * @param logWaitMillis the longest that an entry has recently waited to be written to its log
@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public record MemberHealth(
     long appliedIndex,
-    long stalledMillis,
+    boolean working,
     String stall,
     String slowness,
     long logWaitMillis,
@@ -24,7 +24,7 @@ public record MemberHealth(
   public static final int RESPONSES = 20;
 
   /** Stands in for a member that has reported nothing, such as one of an earlier version. */
-  public static final MemberHealth UNKNOWN = new MemberHealth(-1, 0, "", "", 0, Map.of());
+  public static final MemberHealth UNKNOWN = new MemberHealth(-1, true, "", "", 0, Map.of());
 
   public MemberHealth {
     lateResponses = Map.copyOf(lateResponses);
@@ -40,6 +40,6 @@ public record MemberHealth(
 
   /** Returns whether leadership may be handed to this member. */
   public boolean fitToLead() {
-    return !stalled() && !slow();
+    return working && !slow();
   }
 }

@@ -28,6 +28,7 @@ import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
 import io.tidemark.node.log.TestingTicker;
+import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.replica.AppliedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -192,8 +193,8 @@ final class WriterTermTest {
     }
 
     @Override
-    public boolean isHealthy(NodeName voter) {
-      return true;
+    public MemberHealth healthOf(NodeName voter) {
+      return MemberHealth.UNKNOWN;
     }
 
     @Override

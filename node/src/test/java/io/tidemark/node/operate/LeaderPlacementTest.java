@@ -50,7 +50,8 @@ final class LeaderPlacementTest {
 
   @Test
   void aSlowVoterIsChosenOnlyOnceItHasBeenFastForAWhile() {
-    MemberHealth health = new MemberHealth(COMMIT_INDEX, 0, "", "its disk is slow", 800, Map.of());
+    MemberHealth health =
+        new MemberHealth(COMMIT_INDEX, true, "", "its disk is slow", 800, Map.of());
     RaftStatus raft = new RaftStatus("follower", SELF, 3, COMMIT_INDEX, COMMIT_INDEX, health);
     MemberStatus slow =
         new MemberStatus(

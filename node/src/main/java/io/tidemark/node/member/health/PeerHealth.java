@@ -52,10 +52,10 @@ public final class PeerHealth {
     return reports.getOrDefault(peer, MemberHealth.UNKNOWN);
   }
 
-  /** Returns the highest index that a peer which is making progress has applied; -1 without one. */
+  /** Returns the highest index that a working peer has applied; -1 without one. */
   synchronized long appliedIndex() {
     return reports.values().stream()
-        .filter(report -> report.stalledMillis() < ProgressWatch.HUNG_MILLIS)
+        .filter(MemberHealth::working)
         .mapToLong(MemberHealth::appliedIndex)
         .reduce(-1, Math::max);
   }

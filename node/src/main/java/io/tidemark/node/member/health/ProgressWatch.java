@@ -138,9 +138,10 @@ public final class ProgressWatch {
 
   /** Returns what this member reports to the others. */
   public synchronized MemberHealth health() {
+    boolean working = raft.leader() != null && stalledMillis < HUNG_MILLIS;
     return new MemberHealth(
         raft.appliedIndex(),
-        stalledMillis,
+        working,
         stall,
         slowness(),
         writing.longestMillis(),

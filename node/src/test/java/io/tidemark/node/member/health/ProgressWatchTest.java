@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class ProgressWatchTest {
 
-  private static final MemberHealth AHEAD = new MemberHealth(1_000, 0, "", "", 0, Map.of());
+  private static final MemberHealth AHEAD = new MemberHealth(1_000, true, "", "", 0, Map.of());
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
@@ -80,11 +80,23 @@ final class ProgressWatchTest {
 
   @Test
   void nobodyIsLeftBehindIfAllAreStalled() {
-    peers.responded(FakeRaft.N2, new MemberHealth(1, 9_000, "", "", 0, Map.of()), 1);
+    peers.responded(FakeRaft.N2, new MemberHealth(1, false, "", "", 0, Map.of()), 1);
     raft.append();
     pass(10_000);
     assertStall("unable to write");
     assertFalse(watch.isLeftBehind());
+  }
+
+  @Test
+  void withoutAQuorumASurvivorIsNotBehindAnotherThatGotFurther() {
+    FakeRaft other = new FakeRaft();
+    other.append();
+    other.commitAndApply();
+    other.leader = null;
+    raft.leader = null;
+    peers.responded(FakeRaft.N2, new ProgressWatch(other, new PeerHealth()).health(), 1);
+    pass(60_000);
+    assertEquals("", watch.stall());
   }
 
   @Test

@@ -64,16 +64,16 @@ final class SickLeaderWatchTest {
 
   @Test
   void aLeaderStaysWhenItsFollowersDisksAreAsSlow() {
-    followersReport(new MemberHealth(0, 0, "", "", 700, Map.of()));
+    followersReport(new MemberHealth(0, true, "", "", 700, Map.of()));
     writeFor(60_000, 800);
-    followersReport(new MemberHealth(0, 0, "", "slow", 3_000, Map.of()));
+    followersReport(new MemberHealth(0, true, "", "slow", 3_000, Map.of()));
     writeFor(60_000, 3_000);
     assertActions();
   }
 
   @Test
   void aHungLeaderGivesWayEvenToSlowFollowers() {
-    followersReport(new MemberHealth(0, 0, "", "slow", 300, Map.of()));
+    followersReport(new MemberHealth(0, true, "", "slow", 300, Map.of()));
     raft.append();
     pass(2_400);
     assertActions("transfer n2");
@@ -110,10 +110,10 @@ final class SickLeaderWatchTest {
   void aLeaderThatCannotApplyGivesWayOnlyIfItsFollowersCan() {
     raft.append();
     raft.commit();
-    followersReport(new MemberHealth(0, 0, "", "", 0, Map.of()));
+    followersReport(new MemberHealth(0, true, "", "", 0, Map.of()));
     pass(60_000);
     assertActions();
-    followersReport(new MemberHealth(1, 0, "", "", 0, Map.of()));
+    followersReport(new MemberHealth(1, true, "", "", 0, Map.of()));
     pass(4_100);
     assertActions("transfer n2");
   }
