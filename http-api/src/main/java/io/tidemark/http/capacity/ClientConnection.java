@@ -263,6 +263,9 @@ public final class ClientConnection extends ChannelDuplexHandler {
     } else if (stalledPolls.incrementAndGet() >= STALLED_POLLS && all.isShortOfMemory()) {
       all.stalled(this);
     }
+    if (streamBytes > 0) {
+      StalledStreams.poll(channel, () -> all.tryResetStream(this));
+    }
     if (reportedBytes > 0 || !waiters.isEmpty()) {
       schedulePoll();
     }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *       holder with the most connections loses those that have been idle the longest.
  *   <li>Up to half of the memory, clients may read and send as slowly as they like.
  *   <li>Above half, each connection gets one large batch at a time, and holders of at least an
- *       average share lose their stalled connections.
+ *       average share lose their stalled connections and streams.
  *   <li>Batches stop at three quarters, so they alone never cause what follows.
  *   <li>Above the limit, the holder with the most memory loses connections at once.
  * </ol>
@@ -44,6 +44,7 @@ public final class ClientConnections {
   private enum Reason {
     CONNECTION_LIMIT,
     STALLED,
+    STALLED_STREAM,
     MEMORY_LIMIT
   }
 
@@ -79,7 +80,7 @@ public final class ClientConnections {
       disconnects.put(
           reason,
           Counter.builder("tidemark.client.disconnects")
-              .description("Connections that were closed to protect other clients")
+              .description("Connections and streams that were closed to protect other clients")
               .tags("protocol", protocol, "reason", label(reason))
               .register(registry));
     }
@@ -150,11 +151,24 @@ public final class ClientConnections {
 
   /** Closes a stalled connection, unless others are to blame for the shortage. */
   synchronized void stalled(ClientConnection connection) {
-    Charge charge = open.get(connection);
-    if (charge != null
-        && bytesByHolder.getOrDefault(charge.holder(), 0L) * bytesByHolder.size() >= bytes.get()) {
+    if (isToBlame(connection)) {
       evict(connection, Reason.STALLED);
     }
+  }
+
+  /** Returns whether a stalled stream of a connection must be reset, and counts it if so. */
+  synchronized boolean tryResetStream(ClientConnection connection) {
+    boolean reset = isShortOfMemory() && isToBlame(connection);
+    if (reset) {
+      countAndLog(connection, Reason.STALLED_STREAM);
+    }
+    return reset;
+  }
+
+  private boolean isToBlame(ClientConnection connection) {
+    Charge charge = open.get(connection);
+    return charge != null
+        && bytesByHolder.getOrDefault(charge.holder(), 0L) * bytesByHolder.size() >= bytes.get();
   }
 
   private synchronized void admit(ClientConnection connection) {
@@ -205,17 +219,22 @@ public final class ClientConnections {
 
   private void evict(ClientConnection connection, Reason reason) {
     remove(connection);
+    countAndLog(connection, reason);
+    connection.disconnect();
+  }
+
+  private void countAndLog(ClientConnection connection, Reason reason) {
     Objects.requireNonNull(disconnects.get(reason)).increment();
     long now = registry.config().clock().monotonicTime();
     if (now - nextLogNanos >= 0) {
       nextLogNanos = now + LOG_INTERVAL_NANOS;
       LOG.warn(
-          "closing {} connections to protect other clients ({}), such as {}",
+          "closing {} {} to protect other clients ({}), such as {}",
           protocol,
+          reason == Reason.STALLED_STREAM ? "streams" : "connections",
           label(reason),
           connection);
     }
-    connection.disconnect();
   }
 
   private synchronized void remove(ClientConnection connection) {
