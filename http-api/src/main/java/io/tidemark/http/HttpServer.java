@@ -150,7 +150,10 @@ public final class HttpServer {
     context.registerSingleton(Ticker.class, content.ticker());
     context.registerSingleton(InstantSource.class, content.wall());
     WaitingRequests waiting =
-        new WaitingRequests(content.limits().blockingMax(), content.limits().longPollsMax());
+        new WaitingRequests(
+            content.limits().blockingMax(),
+            content.limits().longPollsMax(),
+            content.limits().bodyBytesMax());
     waiting.bindTo(content.registry(), "http", WaitingRequests.Kind.values());
     context.registerSingleton(WaitingRequests.class, waiting);
     context.registerSingleton(CorsPolicy.class, crossOrigin);

@@ -133,6 +133,18 @@ final class FaultyClientsTest {
   }
 
   @Test
+  void aRequestRunsOnlyIfThereIsMemoryForItsBody() throws Exception {
+    ClientLimits limits = new ClientLimits(63, 9, 100, 2 << 20);
+    String padding = " ".repeat(limits.bodyBytesMax() / 2);
+    String body = "{\"holder\":\"a\",\"ttl\":\"1h\"}" + padding;
+    try (var small = new RunningServer(null, CorsPolicy.NONE, new ConsoleConfig(true), limits)) {
+      assertProblem(small.put("/v1/leases/job", body + padding), 503, "overloaded");
+      assertTrue(small.put("/v1/leases/first", body).json().has("token"));
+      assertTrue(small.put("/v1/leases/second", body).json().has("token"));
+    }
+  }
+
+  @Test
   void operatorsAreServedWhenTheirOwnTenantHasUsedUpItsShare() throws Exception {
     server.node.keys.create("root", TenantId.DEFAULT, Grants.ROOT);
     server.node.keys.create("loud", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));

@@ -29,6 +29,11 @@ public record ClientLimits(
   /** Each occupies a connection to a voter. */
   private static final int FORWARDED_LONG_POLLS_MAX = 1_536;
 
+  /** Returns the limit of the bodies of running requests. Parsing takes several times as much. */
+  public int bodyBytesMax() {
+    return (int) Math.min(bufferedBytesMax / 4, Integer.MAX_VALUE);
+  }
+
   /**
    * What a process has, from which the limits of its ports follow.
    *

@@ -22,6 +22,9 @@ public final class WaitingRequests {
   private static final int FORWARDED_MAX = 2_048;
   private static final int RESERVE_MAX = 64;
 
+  /** The limit of threads allows for a body of this size. */
+  private static final int SMALL_BODY_BYTES_MAX = 4 << 10;
+
   /** What a request waits for. */
   public enum Kind {
     /** The node's own work, on a thread. */
@@ -40,8 +43,19 @@ public final class WaitingRequests {
    * A request's claim to a place.
    *
    * @param operates whether it monitors or operates the cluster, or manages keys
+   * @param bodyBytes the size of the body that it keeps in memory
    */
-  public record Claim(Caller caller, Kind kind, boolean operates) {
+  public record Claim(Caller caller, Kind kind, boolean operates, int bodyBytes) {
+    /** Creates the claim of a request whose body is already accounted for. */
+    public Claim(Caller caller, Kind kind, boolean operates) {
+      this(caller, kind, operates, 0);
+    }
+
+    /** Returns this claim for a request that keeps a body. */
+    public Claim withBody(int bytes) {
+      return new Claim(caller, kind, operates, bytes);
+    }
+
     /** Returns the claim of an ordinary request to a thread. */
     public static Claim blocking(Caller caller) {
       return new Claim(caller, Kind.BLOCKING, false);
@@ -61,9 +75,16 @@ public final class WaitingRequests {
   }
 
   private final Map<Kind, Pool> pools = new EnumMap<>(Kind.class);
+  private final Shares bodyBytes;
+
+  /** Creates an instance for requests that keep no large bodies. */
+  public WaitingRequests(int blockingMax, int longPollsMax) {
+    this(blockingMax, longPollsMax, 0);
+  }
 
   /** Creates an instance with the given {@link ClientLimits}. */
-  public WaitingRequests(int blockingMax, int longPollsMax) {
+  public WaitingRequests(int blockingMax, int longPollsMax, int bodyBytesMax) {
+    bodyBytes = new Shares(bodyBytesMax);
     for (Kind kind : Kind.values()) {
       int capacity =
           switch (kind) {
@@ -78,6 +99,27 @@ public final class WaitingRequests {
 
   /** Returns a place, or null if the request must be refused. */
   public @Nullable Place tryEnter(Claim claim) {
+    int bytes = claim.bodyBytes();
+    if (bytes <= SMALL_BODY_BYTES_MAX) {
+      return tryEnterPool(claim);
+    }
+    Holder holder = Holder.of(claim.caller());
+    if (!bodyBytes.tryAcquire(holder, bytes)) {
+      countRefusal(claim.kind());
+      return null;
+    }
+    Place place = tryEnterPool(claim);
+    if (place == null) {
+      bodyBytes.release(holder, bytes);
+      return null;
+    }
+    return () -> {
+      place.release();
+      bodyBytes.release(holder, bytes);
+    };
+  }
+
+  private @Nullable Place tryEnterPool(Claim claim) {
     Place place = pool(claim.kind()).tryEnter(Holder.of(claim.caller()));
     if (place == null && claim.operates()) {
       // By principal, so that a faulty script can't keep its own key from being revoked.
@@ -98,7 +140,7 @@ public final class WaitingRequests {
   public Problem refusal(Kind kind) {
     return Problem.unavailable(
         Problem.Code.OVERLOADED,
-        "this tenant has used up its share of the %d requests that may be waiting on this node; retry later, with fewer at once"
+        "this tenant has used up its share of the %d requests that may be waiting on this node, or of the memory for their bodies; retry later, with fewer at once"
             .formatted(pool(kind).shares().capacity()));
   }
 

@@ -39,6 +39,11 @@ final class LimitedBody implements Subscriber<byte[]> {
     return collector.whole;
   }
 
+  /** Returns the size of the whole body. */
+  int size() {
+    return Math.toIntExact(received);
+  }
+
   /** Returns the bytes, once. Blocks, so it must not run on the event loop. */
   byte[] take() {
     try (CloseableAvailableByteBody available = body.buffer().join()) {

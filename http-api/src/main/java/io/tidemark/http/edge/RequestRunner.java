@@ -79,11 +79,12 @@ final class RequestRunner {
 
   /** Runs a handler on a virtual thread. */
   CompletionStage<HttpResponse<?>> blocking(HttpRequest<?> request, Handler handler) {
-    return blocking(of(request), handler);
+    return blocking(of(request), 0, handler);
   }
 
-  private CompletionStage<HttpResponse<?>> blocking(Exchange exchange, Handler handler) {
-    Claim claim = authentication.claim(exchange);
+  private CompletionStage<HttpResponse<?>> blocking(
+      Exchange exchange, int bodyBytes, Handler handler) {
+    Claim claim = authentication.claim(exchange).withBody(bodyBytes);
     ClientConnection connection =
         exchange.request() instanceof NettyHttpRequest<?> netty
             ? ClientConnection.of(netty.getChannelHandlerContext().channel())
@@ -122,10 +123,10 @@ final class RequestRunner {
     Exchange exchange = of(request);
     ByteBody body = ((ServerHttpRequest<?>) request).byteBody();
     if (body.expectedLength().orElse(-1) == 0) {
-      return blocking(exchange, () -> NO_BODY, handler);
+      return blocking(exchange, 0, () -> NO_BODY, handler);
     }
     return LimitedBody.read(body, ServerLimits.BODY_BYTES_MAX)
-        .thenCompose(arrived -> blocking(exchange, arrived::take, handler));
+        .thenCompose(arrived -> blocking(exchange, arrived.size(), arrived::take, handler));
   }
 
   /** Returns the exchange of a request, creating it on first use. */
@@ -190,9 +191,10 @@ final class RequestRunner {
   }
 
   private CompletionStage<HttpResponse<?>> blocking(
-      Exchange exchange, Supplier<byte[]> source, BodyHandler handler) {
+      Exchange exchange, int bodyBytes, Supplier<byte[]> source, BodyHandler handler) {
     return blocking(
         exchange,
+        bodyBytes,
         e -> {
           byte[] body = source.get();
           requireReadable(e, body);

@@ -2,6 +2,7 @@ package io.tidemark.http.capacity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
@@ -10,7 +11,7 @@ import io.tidemark.node.service.request.RequestContext;
 import org.junit.jupiter.api.Test;
 
 final class WaitingRequestsTest {
-  private final WaitingRequests waiting = new WaitingRequests(9, 9);
+  private final WaitingRequests waiting = new WaitingRequests(9, 9, 9 << 20);
 
   private static Claim operation(String principal) {
     return new Claim(
@@ -25,5 +26,18 @@ final class WaitingRequestsTest {
     }
     assertEquals(8 + 57, entered, "its tenant's share, and its share of the reserve");
     assertNotNull(waiting.tryEnter(operation("key:operator")));
+  }
+
+  @Test
+  void bodiesStayChargedUntilTheirRequestsEnd() {
+    Claim loud = Claim.blocking(RequestContext.ofNode(new TenantId("loud")).caller());
+    Claim quiet = Claim.blocking(RequestContext.ofNode(new TenantId("quiet")).caller());
+    WaitingRequests.Place running = waiting.tryEnter(loud.withBody(8 << 20));
+    assertNotNull(running);
+    assertNull(waiting.tryEnter(loud.withBody(1 << 20)));
+    assertNotNull(waiting.tryEnter(quiet.withBody(1 << 20)));
+    assertNotNull(waiting.tryEnter(loud.withBody(1 << 10)), "a small body needs only a place");
+    running.release();
+    assertNotNull(waiting.tryEnter(loud.withBody(8 << 20)));
   }
 }
