@@ -66,7 +66,7 @@ public final class ForwardedRequest {
 
   private final Function<Target, FullHttpRequest> message;
   private final ResponseSink sink;
-  private final ChannelFutureListener clientClosed = _ -> end();
+  private final ChannelFutureListener clientClosed = _ -> abandon();
   private @Nullable Place place;
   private long startNanos;
   private int attempts;
@@ -212,6 +212,13 @@ public final class ForwardedRequest {
     if (!ended) {
       end();
       sink.failed(problem);
+    }
+  }
+
+  private void abandon() {
+    if (!ended) {
+      end();
+      sink.abandoned(client.eventLoop().ticker().nanoTime() - startNanos);
     }
   }
 

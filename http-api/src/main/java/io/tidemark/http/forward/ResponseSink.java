@@ -15,4 +15,7 @@ public interface ResponseSink {
   void content(ByteBuf part, boolean last);
 
   void failed(Problem error);
+
+  /** Reports that the client has left before the end of the response. No call follows. */
+  default void abandoned(long waitedNanos) {}
 }

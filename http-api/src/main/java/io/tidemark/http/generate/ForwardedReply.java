@@ -30,11 +30,14 @@ final class ForwardedReply implements ResponseSink {
           HttpReply.TYPE_OPTIONS);
 
   private final RequestEnvelope envelope;
+  private final RequestMeters.Counts counts;
   private final Consumer<HttpReply> callback;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private @Nullable HttpResponse head;
 
-  ForwardedReply(RequestEnvelope envelope, Consumer<HttpReply> callback) {
+  ForwardedReply(
+      RequestEnvelope envelope, RequestMeters.Counts counts, Consumer<HttpReply> callback) {
+    this.counts = counts;
     this.envelope = envelope;
     this.callback = callback;
   }
@@ -64,5 +67,10 @@ final class ForwardedReply implements ResponseSink {
   @Override
   public void failed(Problem error) {
     callback.accept(HttpReply.problem(envelope, error));
+  }
+
+  @Override
+  public void abandoned(long waitedNanos) {
+    counts.addAbandoned(waitedNanos);
   }
 }

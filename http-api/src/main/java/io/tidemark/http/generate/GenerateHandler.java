@@ -270,6 +270,9 @@ final class GenerateHandler extends ChannelDuplexHandler {
     if (message instanceof HttpRequest || message instanceof HttpContent) {
       reading = message instanceof LastHttpContent ? Reading.HEAD : Reading.PASSED_BODY;
     }
+    if (message instanceof LastHttpContent) {
+      passedRequests.completed(context.channel());
+    }
     passedOn = true;
     context.fireChannelRead(message);
   }

@@ -201,7 +201,8 @@ final class GenerateService {
           envelope.head(),
           envelope.id(),
           body,
-          new ForwardedReply(envelope, callback));
+          new ForwardedReply(
+              envelope, meters.of(envelope.head(), parsed.request().context().caller()), callback));
       return;
     }
     var _ =

@@ -5,6 +5,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.http.edge.LongPolls;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.RequestContext;
@@ -18,15 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class PassedRequests {
 
-  /** The connection closed before the response. The number is nginx's. */
-  private static final int CLIENT_CLOSED = 499;
-
   private static final Pattern MONITORING =
       Pattern.compile("(https?://[^/]*)?/(health|metrics)([/?].*)?");
 
   private final RequestMeters meters;
   private final RequestContexts contexts;
   private final ArrayDeque<HttpRequest> waiting = new ArrayDeque<>(0);
+
+  // Of the latest request. The next one is passed on only after its response.
+  private boolean complete;
+  private long completeNanos;
 
   PassedRequests(RequestMeters meters, RequestContexts contexts) {
     this.meters = meters;
@@ -35,28 +37,38 @@ final class PassedRequests {
 
   void add(HttpRequest head) {
     waiting.add(head);
+    complete = false;
+  }
+
+  /** Notes that the whole request has arrived, so that its client now waits for the node. */
+  void completed(Channel channel) {
+    complete = true;
+    completeNanos = channel.eventLoop().ticker().nanoTime();
   }
 
   /** Counts the response to the oldest request. */
   void responded(Channel channel, HttpResponseStatus status) {
     if (status.codeClass() != HttpStatusClass.INFORMATIONAL && !waiting.isEmpty()) {
-      count(channel, waiting.remove(), status.code());
+      counts(channel, waiting.remove()).add(status.code(), 1);
     }
   }
 
   /** Counts the requests that will get no response. */
   void closed(Channel channel) {
     while (!waiting.isEmpty()) {
-      count(channel, waiting.remove(), CLIENT_CLOSED);
+      HttpRequest head = waiting.remove();
+      long waitedNanos =
+          complete && !LongPolls.matches(head)
+              ? channel.eventLoop().ticker().nanoTime() - completeNanos
+              : 0;
+      counts(channel, head).addAbandoned(waitedNanos);
     }
   }
 
-  private void count(Channel channel, HttpRequest head, int status) {
-    RequestMeters.Counts counts =
-        MONITORING.matcher(head.uri()).matches()
-            ? meters.monitoring()
-            : meters.of(head, caller(channel, head));
-    counts.add(status, 1);
+  private RequestMeters.Counts counts(Channel channel, HttpRequest head) {
+    return MONITORING.matcher(head.uri()).matches()
+        ? meters.monitoring()
+        : meters.of(head, caller(channel, head));
   }
 
   /** Runs after the route, which has usually left the credential in the node's cache. */

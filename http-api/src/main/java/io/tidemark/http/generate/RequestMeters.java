@@ -23,9 +23,17 @@ public final class RequestMeters {
   static final int TENANTS_MAX = 200;
 
   /** Exported from zero, because Prometheus sees no increase in a series' first value. */
-  private static final List<Integer> EXPECTED_STATUSES = List.of(200, 401, 429, 500, 503, 507);
+  private static final List<Integer> EXPECTED_STATUSES = List.of(200, 401, 429, 500, 503, 504, 507);
 
   private static final int STATUS_MAX = 599;
+
+  /** The connection closed before the response. The number is nginx's. */
+  private static final int CLIENT_CLOSED = 499;
+
+  private static final int TIMED_OUT = 504;
+
+  /** A client that leaves after waiting this long has timed out, which is the node's failure. */
+  private static final long TIMEOUT_NANOS_MIN = 900_000_000;
 
   private final MeterRegistry registry;
   private final Map<String, Counts> tenants = new ConcurrentHashMap<>();
@@ -94,6 +102,11 @@ public final class RequestMeters {
       int index = Math.min(status, STATUS_MAX);
       LongAdder count = byStatus.get(index);
       (count == null ? register(index) : count).add(responses);
+    }
+
+    /** Counts a request whose client has left after waiting this long for the node. */
+    void addAbandoned(long waitedNanos) {
+      add(waitedNanos < TIMEOUT_NANOS_MIN ? CLIENT_CLOSED : TIMED_OUT, 1);
     }
 
     private synchronized LongAdder register(int status) {

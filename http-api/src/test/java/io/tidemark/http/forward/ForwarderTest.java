@@ -47,6 +47,7 @@ final class ForwarderTest {
   private final Deque<Target> targets = new ConcurrentLinkedDeque<>();
   private final CountDownLatch testEnded = new CountDownLatch(1);
   private volatile boolean silent;
+  private final CompletableFuture<Channel> connected = new CompletableFuture<>();
   private final List<CompletableFuture<?>> admitted = new CopyOnWriteArrayList<>();
 
   private final Forwarding voters =
@@ -124,6 +125,7 @@ final class ForwarderTest {
             .connect(last)
             .sync()
             .channel();
+    connected.complete(client);
     CompletableFuture<String> result = new CompletableFuture<>();
     new Forwarder(
             new NodeName("i1"),
@@ -150,6 +152,11 @@ final class ForwarderTest {
               @Override
               public void failed(Problem error) {
                 result.complete(error.effect().name());
+              }
+
+              @Override
+              public void abandoned(long waitedNanos) {
+                result.complete("abandoned");
               }
             });
     return result.get(30, TimeUnit.SECONDS);
@@ -227,5 +234,11 @@ final class ForwarderTest {
     admitted.getFirst().get(30, TimeUnit.SECONDS);
     send(HttpMethod.GET, "/v1/events?wait=30s");
     assertEquals(List.of(true, false), awaited);
+  }
+
+  @Test
+  void theSinkLearnsThatTheClientHasLeft() throws Exception {
+    voter(_ -> connected.join().close().syncUninterruptibly());
+    assertEquals("abandoned", send(HttpMethod.POST));
   }
 }

@@ -51,15 +51,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the handler on an embedded channel. */
 final class GenerateHandlerTest {
 
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final Socket socket = new Socket();
   private final Router router = new Router();
   private final CountingIssuing issuing = new CountingIssuing();
@@ -74,7 +78,7 @@ final class GenerateHandlerTest {
                   new RequestIds(RandomGenerator.of("L64X128MixRandom")),
                   new BlockingExecutor(new WaitingRequests(1, 1)),
                   CorsPolicy.NONE,
-                  new RequestMeters(new SimpleMeterRegistry()),
+                  new RequestMeters(registry),
                   null),
               new ResponseQueue(new DateHeader(InstantSource.system()), () -> 0),
               new DecodedRequests(),
@@ -228,6 +232,32 @@ final class GenerateHandlerTest {
 
     assertFalse(channel.isOpen());
     assertEquals(0, channel.outboundMessages().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/v1/keys, true, 1000, 504",
+    "/v1/keys, true, 100, 499",
+    "/v1/keys, false, 1000, 499",
+    "/v1/events?wait=30s, true, 1000, 499"
+  })
+  void aClientThatLeavesIsAFailureOnlyIfTheNodeKeptItWaiting(
+      String uri, boolean complete, long millis, String status) {
+    channel.freezeTime();
+    channel.writeInbound(post().setUri(uri));
+    channel.advanceTimeBy(5, TimeUnit.SECONDS);
+    if (complete) {
+      channel.writeInbound(last(""));
+    }
+    channel.advanceTimeBy(millis, TimeUnit.MILLISECONDS);
+    channel.finishAndReleaseAll();
+
+    assertEquals(
+        List.of(status),
+        registry.get("tidemark.http.requests").functionCounters().stream()
+            .filter(each -> each.count() > 0)
+            .map(each -> each.getId().getTag("status"))
+            .toList());
   }
 
   @Test
