@@ -33,6 +33,9 @@ public final class ClientConnection extends ChannelDuplexHandler {
   static final int STALLED_POLLS = 50;
   static final int WAITING_POLLS_MAX = 100;
 
+  /** Applies instead while the client is reading earlier responses. */
+  private static final int READING_POLLS_MAX = 1_000;
+
   /** Less than this is no progress: a stalled HTTP/2 client may still exchange pings. */
   private static final int PROGRESS_BYTES_MIN = 4 << 10;
 
@@ -269,7 +272,10 @@ public final class ClientConnection extends ChannelDuplexHandler {
     if (reportedBytes > 0 || !waiters.isEmpty()) {
       schedulePoll();
     }
-    if (!waiters.isEmpty() && ++waitingPolls >= WAITING_POLLS_MAX) {
+    boolean reads = reportedUnsent > 0 && stalledPolls.get() < STALLED_POLLS;
+    if (!waiters.isEmpty()
+        && !resuming
+        && ++waitingPolls >= (reads ? READING_POLLS_MAX : WAITING_POLLS_MAX)) {
       for (int left = waiters.size(); left > 0 && !waiters.isEmpty(); left--) {
         waiters.removeFirst().resume(false);
       }

@@ -21,7 +21,7 @@ public record ClientLimits(
   private static final int HEAP_BYTES_PER_THREAD = 48 << 10;
 
   /** Room for the files that may be uploaded at once. */
-  private static final long BUFFERED_BYTES_MIN = 32 << 20;
+  private static final long BUFFERED_BYTES_MIN = 36 << 20;
 
   /** The same as Redis's default. */
   private static final int REDIS_CONNECTIONS_MAX = 10_000;

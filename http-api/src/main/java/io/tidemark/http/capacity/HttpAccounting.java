@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.tidemark.http.problem.ServerLimits;
 
 /**
  * Charges the requests and responses of one HTTP/1 connection or HTTP/2 stream to its {@link
@@ -104,7 +105,9 @@ public final class HttpAccounting extends ChannelDuplexHandler {
     // The rest of a body is discarded once its request has a response.
     if (unanswered > 0 && !closed) {
       running = inBody ? unanswered - 1 : unanswered;
-      received = (unanswered - 1L) * PIPELINED_BYTES + (inBody ? EXCHANGE_BYTES + bodyBytes : 0);
+      // A buffer that grows by doubling takes up to twice its content.
+      long buffer = bodyBytes + Math.min(bodyBytes, ServerLimits.BODY_BYTES_MAX);
+      received = (unanswered - 1L) * PIPELINED_BYTES + (inBody ? EXCHANGE_BYTES + buffer : 0);
     }
     connection.addRunning(running - chargedRunning);
     connection.addReceived(received - chargedReceived);

@@ -84,12 +84,15 @@ final class ClientConnectionsTest {
   }
 
   @Test
-  void aSlowReaderStays() {
+  void aSlowReaderKeepsItsConnectionAndItsWaitingBatches() {
     Client slow = connect("a").leavesUnread(9);
+    List<Boolean> resumed = new ArrayList<>();
+    slow.connection().awaitRoom(resumed::add);
     for (int i = 0; i < 4; i++) {
       slow.channel().writeOutbound(Unpooled.wrappedBuffer(new byte[8 << 10]));
       assertTrue(slow.isOpenAfter(ClientConnection.STALLED_POLLS - 1));
     }
+    assertEquals(List.of(), resumed);
     assertFalse(slow.isOpenAfter(2));
   }
 
