@@ -729,6 +729,31 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkConnectionsNearLimit", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
 
+  - name: many Redis connections
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_redis_connections{job="tidemark", node="n1"}', values: '0+100x20'}
+      - {series: 'tidemark_redis_connections_max{job="tidemark", node="n1"}', values: '1000x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 8m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 10m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkRedisConnectionsNearLimit", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+
+  - name: disconnected clients
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_client_disconnects_total{job="tidemark", node="n1", reason="stalled"}', values: '0x5 3x15'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 8m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkClientsDisconnected", alertstate="firing", node="n1", reason="stalled", severity="warning"}', value: 1}
+
   - name: many open files
     interval: 1m
     input_series:

@@ -314,6 +314,30 @@ groups:
           summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its HTTP connections"
           action: "Look for a client that leaks connections, or spread the clients over more nodes."
 
+      - alert: TidemarkRedisConnectionsNearLimit
+        expr: tidemark_redis_connections{job="tidemark"} / tidemark_redis_connections_max{job="tidemark"} > 0.8
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} uses {{ $value | humanizePercentage }} of its Redis connections"
+          action: "Look for a client that leaks connections, or spread the clients over more nodes."
+
+      - alert: TidemarkClientsRefused
+        expr: sum by (node, kind) (rate(tidemark_client_refusals_total{job="tidemark"}[2m])) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} keeps refusing requests because too many are waiting ({{ $labels.kind }})"
+          action: "Look for the tenant that gets status 503; see docs/operations/client-limits.md."
+
+      - alert: TidemarkClientsDisconnected
+        expr: sum by (node, reason) (rate(tidemark_client_disconnects_total{job="tidemark"}[10m])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has cut off clients to protect the others ({{ $labels.reason }})"
+          action: "Its log names one of them; see docs/operations/client-limits.md, Find the faulty client."
+
       - alert: TidemarkOpenFilesNearLimit
         expr: process_files_open_files{job="tidemark"} / process_files_max_files{job="tidemark"} > 0.8
         for: 1m
@@ -352,16 +376,19 @@ groups:
   # The objective is that 99.99 % of the requests succeed in 30 days; see docs/operations/monitoring.md, Availability.
   - name: tidemark-availability
     rules:
+      # Too many long polls are the caller's error. Other refusals count, because a slow node causes them too.
       - record: tidemark:failures:rate5m
         expr: >-
-          sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded", status=~"5..", status!="507"}[5m]))
+          clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded", status=~"5..", status!="507"}[5m]))
+          - (sum(rate(tidemark_client_refusals_total{job="tidemark", kind="long_poll"}[5m])) or vector(0)), 0)
           + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
         labels: {job: tidemark}
 
       # Callers' errors are left out, so that a flood of them can't hide failures.
       - record: tidemark:requests:rate5m
         expr: >-
-          sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded", status!~"4..|507"}[5m]))
+          clamp_min(sum(rate(tidemark_http_requests_total{job="tidemark", tenant!~"_monitoring|_forwarded", status!~"4..|507"}[5m]))
+          - (sum(rate(tidemark_client_refusals_total{job="tidemark", kind="long_poll"}[5m])) or vector(0)), 0)
           + (sum(rate(tidemark_redis_failures_total{job="tidemark"}[5m])) or vector(0))
           + (sum(rate(tidemark_redis_commands_total{job="tidemark", result="granted"}[5m])) or vector(0))
         labels: {job: tidemark}

@@ -91,6 +91,35 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkErrorBudgetBurnsSlowly", alertstate="firing", job="tidemark", severity="warning"}', value: 1}
 
+  - name: refused long polls warn, and use no budget
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="200", tenant="default"}', values: '0+1000x20'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="503", tenant="default"}', values: '0+9000x20'}
+      - {series: 'tidemark_client_refusals_total{job="tidemark", node="n1", kind="long_poll"}', values: '0+9000x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 15m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkClientsRefused", alertstate="firing", node="n1", kind="long_poll", severity="warning"}', value: 1}
+
+  - name: refused long polls hide no timeouts
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x180'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="200", tenant="default"}', values: '0+1000x20'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="503", tenant="default"}', values: '0+9000x20'}
+      - {series: 'tidemark_http_requests_total{job="tidemark", node="n1", status="504", tenant="default"}', values: '0+100x20'}
+      - {series: 'tidemark_client_refusals_total{job="tidemark", node="n1", kind="long_poll"}', values: '0+9000x20'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 1m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 5m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkErrorBudgetBurnsFast", alertstate="firing", job="tidemark", severity="critical"}', value: 1}
+
   - name: failed Redis commands count
     interval: 1m
     input_series:
