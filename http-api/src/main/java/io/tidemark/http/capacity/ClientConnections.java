@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +27,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ol>
  *   <li>A new connection is never refused, since it may be a health check. Near the limit, the
- *       holder with the most connections loses those that have been idle the longest.
+ *       holder with the most idle connections loses those that have been idle the longest.
  *   <li>Up to half of the memory, clients may read and send as slowly as they like.
  *   <li>Above half, each connection gets one large batch at a time, and holders of at least an
  *       average share lose their stalled connections and streams.
@@ -174,20 +175,29 @@ public final class ClientConnections {
   private synchronized void admit(ClientConnection connection) {
     int batch = Math.ceilDiv(limits.connectionsMax(), EVICTED_ONE_IN);
     if (open.size() >= Math.max(1, limits.connectionsMax() - batch)) {
-      var byHolder =
-          open.keySet().stream().collect(Collectors.groupingBy(ClientConnection::holder));
+      List<ClientConnection> idle =
+          ofLargestHolder(open.keySet().stream().filter(each -> !each.isBusy()));
+      // A few idle connections may be new ones, such as health checks, whose request is on its way.
       List<Candidate> candidates =
-          Collections.max(byHolder.values(), Comparator.comparingInt(List::size)).stream()
-              .map(this::candidate)
-              .sorted(Comparator.comparing(Candidate::busy).thenComparingLong(Candidate::lastUse))
-              .toList();
-      // Requests are cut off only if no connection is idle.
+          (idle.size() > 2 * batch ? idle : ofLargestHolder(open.keySet().stream()))
+              .stream()
+                  .map(this::candidate)
+                  .sorted(
+                      Comparator.comparing(Candidate::busy).thenComparingLong(Candidate::lastUse))
+                  .toList();
+      // Requests are cut off only if none of these connections is idle.
       candidates.stream()
           .limit(batch)
           .filter(each -> each.busy() == candidates.getFirst().busy())
           .forEach(each -> evict(each.connection(), Reason.CONNECTION_LIMIT));
     }
     open.put(connection, Charge.NONE);
+  }
+
+  private static List<ClientConnection> ofLargestHolder(Stream<ClientConnection> connections) {
+    return connections.collect(Collectors.groupingBy(ClientConnection::holder)).values().stream()
+        .max(Comparator.comparingInt(List::size))
+        .orElse(List.of());
   }
 
   private void freeMemory() {

@@ -12,6 +12,7 @@ import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +21,7 @@ final class ClientConnectionsTest {
   private static final long MIB = 1 << 20;
 
   private final ClientConnections all =
-      new ClientConnections(new ClientLimits(1, 1, 6, 16 * MIB), new SimpleMeterRegistry(), "http");
+      new ClientConnections(new ClientLimits(1, 1, 8, 16 * MIB), new SimpleMeterRegistry(), "http");
 
   private record Client(EmbeddedChannel channel, ClientConnection connection) {
     Client leavesUnread(int mebibytes) {
@@ -50,15 +51,37 @@ final class ClientConnectionsTest {
   @Test
   void aNewConnectionReplacesTheLongestIdleOneOfTheLargestTenant() {
     List<Client> clients =
-        List.of(
-            connect("quiet"), connect("loud"), connect("loud"), connect("loud"), connect("loud"));
+        Stream.of("quiet", "loud", "loud", "loud", "loud", "loud", "loud")
+            .map(this::connect)
+            .toList();
     clients.get(1).connection().addRunning(1);
     clients.get(2).channel().flush();
 
     assertTrue(connect("loud").isOpenAfter(0));
     assertEquals(
-        List.of(true, true, true, false, true),
+        List.of(true, true, true, false, true, true, true),
         clients.stream().map(each -> each.isOpenAfter(0)).toList());
+  }
+
+  @Test
+  void leakedConnectionsGoBeforeTheRequestsOfALargerTenant() {
+    List<Client> polls = Stream.generate(() -> connect("polling")).limit(4).toList();
+    polls.forEach(each -> each.connection().addRunning(1));
+    List<Client> leaked = Stream.generate(() -> connect("leaking")).limit(4).toList();
+
+    assertTrue(polls.stream().allMatch(each -> each.isOpenAfter(0)));
+    assertFalse(leaked.getFirst().isOpenAfter(0));
+  }
+
+  @Test
+  void aFloodOfRequestsSparesAConnectionThatHasJustOpened() {
+    List<Client> flood = Stream.generate(() -> connect("loud")).limit(6).toList();
+    flood.forEach(each -> each.connection().addRunning(1));
+    Client probe = connect("quiet");
+    connect("loud");
+
+    assertTrue(probe.isOpenAfter(0));
+    assertFalse(flood.getFirst().isOpenAfter(0));
   }
 
   @Test
