@@ -27,7 +27,8 @@ public final class PipelineDepthLimit extends ChannelDuplexHandler {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
-    if (message instanceof ByteBuf bytes && (!held.isEmpty() || !fits(context, bytes))) {
+    if (message instanceof ByteBuf bytes
+        && (!held.isEmpty() || !(fits(context, bytes) || hasFewHeads(bytes)))) {
       held.add(bytes);
       connection.addUndecoded(bytes.readableBytes());
       pass(context);
@@ -86,6 +87,26 @@ public final class PipelineDepthLimit extends ChannelDuplexHandler {
   private boolean fits(ChannelHandlerContext context, ByteBuf bytes) {
     return bytes.readableBytes() <= safeBytes()
         || context.pipeline().get(HttpServerCodec.class) == null;
+  }
+
+  /**
+   * Lets a body through whole, because Micronaut copies it more often the more parts it has. Every
+   * head ends in an empty line.
+   */
+  private boolean hasFewHeads(ByteBuf bytes) {
+    int room = DEPTH_MAX - connection.running();
+    int lineStart = bytes.readerIndex();
+    while (room > 0) {
+      int lineEnd = bytes.indexOf(lineStart, bytes.writerIndex(), (byte) '\n');
+      if (lineEnd < 0) {
+        return true;
+      }
+      if (lineEnd - lineStart <= "\r".length()) {
+        room--;
+      }
+      lineStart = lineEnd + 1;
+    }
+    return false;
   }
 
   /** Returns how many bytes can't contain too many requests. */
