@@ -112,7 +112,7 @@ public final class EventService {
           || Thread.currentThread().isInterrupted()) {
         return page(position.missing(), scan);
       }
-      pause.park(end - nanos.getAsLong());
+      pause.park(context.tenant(), end - nanos.getAsLong());
     }
   }
 

@@ -136,7 +136,7 @@ public final class LeaseService {
 
   private void parkWhileHeld(NamespaceKey key, long token, long untilNanos) {
     do {
-      pause.park(untilNanos - nanos.getAsLong());
+      pause.park(key.tenant(), untilNanos - nanos.getAsLong());
     } while (nanos.getAsLong() - untilNanos < 0
         && !Thread.currentThread().isInterrupted()
         && state
