@@ -13,7 +13,7 @@ public final class ProgressMeters {
   /** Registers the gauges of a member. */
   public static void register(MeterRegistry registry, ProgressWatch progress) {
     Gauge.builder("tidemark.stalled.seconds", () -> progress.stalledMillis() / 1e3)
-        .description("How long work has been waiting without an entry being applied")
+        .description("How long work has been waiting without the log or its applying advancing")
         .register(registry);
     Gauge.builder("tidemark.slow", () -> progress.health().slow() ? 1 : 0)
         .description("1 while most entries take over 200 ms to be written or applied")

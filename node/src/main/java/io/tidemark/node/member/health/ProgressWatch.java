@@ -11,9 +11,9 @@ import org.slf4j.LoggerFactory;
  * Measures whether this member writes and applies its entries.
  *
  * <ol>
- *   <li>It is <em>stalled</em> once it has applied nothing for ten seconds while work was waiting.
- *       Work waits if its own log or another member is ahead. So it doesn't matter whether a disk,
- *       a lock or a connection hangs.
+ *   <li>It is <em>stalled</em> once its log or its applying has not advanced for ten seconds while
+ *       work was waiting. Work waits if its own log or another member is ahead. So it doesn't
+ *       matter whether a disk, a lock or a connection hangs.
  *   <li>It is <em>slow</em> while most entries wait long to be written or applied.
  * </ol>
  *
@@ -56,6 +56,9 @@ public final class ProgressWatch {
   private final IndexWaits writing = new IndexWaits();
   private final IndexWaits applying = new IndexWaits();
   private long appliedIndex = -1;
+  private long flushIndex = -1;
+  private long notAppliedMillis;
+  private long notFlushedMillis;
   private long stalledMillis;
   private boolean behindPeers;
   private String stall = "";
@@ -88,7 +91,11 @@ public final class ProgressWatch {
 
     boolean awaitsCommit = last > applied && raft.leader() != null;
     boolean workWaits = last > flushed || committed > applied || behindPeers || awaitsCommit;
-    stalledMillis = workWaits && applied == appliedIndex ? stalledMillis + POLL_MILLIS : 0;
+    notAppliedMillis = workWaits && applied == appliedIndex ? notAppliedMillis + POLL_MILLIS : 0;
+    // A follower whose log hangs can still apply what it stored before, when it learns of a commit.
+    notFlushedMillis = last > flushed && flushed == flushIndex ? notFlushedMillis + POLL_MILLIS : 0;
+    stalledMillis = Math.max(notAppliedMillis, notFlushedMillis);
+    flushIndex = flushed;
     appliedIndex = applied;
     stall = stalledMillis >= STALLED_MILLIS || missesNewLeader() ? describeStall() : "";
     raft.allowCandidacy(!hangs(applying));
@@ -131,7 +138,7 @@ public final class ProgressWatch {
     return !stall.isEmpty() && behindPeers;
   }
 
-  /** Returns how long work has been waiting without an entry being applied. */
+  /** Returns how long work has been waiting without progress. */
   public synchronized long stalledMillis() {
     return stalledMillis;
   }

@@ -41,6 +41,17 @@ final class ProgressWatchTest {
   }
 
   @Test
+  void applyingAnEarlierEntryDoesNotHideAHungLog() {
+    raft.flushed = 1;
+    raft.last = 2;
+    pass(13_000);
+    raft.committed = 1;
+    raft.applied = 1;
+    pass(100);
+    assertStall("unable to write its log for 13 s");
+  }
+
+  @Test
   void aLogThatStaysLockedIsAStall() {
     raft.locked = true;
     pass(10_000);
