@@ -48,7 +48,10 @@ final class SickFaults {
   private static final Duration FLOOD_MAX = Duration.ofMinutes(3);
 
   private static final String EVERYTHING = "?(/*)";
-  private static final String LOG = "/raft/*";
+
+  /** Without the vote: a node that can't store it accepts no entries, so its queue stays empty. */
+  private static final String LOG = "/raft/*/log_*";
+
   private static final String SNAPSHOTS = "/replica/@(snapshots|checkpoints|incoming|outgoing)*";
   private static final String HISTORY = "/replica/live/*history*";
 
