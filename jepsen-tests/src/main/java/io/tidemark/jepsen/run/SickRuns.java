@@ -13,8 +13,8 @@ final class SickRuns {
   private static final int WITHOUT_REFS_MILLIS_MAX = 5_000;
   private static final int SLOW_MILLIS_MAX = 15_000;
 
-  /** A leader whose log works steps down only when it has applied nothing for 10 s. */
-  private static final int STUCK_APPLYING_MILLIS_MAX = 10_000 + WITHOUT_REFS_MILLIS_MAX;
+  /** A leader whose log works gives way only after it has applied nothing for about 5 s. */
+  private static final int STUCK_APPLYING_MILLIS_MAX = 5_000 + WITHOUT_REFS_MILLIS_MAX;
 
   private SickRuns() {}
 
