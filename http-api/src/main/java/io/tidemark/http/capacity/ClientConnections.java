@@ -142,8 +142,8 @@ public final class ClientConnections {
     Charge charge = new Charge(connection.holder(), held, unsent);
     Charge before = open.replace(connection, charge);
     if (before != null) {
-      book(before, -1);
-      book(charge, 1);
+      addCharge(before, -1);
+      addCharge(charge, 1);
       if (bytes.get() > limits.bufferedBytesMax()) {
         freeMemory();
       }
@@ -250,11 +250,11 @@ public final class ClientConnections {
   private synchronized void remove(ClientConnection connection) {
     Charge charge = open.remove(connection);
     if (charge != null) {
-      book(charge, -1);
+      addCharge(charge, -1);
     }
   }
 
-  private void book(Charge charge, int sign) {
+  private void addCharge(Charge charge, int sign) {
     if (charge.bytes() > 0) {
       bytes.addAndGet(sign * charge.bytes());
       unsentBytes.addAndGet(sign * charge.unsentBytes());
