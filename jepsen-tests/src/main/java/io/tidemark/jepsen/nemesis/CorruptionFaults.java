@@ -115,7 +115,8 @@ final class CorruptionFaults {
       if (live == 0) {
         return missed(victim);
       }
-      long at = random.nextLong(live);
+      // The term and vote are the last 22 bytes or so, after the padding.
+      long at = random.nextLong(type == DataFiles.RAFT_META ? Math.max(0, live - 22) : 0, live);
       corruption.to(file, at);
       Runnable cure = random.nextInt(REJOINED_OF) == 0 ? null : () -> write(chosen, before);
       return Injection.ofFiles(
