@@ -27,7 +27,8 @@ import picocli.CommandLine.Spec;
     name = "quorum",
     description = {
       "Commit a no-op entry and check which voters respond. Critical if no majority commits it, or"
-          + " if the members' histories differ; a warning if a voter doesn't respond.",
+          + " if the members' histories differ; a warning if a voter doesn't respond, or is unready"
+          + " without being drained.",
       "The thresholds apply to the commit latency."
     },
     exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
