@@ -99,23 +99,27 @@ public final class WaitingRequests {
 
   /** Returns a place, or null if the request must be refused. */
   public @Nullable Place tryEnter(Claim claim) {
+    return claim.bodyBytes() <= SMALL_BODY_BYTES_MAX
+        ? tryEnterPool(claim)
+        : tryEnter(claim, bodyBytes);
+  }
+
+  /** Like {@link #tryEnter(Claim)}, but charges a body of any size to the given budget. */
+  public @Nullable Place tryEnter(Claim claim, Shares budget) {
     int bytes = claim.bodyBytes();
-    if (bytes <= SMALL_BODY_BYTES_MAX) {
-      return tryEnterPool(claim);
-    }
     Holder holder = Holder.of(claim.caller());
-    if (!bodyBytes.tryAcquire(holder, bytes)) {
+    if (!budget.tryAcquire(holder, bytes)) {
       countRefusal(claim.kind());
       return null;
     }
     Place place = tryEnterPool(claim);
     if (place == null) {
-      bodyBytes.release(holder, bytes);
+      budget.release(holder, bytes);
       return null;
     }
     return () -> {
       place.release();
-      bodyBytes.release(holder, bytes);
+      budget.release(holder, bytes);
     };
   }
 

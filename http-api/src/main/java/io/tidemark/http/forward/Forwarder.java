@@ -11,7 +11,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.capacity.ClientConnection;
-import io.tidemark.http.capacity.Holder;
 import io.tidemark.http.capacity.WaitingRequests;
 import io.tidemark.http.capacity.WaitingRequests.Claim;
 import io.tidemark.http.capacity.WaitingRequests.Kind;
@@ -159,21 +158,8 @@ public final class Forwarder {
     Caller caller = known == null ? Caller.pending(credential) : known;
     ClientConnection.identify(client, caller);
     Kind kind = polls ? Kind.LONG_POLL : Kind.FORWARDED;
-    Holder holder = Holder.of(caller);
-    if (!bodyBytes.tryAcquire(holder, bytes)) {
-      waiting.countRefusal(kind);
-      return null;
-    }
-    Place place =
-        waiting.tryEnter(new Claim(caller, kind, OPERATIONS.matcher(head.uri()).lookingAt()));
-    if (place == null) {
-      bodyBytes.release(holder, bytes);
-      return null;
-    }
-    return () -> {
-      place.release();
-      bodyBytes.release(holder, bytes);
-    };
+    boolean operates = OPERATIONS.matcher(head.uri()).lookingAt();
+    return waiting.tryEnter(new Claim(caller, kind, operates, bytes), bodyBytes);
   }
 
   /** Returns the headers of a voter's response as the client gets them. */
