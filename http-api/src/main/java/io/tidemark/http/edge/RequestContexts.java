@@ -1,8 +1,10 @@
 package io.tidemark.http.edge;
 
 import io.micronaut.http.server.netty.NettyHttpRequest;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.util.AsciiString;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.service.Admission;
@@ -102,6 +104,9 @@ public final class RequestContexts {
    */
   public static final class ConnectionCache {
 
+    /** Unlike a String, this is hashed only once. */
+    private static final AsciiString API_KEY = AsciiString.cached(Credentials.API_KEY);
+
     private static final long NEVER = Long.MIN_VALUE;
     private static final RequestContext UNVERIFIED =
         new RequestContext(Caller.unknown(false, "", ""), "");
@@ -123,8 +128,8 @@ public final class RequestContexts {
     /** Returns the caller's context, without a request id. */
     public RequestContext of(HttpRequest head, SocketAddress from) {
       HttpHeaders headers = head.headers();
-      String presented = headers.get(Credentials.AUTHORIZATION);
-      String presentedKey = headers.get(Credentials.API_KEY);
+      String presented = headers.get(HttpHeaderNames.AUTHORIZATION);
+      String presentedKey = headers.get(API_KEY);
       long now = admission.generation();
       InetAddress client;
       try {

@@ -54,6 +54,11 @@ final class DecodedRequests {
     }
   }
 
+  /** Returns whether only one request was decoded since {@link #begin}. No other is cached. */
+  boolean isFirst() {
+    return heads == 1;
+  }
+
   /**
    * Marks a request as served from memory, so that identical bytes can be served the same way.
    *

@@ -23,7 +23,6 @@ import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
-import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +48,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
   private final DecodedRequests decoded;
   private final RequestEnvelopes envelopes;
   private final BatchPacer pacer;
+  private final GenerateResponder responder;
   private final PassedRequests passedRequests;
   private final GenerateRequestReader requestReader = new GenerateRequestReader();
   private final ArrayDeque<Object> held = new ArrayDeque<>(0);
@@ -87,6 +87,7 @@ final class GenerateHandler extends ChannelDuplexHandler {
     this.responses = responses;
     this.decoded = decoded;
     this.pacer = service.pacer();
+    this.responder = new GenerateResponder(service, responses, decoded, pacer);
     this.envelopes = service.requestFactory(ticker);
     this.passedRequests = service.passedRequests();
   }
@@ -345,7 +346,12 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
     byte[] body = requestReader.takeBody();
     switch (pacer.decide(current.context().caller(), request.count(), body.length)) {
-      case SERVE -> issue(context, current, request, body);
+      case SERVE -> {
+        if (!responder.tryIssue(context, current, request, isLast())) {
+          responder.issueLater(
+              context, current, request, body, lastRequestRead, () -> proceed(context));
+        }
+      }
       case REFUSE -> respond(context, current, HttpReply.problem(current, BatchPacer.NO_ROOM));
       case WAIT -> {
         // The body is read again later, under the access rules of that time.
@@ -357,56 +363,13 @@ final class GenerateHandler extends ChannelDuplexHandler {
     }
   }
 
-  private void issue(
-      ChannelHandlerContext context,
-      RequestEnvelope current,
-      GenerateRequest request,
-      byte[] body) {
-    HttpReply reply = service.tryIssue(current, request, context.alloc());
-    if (reply != null) {
-      if (reply.hasIds() && current.isRepeatable()) {
-        decoded.markRepeatable(current.head(), request);
-      }
-      count(current, request.request().context(), reply);
-      responses.add(context, current, reply, isLast());
-    } else {
-      await(context, current, request, body);
-    }
-  }
-
   private void respond(ChannelHandlerContext context, RequestEnvelope current, HttpReply reply) {
-    count(current, current.context(), reply);
-    responses.add(context, current, reply, isLast());
-  }
-
-  /** Counts a reply even if its client has left, or timeouts would hide an outage. */
-  private void count(RequestEnvelope current, RequestContext sender, HttpReply reply) {
-    service.meters().of(current.head(), sender.caller()).add(reply.status().code(), 1);
+    responder.respond(context, current, reply, isLast());
   }
 
   /** Returns whether the connection closes after the response to the request just read. */
   private boolean isLast() {
     return lastRequestRead || (closeWanted != null && responses.isEmpty() && held.isEmpty());
-  }
-
-  private void await(
-      ChannelHandlerContext context,
-      RequestEnvelope current,
-      GenerateRequest request,
-      byte[] body) {
-    ResponseQueue.Slot slot = responses.reserve(current, request.count(), lastRequestRead);
-    pacer.expect(request.count());
-    service.issue(
-        context,
-        current,
-        request,
-        body,
-        reply -> {
-          count(current, request.request().context(), reply);
-          pacer.expect(-request.count());
-          responses.fill(slot, reply);
-          proceed(context);
-        });
   }
 
   /** Resumes sending and reading after whatever blocked them has cleared. */

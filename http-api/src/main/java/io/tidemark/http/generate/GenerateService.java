@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.tidemark.core.value.TenantId;
@@ -126,10 +127,11 @@ final class GenerateService {
         tenant == null
             ? parsed
             : parsed.withContext(contexts.forTenant(envelope.context(), tenant));
+    HttpHeaders headers = envelope.head().headers();
     // A document reference already makes the request idempotent.
     Idempotency name =
-        parsed.request().idempotency() == null
-            ? IdempotencyKey.of(envelope.head().headers().getAll(IdempotencyKey.NAME))
+        parsed.request().idempotency() == null && headers.contains(IdempotencyKey.NAME)
+            ? IdempotencyKey.of(headers.getAll(IdempotencyKey.NAME))
             : null;
     return name == null ? addressed : addressed.withIdempotency(name);
   }

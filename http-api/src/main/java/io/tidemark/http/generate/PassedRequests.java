@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the responses to the requests that {@link GenerateHandler} passes on, whoever writes them:
- * a route, a filter, Micronaut itself or a voter. Confined to one connection's event loop.
+ * Counts the responses to the requests that {@link GenerateHandler} passes on. They can come from a
+ * route, a filter, Micronaut itself or a voter. Confined to one connection's event loop.
  */
 final class PassedRequests {
 

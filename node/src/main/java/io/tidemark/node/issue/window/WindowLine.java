@@ -51,6 +51,7 @@ public abstract class WindowLine {
   private final IssuingContext context;
   private final Replenishment replenishment;
   private final long holdNanos;
+  private final long aheadMillis;
   private volatile @Nullable WindowHolding holding;
   private volatile @Nullable WindowHolding usedUp;
   private volatile boolean dropped;
@@ -62,6 +63,7 @@ public abstract class WindowLine {
   WindowLine(Kind kind, IssuingContext context) {
     this.context = context;
     this.replenishment = new Replenishment(kind, context, this::reserve);
+    this.aheadMillis = context.limits().get(Limit.WINDOW_AHEAD_MILLIS);
     this.holdNanos = context.limits().get(Limit.HOLD_MILLIS_MAX) * NANOS_PER_MILLI;
   }
 
@@ -172,7 +174,7 @@ public abstract class WindowLine {
 
   /** Returns the end to request: a fixed lead over the later of the clock and replicated time. */
   final long wantedEndMillis() {
-    return latestMillis() + context.limits().get(Limit.WINDOW_AHEAD_MILLIS);
+    return latestMillis() + aheadMillis;
   }
 
   private long latestMillis() {
@@ -233,7 +235,7 @@ public abstract class WindowLine {
 
   private boolean isLow(WindowHolding held, long nowMillis, long nowNanos) {
     long left = held.window().endMillis() - Math.max(nowMillis, held.window().startMillis());
-    return left <= context.limits().get(Limit.WINDOW_AHEAD_MILLIS) / 2 || endsSoon(held, nowNanos);
+    return left <= aheadMillis / 2 || endsSoon(held, nowNanos);
   }
 
   private boolean endsSoon(WindowHolding held, long nowNanos) {
