@@ -168,8 +168,14 @@ public final class FeatureLevel {
   /** Enables recording the template of the values that a new line skips after a restore. */
   public static final int RESTORED_GAP_TEMPLATES = 9;
 
+  /** Enables holding replicated time when a majority's clocks jump ahead. */
+  public static final int TIME_STEP_LIMIT = 10;
+
+  /** Enables the record of the locations at which voters may write the archive. */
+  public static final int ARCHIVE_LOCATIONS = 10;
+
   /** The highest level that this version supports. */
-  public static final int LATEST = 9;
+  public static final int LATEST = 10;
 
   private FeatureLevel() {}
 }
