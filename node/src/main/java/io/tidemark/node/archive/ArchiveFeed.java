@@ -44,6 +44,7 @@ public final class ArchiveFeed {
   private volatile long loadedIndex = Long.MAX_VALUE;
 
   private volatile long lastKeyChangeIndex = -1;
+  private volatile long lastBaseRequestIndex = -1;
   private volatile @Nullable StateReader state;
   private volatile @Nullable ArchiveRecord record;
   private volatile @Nullable String masterKeyId;
@@ -94,7 +95,10 @@ public final class ArchiveFeed {
     boolean urgent = false;
     for (Reply reply : replies) {
       Outcome outcome = reply.outcome();
-      if (outcome instanceof ArchiveOutcome) {
+      if (outcome instanceof ArchiveOutcome.ArchiveSet(ArchiveRecord set, long index)) {
+        if (set.equals(record) && set.pending() == null) {
+          lastBaseRequestIndex = index;
+        }
         refresh();
       } else if (outcome
           instanceof EncryptionOutcome.EncryptionKeyChanged(EncryptionRecord changed)) {
@@ -143,6 +147,11 @@ public final class ArchiveFeed {
     long changeIndex = lastKeyChangeIndex;
     return changeIndex <= archivedIndex
         && (changeIndex > base.index() || !Objects.equals(base.masterKeyId(), masterKeyId));
+  }
+
+  /** An operator asks for a new base by repeating the setting that is in effect. */
+  boolean isBaseRequestedAfter(BaseRef base) {
+    return lastBaseRequestIndex > base.index();
   }
 
   /** Returns the master keys of a base and of the entries seen after it. */

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param lagEntries how many applied entries are not archived
  * @param lagMillis for how long the oldest of them has waited
  * @param lastSegment the number of the newest segment; 0 if none is known
- * @param base the base that this segment names
+ * @param base the base that this segment names; null if a restore from it would fail
  * @param upload the base that is being written
  * @param error why the last attempt failed; null after a success
+ * @param damage what the leader found damaged in the last hour, even if it is repaired
  * @param putFailures the failed attempts of this process to write to the archive
  * @param masterKeys the ids of the master keys that retained objects are known to need
  * @param masterKeysComplete whether they need no others; null from a version that doesn't report it
@@ -32,10 +33,45 @@ public record ArchiveStatus(
     @Nullable Base base,
     @Nullable Upload upload,
     @Nullable String error,
+    @Nullable String damage,
     long putFailures,
     List<String> masterKeys,
     @Nullable Boolean masterKeysComplete,
     boolean plaintext) {
+
+  /** Creates a status without damage. */
+  public ArchiveStatus(
+      String node,
+      @Nullable String location,
+      boolean writing,
+      long archivedIndex,
+      long lagEntries,
+      long lagMillis,
+      long lastSegment,
+      @Nullable Base base,
+      @Nullable Upload upload,
+      @Nullable String error,
+      long putFailures,
+      List<String> masterKeys,
+      @Nullable Boolean masterKeysComplete,
+      boolean plaintext) {
+    this(
+        node,
+        location,
+        writing,
+        archivedIndex,
+        lagEntries,
+        lagMillis,
+        lastSegment,
+        base,
+        upload,
+        error,
+        null,
+        putFailures,
+        masterKeys,
+        masterKeysComplete,
+        plaintext);
+  }
 
   /** A complete base backup of the state at a log index. */
   public record Base(long index, long createdMillis, long sizeBytes) {}
@@ -46,6 +82,20 @@ public record ArchiveStatus(
   /** Returns the status of a node that doesn't write the archive. */
   public static ArchiveStatus idle(String node, @Nullable String location, long putFailures) {
     return new ArchiveStatus(
-        node, location, false, -1, 0, 0, 0, null, null, null, putFailures, List.of(), false, false);
+        node,
+        location,
+        false,
+        -1,
+        0,
+        0,
+        0,
+        null,
+        null,
+        null,
+        null,
+        putFailures,
+        List.of(),
+        false,
+        false);
   }
 }

@@ -51,8 +51,11 @@ final class ArchiveWriter implements Closeable {
     /** Logs a command in the writer's term. Returns whether it was applied here, and accepted. */
     boolean log(ArchiveCommand command);
 
-    /** Returns whether a base is missing or predates a key change that the chain has reached. */
+    /** Returns whether a base is damaged, or predates a key change or an operator's request. */
     boolean isOutdated(BaseRef base, long archivedIndex);
+
+    /** Returns false while a restore from a base is in doubt, so that no reply may rest on it. */
+    boolean trusts(BaseRef base);
 
     /** Starts to write a base of the applied state. It must fail if that is of a later term. */
     CompletableFuture<BaseRef> writeBase(long firstSegment);
@@ -195,6 +198,9 @@ final class ArchiveWriter implements Closeable {
     }
     backlog.discardThrough(last.lastIndex());
     archived = tail;
+    if (!leader.trusts(last.base())) {
+      return;
+    }
     gate.archived(last.lastIndex(), slow);
     ArchiveRecord.Pending pending = leader.record().pending();
     if (pending != null && pending.index() <= last.lastIndex()) {

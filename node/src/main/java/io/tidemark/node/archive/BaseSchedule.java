@@ -70,7 +70,7 @@ final class BaseSchedule {
   void beginIfDue(Tail.Header last, long firstSegment) {
     if (writing == null
         && written == null
-        && hasPaused(ROUTINE_RETRY_FACTOR * retryMillis)
+        && hasPaused((leader.trusts(last.base()) ? ROUTINE_RETRY_FACTOR : 1) * retryMillis)
         && isDue(last, firstSegment)) {
       begin(firstSegment);
     }
@@ -88,6 +88,12 @@ final class BaseSchedule {
     return leader.isOutdated(base, last.lastIndex())
         || age >= AGE_MILLIS_MAX
         || (volume >= Math.max(LOG_BYTES_MIN, base.sizeBytes() / 4)
-            && age >= Math.max(AGE_MILLIS_MIN, base.sizeBytes() / BASE_BYTES_PER_MILLI));
+            && age >= AGE_MILLIS_MIN
+            && mayReplace(base, leader.wallMillis()));
+  }
+
+  /** Returns whether another base now would keep within the average rate. */
+  static boolean mayReplace(BaseRef base, long wallMillis) {
+    return Math.abs(wallMillis - base.createdMillis()) >= base.sizeBytes() / BASE_BYTES_PER_MILLI;
   }
 }

@@ -30,7 +30,7 @@ final class EnableCheck {
     for (int i = 0; i < RACES; i++) {
       UUID name = UUID.randomUUID();
       List<StoreProbe.Result> results = race(host, name);
-      store.delete(StoreProbe.keyOf(name));
+      StoreRequirements.delete(store, StoreProbe.keyOf(name));
       if (results.stream().map(StoreProbe.Result::content).distinct().count() > 1) {
         throw unfit(
             "the voters read different objects under one key; give all of them the same bucket or"
@@ -41,6 +41,14 @@ final class EnableCheck {
             "the store let several concurrent puts create one object, so it can't fence a cluster;"
                 + " use one with atomic conditional writes");
       }
+    }
+    if (!StoreRequirements.refusesOverwrites(store)) {
+      throw unfit(StoreRequirements.OVERWRITES);
+    }
+    if (!StoreRequirements.listsInOrder(store)) {
+      throw unfit(
+          "the store doesn't list new objects at once and in key order, so a restore could miss"
+              + " the archive's end; use one that does");
     }
     if (store.list(ArchiveKeys.SEGMENTS, "", 1).isEmpty()) {
       return UUID.randomUUID().toString();

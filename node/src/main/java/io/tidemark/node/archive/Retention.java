@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -51,18 +50,6 @@ final class Retention {
     Map<String, Instant> stored = new TreeMap<>();
     store.forEach(ArchiveKeys.BASES, "", object -> stored.put(object.key(), object.modified()));
     return stored;
-  }
-
-  /** Returns whether a base and all its segments up to a number are listed. */
-  boolean isComplete(BaseRef base, long lastSegment) throws IOException {
-    AtomicLong missing = new AtomicLong(base.firstSegment());
-    store.forEach(
-        ArchiveKeys.SEGMENTS,
-        ArchiveKeys.segment(base.firstSegment() - 1),
-        object ->
-            ArchiveKeys.numberOf(object.key())
-                .ifPresent(number -> missing.compareAndSet(number, number + 1)));
-    return missing.get() > lastSegment && storedBases().containsKey(base.key());
   }
 
   /**

@@ -56,7 +56,7 @@ public final class StoreProbe {
   static Result race(ObjectStore store, UUID race) throws IOException, InterruptedException {
     store.initialize();
     String key = keyOf(race);
-    Callable<Boolean> racer = () -> put(store, key);
+    Callable<Boolean> racer = () -> compete(store, key);
     int wins = 0;
     try (ExecutorService threads =
         Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory())) {
@@ -71,6 +71,18 @@ public final class StoreProbe {
             .get(key)
             .orElseThrow(() -> new IOException("an object is missing right after its put"));
     return new Result(wins, new String(content, StandardCharsets.UTF_8), null);
+  }
+
+  /** A store may throttle the losers of a race. A node that can write another key has only lost. */
+  private static boolean compete(ObjectStore store, String key) throws IOException {
+    try {
+      return put(store, key);
+    } catch (IOException _) {
+      String own = keyOf(UUID.randomUUID());
+      put(store, own);
+      StoreRequirements.delete(store, own);
+      return false;
+    }
   }
 
   static String keyOf(UUID name) {

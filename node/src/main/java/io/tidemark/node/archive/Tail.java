@@ -21,14 +21,24 @@ record Tail(long number, String hash, @Nullable Header segment) {
   static final Tail EMPTY = new Tail(0, ChainLink.NO_HASH, null);
 
   /** What the next segment needs to know about a {@link Segment}. */
-  record Header(Segment.Author author, BaseRef base, long bytesSinceBase, long lastIndex) {}
+  record Header(
+      Segment.Author author,
+      BaseRef base,
+      long bytesSinceBase,
+      long lastIndex,
+      long writtenMillis) {}
 
   static Tail of(ChainLink link, byte[] bytes) {
     return new Tail(
         link.number(),
         ChainLink.hashOf(bytes),
         link instanceof Segment last
-            ? new Header(last.author(), last.base(), last.bytesSinceBase(), last.lastIndex())
+            ? new Header(
+                last.author(),
+                last.base(),
+                last.bytesSinceBase(),
+                last.lastIndex(),
+                last.writtenMillis())
             : null);
   }
 

@@ -5,6 +5,7 @@ import io.tidemark.archive.Segment;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.archive.store.ObjectStore;
 import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.failure.Causes;
 import io.tidemark.node.schedule.Recurring;
@@ -27,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an {@link ArchiveWriter} for one term, and reports how it fares. Segments, bases and
- * retention each have a platform thread, so that none delays another. Thread-safe.
+ * Runs an {@link ArchiveWriter} for one term, and reports how it fares. Segments, bases, inspection
+ * and retention each have a platform thread, so that none delays another. Thread-safe.
  */
 final class WriterTerm implements ArchiveWriter.Leader {
   private static final Logger LOG = LoggerFactory.getLogger(WriterTerm.class);
@@ -46,6 +47,10 @@ final class WriterTerm implements ArchiveWriter.Leader {
   private final NodeStore store;
   private final BackupWorkspace workspace;
   private final InstantSource wall;
+  private final Inspector inspector;
+  private final long beganIndex;
+  private final ScheduledExecutorService inspectionThread =
+      Executors.newSingleThreadScheduledExecutor(Archiver.threads("inspection"));
   private final ExecutorService baseThread =
       Executors.newSingleThreadExecutor(Archiver.threads("base"));
   private final ScheduledExecutorService retentionThread =
@@ -65,9 +70,6 @@ final class WriterTerm implements ArchiveWriter.Leader {
 
   private volatile List<BaseRef> retained = List.of();
 
-  /** A base that is missing, or one of whose segments is. */
-  private volatile @Nullable BaseRef incomplete;
-
   WriterTerm(
       Segment.Author author,
       ArchiveHost host,
@@ -81,6 +83,8 @@ final class WriterTerm implements ArchiveWriter.Leader {
     this.store = store;
     this.workspace = workspace;
     this.wall = wall;
+    this.inspector = new Inspector(feed::elapsedMillis);
+    this.beganIndex = feed.backlog().lastIndex();
     this.stepBeganMillis = feed.elapsedMillis();
     this.behindSinceMillis = stepBeganMillis;
   }
@@ -131,6 +135,11 @@ final class WriterTerm implements ArchiveWriter.Leader {
           "prune the archive",
           UPKEEP_MILLIS,
           new Upkeep(new Retention(store.get())));
+      ObjectStore inspected = store.get();
+      Recurring.run(inspectionThread, "inspect the archive", IDLE_MILLIS, () -> inspect(inspected));
+    }
+    if (inspector.storeOverwrites()) {
+      throw new IOException(StoreRequirements.OVERWRITES); // A put could replace a fence.
     }
     if (archivedIndex() < flushIndex) {
       current.hurry();
@@ -141,6 +150,15 @@ final class WriterTerm implements ArchiveWriter.Leader {
       segmentError = null;
     }
     return worked;
+  }
+
+  private void inspect(ObjectStore inspected) {
+    Tail tail = tail();
+    while (!ended
+        && tail.segment() != null
+        && inspector.step(inspected, tail.segment().base(), tail.number())) {
+      tail = tail();
+    }
   }
 
   private String failed(String what, Exception e, @Nullable String previous) {
@@ -166,6 +184,7 @@ final class WriterTerm implements ArchiveWriter.Leader {
     ended = true;
     baseThread.shutdown();
     retentionThread.shutdownNow();
+    inspectionThread.shutdownNow();
     BaseUpload running = upload;
     if (running != null) {
       running.cancel();
@@ -198,7 +217,14 @@ final class WriterTerm implements ArchiveWriter.Leader {
 
   @Override
   public boolean isOutdated(BaseRef base, long archivedIndex) {
-    return base.equals(incomplete) || feed.hasNewKeys(base, archivedIndex);
+    return inspector.damageOf(base) != null
+        || feed.hasNewKeys(base, archivedIndex)
+        || (feed.isBaseRequestedAfter(base) && BaseSchedule.mayReplace(base, wallMillis()));
+  }
+
+  @Override
+  public boolean trusts(BaseRef base) {
+    return inspector.trusts(base);
   }
 
   @Override
@@ -242,8 +268,16 @@ final class WriterTerm implements ArchiveWriter.Leader {
     if (silentMillis > SILENT_MILLIS) {
       return "the store has not responded for %d s".formatted(silentMillis / 1_000);
     }
+    String damage = damageOf(tail());
+    if (damage != null) {
+      return damage + "; " + Objects.requireNonNullElse(baseError, "a new base is being written");
+    }
     ArchiveWriter current = writer;
     return current != null && current.isSlow() ? ReplyGate.SLOW : baseError;
+  }
+
+  private @Nullable String damageOf(Tail tail) {
+    return tail.segment() == null ? null : inspector.damageOf(tail.segment().base());
   }
 
   /**
@@ -254,7 +288,15 @@ final class WriterTerm implements ArchiveWriter.Leader {
     if (archivedIndex() >= 0 && feed.backlog().follows(archivedIndex())) {
       behindSinceMillis = now - Math.max(0, feed.backlog().waitedMillis(now));
     }
-    return Math.max(0, now - behindSinceMillis);
+    return Math.max(inheritedLagMillis(), now - behindSinceMillis);
+  }
+
+  /** A restart applies old entries anew, so only the tail shows how long an outage has lasted. */
+  private long inheritedLagMillis() {
+    Tail.Header last = tail().segment();
+    return last == null || last.author().equals(author) || error() == null
+        ? 0
+        : Math.max(0, wallMillis() - last.writtenMillis());
   }
 
   ArchiveStatus status(NodeName self) {
@@ -264,20 +306,22 @@ final class WriterTerm implements ArchiveWriter.Leader {
     BaseUpload running = upload;
     List<BaseRef> bases =
         Stream.concat(retained.stream(), Stream.ofNullable(last).map(Tail.Header::base)).toList();
+    boolean damaged = damageOf(tail) != null;
     return new ArchiveStatus(
         self.value(),
         store.url(),
         /* writing= */ true,
-        last == null ? -1 : last.lastIndex(),
-        last == null ? 0 : Math.max(0, feed.backlog().lastIndex() - last.lastIndex()),
+        last == null || damaged ? -1 : last.lastIndex(),
+        Math.max(0, feed.backlog().lastIndex() - (last == null ? beganIndex : last.lastIndex())),
         measureLagMillis(),
         tail.number(),
-        last == null
+        last == null || damaged
             ? null
             : new ArchiveStatus.Base(
                 last.base().index(), last.base().createdMillis(), last.base().sizeBytes()),
         running == null ? null : running.progress(),
         error(),
+        inspector.recentDamage(),
         store.failures(),
         bases.stream().flatMap(feed::masterKeysSince).distinct().sorted().toList(),
         last != null && bases.stream().allMatch(feed::hasSeenAllSince),
@@ -294,7 +338,7 @@ final class WriterTerm implements ArchiveWriter.Leader {
     return last == null ? -1 : last.lastIndex();
   }
 
-  /** Follows the chain's bases. Once an hour, it looks for missing objects and prunes. */
+  /** Follows the chain's bases. Once an hour, it prunes an archive that is complete. */
   private final class Upkeep implements Runnable {
     private final Retention retention;
     private long dueMillis = Long.MIN_VALUE;
@@ -314,27 +358,15 @@ final class WriterTerm implements ArchiveWriter.Leader {
         if (!retained.contains(base)) {
           retained = retention.namedBases(base);
         }
-        if (elapsedMillis() >= dueMillis) {
+        if (elapsedMillis() >= dueMillis && inspector.isComplete(base)) {
           dueMillis = elapsedMillis() + RETENTION_MILLIS;
-          prune(base, tail.number());
+          retention.prune(base, tail.number());
+          retained = retention.namedBases(base);
         }
       } catch (IOException e) {
         if (!ended) {
           throw new UncheckedIOException(e);
         }
-      }
-    }
-
-    private void prune(BaseRef base, long lastSegment) throws IOException {
-      if (retention.isComplete(base, lastSegment)) {
-        retention.prune(base, lastSegment);
-        retained = retention.namedBases(base);
-      } else {
-        LOG.error(
-            "{} or a segment after it is missing from the archive, so a new base is written; make"
-                + " sure that nothing else deletes objects there",
-            base.key());
-        incomplete = base;
       }
     }
   }

@@ -286,7 +286,7 @@ final class ArchiveWriterTest {
   void aLargerStateGetsFewerBases(long baseMib, long logMib, long minutes, int bases) {
     BaseRef base = new BaseRef(1, 0, 11, baseMib << 20, leader.clock.millis(), null);
     leader.clock.stepMillis(minutes * 60_000);
-    new BaseSchedule(leader).beginIfDue(new Tail.Header(FORMER, base, logMib << 20, 0), 2);
+    new BaseSchedule(leader).beginIfDue(new Tail.Header(FORMER, base, logMib << 20, 0, 0), 2);
     assertEquals(bases, leader.basesBegun);
   }
 

@@ -1,8 +1,6 @@
 package io.tidemark.node.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.archive.BaseRef;
@@ -47,18 +45,7 @@ final class RetentionTest {
     List<BaseRef> kept = List.of(chainFor(7), chainFor(7), chainFor(7), chainFor(7));
     retention.prune(kept.getLast(), last);
     assertEquals(kept.stream().map(BaseRef::key).toList(), store.keys(ArchiveKeys.BASES));
-    assertTrue(retention.isComplete(kept.getFirst(), last));
-  }
-
-  @Test
-  void noticesAMissingSegmentOrBase() throws IOException {
-    BaseRef first = chainFor(1);
-    BaseRef second = chainFor(1);
-    store.delete(ArchiveKeys.segment(2));
-    assertFalse(retention.isComplete(first, last));
-    assertTrue(retention.isComplete(second, last));
-    store.delete(second.key());
-    assertFalse(retention.isComplete(second, last));
+    new ChainScan(store, kept.getFirst()).list(last);
   }
 
   /** Writes a base, and two segments that are some hours apart. */

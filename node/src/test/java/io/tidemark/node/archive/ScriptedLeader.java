@@ -38,6 +38,7 @@ final class ScriptedLeader implements ArchiveWriter.Leader {
   long term = AUTHOR.term();
   long index;
   int basesBegun;
+  long damagedSegment;
   long keyChangeIndex = -1;
   CompletableFuture<Void> upload = CompletableFuture.completedFuture(null);
 
@@ -107,8 +108,13 @@ final class ScriptedLeader implements ArchiveWriter.Leader {
   }
 
   @Override
+  public boolean trusts(BaseRef base) {
+    return base.firstSegment() > damagedSegment;
+  }
+
+  @Override
   public boolean isOutdated(BaseRef base, long archivedIndex) {
-    return base.index() < keyChangeIndex && keyChangeIndex <= archivedIndex;
+    return !trusts(base) || (base.index() < keyChangeIndex && keyChangeIndex <= archivedIndex);
   }
 
   @Override

@@ -223,6 +223,11 @@ final class SimulatedLeader implements ArchiveWriter.Leader {
   }
 
   @Override
+  public boolean trusts(BaseRef base) {
+    return true;
+  }
+
+  @Override
   public boolean isOutdated(BaseRef base, long archivedIndex) {
     return feed.hasNewKeys(base, archivedIndex);
   }
