@@ -50,6 +50,7 @@ final class BaseUpload {
       // If the key is taken, an earlier attempt of this writer has stored the same state.
       store.upload(
           base.key(),
+          base.sizeBytes(),
           target -> {
             OutputStream out = sealing.over(Path.of(base.key()), watched(target));
             backup.writeTo(out);

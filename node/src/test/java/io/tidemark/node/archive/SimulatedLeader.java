@@ -246,7 +246,7 @@ final class SimulatedLeader implements ArchiveWriter.Leader {
 
   private BaseRef upload(BaseRef base, Path file) {
     try {
-      simulation.store.upload(base.key(), out -> Files.copy(file, out));
+      simulation.store.upload(base.key(), base.sizeBytes(), out -> Files.copy(file, out));
       return base;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

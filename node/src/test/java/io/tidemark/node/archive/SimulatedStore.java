@@ -67,8 +67,8 @@ final class SimulatedStore implements ObjectStore {
   }
 
   @Override
-  public boolean upload(String key, Content content) throws IOException {
-    return client.upload(key, content);
+  public boolean upload(String key, long sizeBytes, Content content) throws IOException {
+    return client.upload(key, sizeBytes, content);
   }
 
   @Override

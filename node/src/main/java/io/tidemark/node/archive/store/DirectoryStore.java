@@ -84,7 +84,7 @@ public final class DirectoryStore implements ObjectStore {
   }
 
   @Override
-  public boolean upload(String key, Content content) throws IOException {
+  public boolean upload(String key, long sizeBytes, Content content) throws IOException {
     Path staged = io.call(this::newStagingPath);
     try {
       try (OutputStream out =

@@ -49,8 +49,10 @@ public interface ObjectStore extends AutoCloseable {
   /**
    * Like {@link #putIfAbsent}, for an object of any size, in bounded memory. No object is created
    * if {@code content} throws.
+   *
+   * @param sizeBytes at least the size of the content, from which a store chooses its part size
    */
-  boolean upload(String key, Content content) throws IOException;
+  boolean upload(String key, long sizeBytes, Content content) throws IOException;
 
   /** Reads a small object. Empty only if the store reports that there is none. */
   default Optional<byte[]> get(String key) throws IOException {

@@ -45,7 +45,7 @@ final class DirectoryStoreTest extends ObjectStoreConformance {
     Files.move(root(), volume.resolve("away"));
     Files.createDirectory(root());
     assertFails("mounted", () -> store.putIfAbsent(KEY, FIRST));
-    assertFails("mounted", () -> store.upload(KEY, out -> out.write(FIRST)));
+    assertFails("mounted", () -> store.upload(KEY, FIRST.length, out -> out.write(FIRST)));
   }
 
   @Test
@@ -97,7 +97,7 @@ final class DirectoryStoreTest extends ObjectStoreConformance {
     Path recent = Files.createFile(root().resolve(".staging/recent"));
     Path old = Files.createFile(root().resolve(".staging/old"));
     Files.setLastModifiedTime(old, FileTime.from(Instant.EPOCH));
-    store.upload(KEY, out -> out.write(FIRST));
+    store.upload(KEY, FIRST.length, out -> out.write(FIRST));
     try (Stream<Path> left = Files.list(recent.getParent())) {
       assertEquals(List.of(recent), left.toList());
     }

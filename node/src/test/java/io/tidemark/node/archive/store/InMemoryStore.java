@@ -74,6 +74,16 @@ public final class InMemoryStore implements ObjectStore, ArchiveLocation {
         });
   }
 
+  /** Lets every put replace its object until {@link #heal}. */
+  public void ignoreConditions() {
+    before(
+        (operation, key) -> {
+          if (operation == Operation.PUT) {
+            objects.remove(key);
+          }
+        });
+  }
+
   public void heal() {
     before = Hook.NONE;
     after = Hook.NONE;
@@ -95,7 +105,7 @@ public final class InMemoryStore implements ObjectStore, ArchiveLocation {
   }
 
   @Override
-  public boolean upload(String key, Content content) throws IOException {
+  public boolean upload(String key, long sizeBytes, Content content) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     content.writeTo(out);
     return write(Operation.UPLOAD, key, out.toByteArray());

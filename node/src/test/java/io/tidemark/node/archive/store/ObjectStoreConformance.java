@@ -136,8 +136,8 @@ abstract class ObjectStoreConformance {
   void anUploadIsReadBackAndNeverReplaced(int size) throws IOException {
     byte[] bytes = new byte[size];
     new SplittableRandom(size).nextBytes(bytes);
-    assertTrue(store.upload(KEY, out -> out.write(bytes)));
-    assertFalse(store.upload(KEY, out -> out.write(new byte[size])));
+    assertTrue(store.upload(KEY, size, out -> out.write(bytes)));
+    assertFalse(store.upload(KEY, size, out -> out.write(new byte[size])));
     try (InputStream in = store.download(KEY)) {
       assertArrayEquals(bytes, in.readAllBytes());
     }
@@ -154,7 +154,8 @@ abstract class ObjectStoreConformance {
             throw failure;
           }
         };
-    assertSame(failure, assertThrows(IOException.class, () -> store.upload(KEY, content)));
+    assertSame(
+        failure, assertThrows(IOException.class, () -> store.upload(KEY, PART_BYTES + 1, content)));
     assertTrue(store.get(KEY).isEmpty());
   }
 

@@ -146,8 +146,32 @@ final class S3FaultsTest {
     refuse(403, "AccessDenied");
     respond(204, "");
     assertFails(
-        "AccessDenied", () -> store.upload(KEY, out -> out.write(new byte[PART_BYTES + 1])));
+        "AccessDenied",
+        () -> store.upload(KEY, PART_BYTES + 1, out -> out.write(new byte[PART_BYTES + 1])));
     assertEquals(List.of("POST", "PUT", "DELETE"), requests.stream().map(Request::method).toList());
+  }
+
+  @Test
+  void theFirstPartOfALargeObjectIsLargeEnoughForAll() {
+    respond(
+        200,
+        "<InitiateMultipartUploadResult><UploadId>1</UploadId></InitiateMultipartUploadResult>");
+    refuse(403, "AccessDenied");
+    respond(204, "");
+    assertFails(
+        "AccessDenied",
+        () -> store.upload(KEY, 60_000_000_000L, out -> out.write(new byte[6_000_001])));
+    assertEquals("6000000", requests.get(1).headers().getFirst("Content-Length"));
+  }
+
+  @Test
+  void aListingThatIsUnsortedOrStartsTooEarlyIsRefused() {
+    String object = "<Contents><Key>segments/%d</Key><Size>1</Size></Contents>";
+    String listing = "<ListBucketResult><IsTruncated>false</IsTruncated>%s</ListBucketResult>";
+    respond(200, listing.formatted(object.formatted(2) + object.formatted(1)));
+    assertFails("key order", () -> store.list("segments/", "", 5));
+    respond(200, listing.formatted(object.formatted(1)));
+    assertFails("key order", () -> store.list("segments/", "segments/2", 5));
   }
 
   private void handle(HttpExchange exchange) throws IOException {

@@ -30,8 +30,8 @@ final class S3Store implements ObjectStore {
   }
 
   @Override
-  public boolean upload(String key, Content content) throws IOException {
-    Upload upload = new Upload(object(key));
+  public boolean upload(String key, long sizeBytes, Content content) throws IOException {
+    Upload upload = new Upload(object(key), sizeBytes);
     try {
       content.writeTo(upload);
       return upload.complete();
@@ -69,6 +69,11 @@ final class S3Store implements ObjectStore {
       }
       for (S3Object listed : page.contents()) {
         String key = listed.key().substring(bucket.prefix().length());
+        if (key.compareTo(objects.isEmpty() ? start : objects.getLast().key()) < 0) {
+          throw new IOException(
+              "can't list %s: the store doesn't list in key order, which the archive needs"
+                  .formatted(object(folder)));
+        }
         objects.add(new StoredObject(key, listed.size(), listed.lastModified()));
       }
       if (!page.isTruncated()) {

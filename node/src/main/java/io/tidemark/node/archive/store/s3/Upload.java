@@ -9,25 +9,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 
-/** Writes an object of unknown size, one part at a time. Closing the stream doesn't complete it. */
+/**
+ * Writes an object in parts of one size, as Cloudflare R2 demands. Closing the stream doesn't
+ * complete it.
+ */
 final class Upload extends OutputStream {
   private static final Logger LOG = LoggerFactory.getLogger(Upload.class);
 
-  /** S3 allows 10,000 parts of at least 5 MiB. By doubling, they hold over 1 TiB. */
+  /** S3 allows 10,000 parts of at least 5 MiB. */
   private static final int PART_BYTES_MIN = 5 << 20;
 
-  private static final int PARTS_PER_DOUBLING = 1_250;
+  private static final int PARTS_MAX = 10_000;
 
   private final RemoteObject object;
   private final List<CompletedPart> parts = new ArrayList<>();
-  private byte[] buffer = new byte[PART_BYTES_MIN];
+  private final byte[] buffer;
   private int buffered;
 
   /** Null unless the server holds an incomplete upload. */
   private @Nullable String uploadId;
 
-  Upload(RemoteObject object) {
+  Upload(RemoteObject object, long sizeBytes) {
     this.object = object;
+    this.buffer =
+        new byte[Math.max(PART_BYTES_MIN, Math.toIntExact(Math.ceilDiv(sizeBytes, PARTS_MAX)))];
   }
 
   @Override
@@ -56,9 +61,6 @@ final class Upload extends OutputStream {
       uploadId = object.beginUpload();
     }
     sendPart(uploadId);
-    if (parts.size() % PARTS_PER_DOUBLING == 0) {
-      buffer = new byte[2 * buffer.length];
-    }
   }
 
   private void sendPart(String id) throws IOException {
