@@ -595,6 +595,52 @@ tests:
         eval_time: 9m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBehind", alertstate="firing", severity="warning"}', value: 1}]
 
+  - name: an archive that is off matters once it is configured
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_mode{job="tidemark", node="n1", mode="off"}', values: '1x200'}
+      - {series: 'tidemark_archive_configured{job="tidemark", node="n1"}', values: '0x20 1x100'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 18m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 22m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveOff", alertstate="firing", severity="warning"}', value: 1}]
+
+  - name: an archive without a base, briefly and then for good
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_unrestorable{job="tidemark", node="n1"}', values: '1 0x15 1x40'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 7m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveUnrestorable", alertstate="firing", severity="critical"}', value: 1}]
+
+  - name: damage that a new base has repaired
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_damaged{job="tidemark", node="n1"}', values: '0x12 1x40'}
+      - {series: 'tidemark_archive_unrestorable{job="tidemark", node="n1"}', values: '0x60'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 5m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveDamaged", alertstate="firing", severity="warning"}', value: 1}]
+
+  - name: a daily base that is overdue
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_base_age_seconds{job="tidemark", node="n1"}', values: '129300+15x100'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 18m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 22m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveBaseOld", alertstate="firing", severity="warning"}', value: 1}]
+
   - name: a synchronous archive that is slow once, and then down
     interval: 15s
     input_series:

@@ -135,6 +135,40 @@ groups:
           summary: "the archive is behind, so a restore would lose the latest changes"
           action: "tidemark archive status shows the store's error; docs/operations/archive.md, When the store is down."
 
+      - alert: TidemarkArchiveOff
+        expr: >-
+          max(tidemark_archive_configured{job="tidemark"}) == 1
+          and min(tidemark_archive_mode{job="tidemark", mode="off"}) == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "the archive is configured but off, so nothing is archived"
+          action: "Run tidemark archive enable, or remove the archive setting; docs/operations/archive.md."
+
+      - alert: TidemarkArchiveUnrestorable
+        expr: max(max_over_time(tidemark_archive_unrestorable{job="tidemark"}[1m])) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "the leader knows of no base that a restore could start from"
+          action: "Take a backup. tidemark archive status shows the error; docs/operations/archive.md, When an object is damaged."
+
+      - alert: TidemarkArchiveDamaged
+        expr: max(tidemark_archive_damaged{job="tidemark"}) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "an object of the archive was missing or corrupt"
+          action: "The leader writes a new base. Find out what changed the object; docs/operations/archive.md, When an object is damaged."
+
+      - alert: TidemarkArchiveBaseOld
+        expr: max(max_over_time(tidemark_archive_base_age_seconds{job="tidemark"}[1m])) > 36 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "the archive's daily base is overdue, so restores get slower and nothing is pruned"
+          action: "tidemark archive status shows the upload or its error."
+
       - alert: TidemarkArchiveBlocksRequests
         expr: >-
           max(max_over_time(tidemark_archive_lag_seconds{job="tidemark"}[30s])) > 2

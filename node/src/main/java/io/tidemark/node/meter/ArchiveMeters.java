@@ -37,6 +37,19 @@ public final class ArchiveMeters {
     progress("base.age.seconds", archive, status -> ageSeconds(status.base(), wall))
         .description("Age of the archive's newest base backup")
         .register(registry);
+    progress(
+            "unrestorable",
+            archive,
+            status -> status.base() == null && status.error() != null ? 1 : 0)
+        .description("1 while an error leaves the leader without a base to restore from")
+        .register(registry);
+    progress("damaged", archive, status -> status.damage() == null ? 0 : 1)
+        .description("1 for an hour after the leader found a missing or corrupt object")
+        .register(registry);
+    Gauge.builder(
+            "tidemark.archive.configured", () -> archive.localStatus().location() == null ? 0 : 1)
+        .description("1 if this node has an archive location")
+        .register(registry);
     FunctionCounter.builder(
             "tidemark.archive.put.failures",
             archive,
