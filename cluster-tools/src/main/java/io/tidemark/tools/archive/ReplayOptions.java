@@ -2,21 +2,27 @@ package io.tidemark.tools.archive;
 
 import io.tidemark.archive.BrokenArchiveException;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.archive.restore.ArchiveRestore;
-import io.tidemark.node.archive.restore.ReplayReport;
 import io.tidemark.node.archive.restore.RestoreClock;
 import io.tidemark.node.archive.restore.RestoreRefusedException;
 import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.archive.store.ArchiveLocation.Bucket;
 import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.config.ArchiveAccess;
+import io.tidemark.node.config.MasterKeyConfig;
+import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.encryption.MasterKeySourceException;
+import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
+import io.tidemark.snapshot.Progress;
 import io.tidemark.snapshot.ProgressReporter;
 import io.tidemark.store.StoreFailedException;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.config.ConfigOption;
 import io.tidemark.tools.encryption.MasterKeyOptions;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.snapshot.ProgressLines;
@@ -26,7 +32,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,9 +50,13 @@ final class ReplayOptions {
   private CommandSpec spec;
 
   @Parameters(
+      arity = "0..1",
       paramLabel = "URL",
-      description = "The archive: s3://BUCKET/PREFIX or file:///DIRECTORY.")
-  private String url = "";
+      description =
+          "The archive: s3://BUCKET/PREFIX or file:///DIRECTORY (default: the node's setting).")
+  private @Nullable String url;
+
+  @Mixin private ConfigOption config;
 
   @Option(
       names = "--archive-endpoint",
@@ -68,55 +81,121 @@ final class ReplayOptions {
   @Mixin private MasterKeyOptions masterKeys;
 
   @Option(
+      names = "--work-dir",
+      paramLabel = "DIR",
+      description =
+          "Where the state is rebuilt without --to (default: the system's temporary directory).")
+  private Path workDirectory =
+      Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+
+  @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
       description = "One of ${COMPLETION-CANDIDATES} (default: table).")
   private ClientOptions.Output output = ClientOptions.Output.TABLE;
 
+  /** Keeps progress lines out of a prompt. */
+  private volatile boolean prompting;
+
+  /** An open archive, and the arguments that name it in printed commands. */
+  record Session(
+      ArchiveRestore archive, MasterKeys keys, Progress progress, ReplayText.Arguments arguments) {}
+
   @FunctionalInterface
   interface Action {
-    ReplayReport run(ArchiveRestore archive) throws IOException;
+    ExitCode run(Session session) throws IOException, StartRefusedException;
   }
 
-  /**
-   * Runs a replay, prints its result, and returns the exit code.
-   *
-   * @param file the backup that it writes; null if it only verifies
-   */
-  int run(Action action, @Nullable Path file) {
-    ArchiveLocation location;
+  /** Opens the archive for an action, prints any failure, and returns the exit code. */
+  int run(Action action) {
+    ArchiveAccess access;
     try {
-      location = location();
+      access =
+          url == null || config.isGiven()
+              ? config.archive(settings())
+              : new ArchiveAccess(location(url), MasterKeyConfig.NONE);
     } catch (IllegalArgumentException e) {
       return CommandOutput.fail(spec, Failure.of(ExitCode.USAGE, String.valueOf(e.getMessage())));
     }
     ArchiveRestore archive = null;
-    ReplayReport report;
-    try (ObjectStore store = location.open();
-        ProgressReporter progress = ProgressLines.start(spec)) {
-      List<MasterKey> keys = masterKeys.load().all();
+    try (ObjectStore store = access.location().open();
+        ProgressReporter progress = ProgressLines.start(spec, () -> prompting)) {
+      List<MasterKey> keys = masterKeys.loadOr(access.masterKeys()).all();
       archive = new ArchiveRestore(store, () -> keys, progress, RestoreClock.ofMachine());
-      report = action.run(archive);
+      return action.run(new Session(archive, () -> keys, progress, arguments(access))).code();
     } catch (IOException
         | UncheckedIOException
         | StoreFailedException
         | BrokenSnapshotException
         | BrokenArchiveException
         | RestoreRefusedException
+        | StartRefusedException
         | MissingKeyException
         | MasterKeySourceException e) {
       return CommandOutput.fail(spec, failure(e, archive != null && archive.mayHaveFenced()));
     }
-    PrintWriter err = spec.commandLine().getErr();
-    report.warnings().forEach(warning -> err.println("warning: " + warning));
-    err.flush();
-    ReplayText text = new ReplayText(report, file, location + storeFlags(), masterKeys.arguments());
-    CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
-    // A drill must not pass on a damaged archive, even if it can still be restored.
-    return (file == null && !report.warnings().isEmpty() ? ExitCode.FAILED : ExitCode.OK).code();
   }
 
-  private ArchiveLocation location() {
+  void print(ReplayText text) {
+    PrintWriter err = spec.commandLine().getErr();
+    text.warnings().forEach(warning -> err.println("warning: " + warning));
+    err.flush();
+    CommandOutput.print(spec, output == ClientOptions.Output.JSON ? text.json() : text.table());
+  }
+
+  boolean withoutProgress(BooleanSupplier prompt) {
+    prompting = true;
+    try {
+      return prompt.getAsBoolean();
+    } finally {
+      prompting = false;
+    }
+  }
+
+  Path workDirectory() {
+    return workDirectory;
+  }
+
+  /** Returns whether a node's settings apply. A URL without {@code --config} ignores them. */
+  boolean usesNodeSettings() {
+    return url == null || config.isGiven();
+  }
+
+  /** Returns the node's settings, or throws an {@link IllegalArgumentException}. */
+  NodeConfig node() {
+    return config.founder(settings(), System.getenv());
+  }
+
+  private Map<String, String> settings() {
+    Map<String, String> settings = new HashMap<>();
+    if (url != null) {
+      settings.put("archive", url);
+    }
+    if (endpoint != null) {
+      settings.put("archive_endpoint", endpoint);
+    }
+    if (region != null) {
+      settings.put("archive_region", region);
+    }
+    if (caFile != null) {
+      settings.put("outbound_ca_file", caFile);
+    }
+    return settings;
+  }
+
+  private ReplayText.Arguments arguments(ArchiveAccess access) {
+    String given = config.arguments() + masterKeys.arguments();
+    String otherNode =
+        (masterKeys.isGiven() ? masterKeys.arguments() : access.keyArguments())
+            + " --data-dir DIR --name NAME --peers NAME=HOST:PORT,...";
+    return new ReplayText.Arguments(
+        access.locationArguments(),
+        (url == null ? "" : " " + access.location()) + storeFlags() + given,
+        usesNodeSettings() ? given : otherNode,
+        otherNode);
+  }
+
+  private ArchiveLocation location(String url) {
     ArchiveLocation location = ArchiveLocation.parse(url, endpoint, region);
     return caFile != null && location instanceof Bucket bucket
         ? new Bucket(
@@ -130,17 +209,22 @@ final class ReplayOptions {
     lines.add(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()));
     if (e instanceof BrokenArchiveException) {
       lines.add(
-          "Put a damaged object back from a copy or an earlier version. Failing that, each object"
-              + " in bases/ is a backup that 'tidemark snapshot restore' accepts with a bound.");
+          "Put a damaged object back from a copy or an earlier version. Failing that, if the"
+              + " cluster still runs, 'tidemark archive enable' writes a new base. If it is lost,"
+              + " 'tidemark archive verify --to FILE --until-damage' saves what precedes a damaged"
+              + " segment, and each object in bases/ is a backup too. Both need a bound.");
     }
     lines.add(
         mayHaveFenced
             ? "The archive may be fenced already. Repeat this command once the cause is fixed."
-            : "Nothing was changed.");
+            : "Nothing was changed in the archive.");
     ExitCode code =
         switch (e) {
           case MissingKeyException _, MasterKeySourceException _ -> ExitCode.KEY_MISSING;
           case RestoreRefusedException _ -> ExitCode.CONFLICT;
+          case StartRefusedException refused
+              when refused.kind() == StartRefusedException.Kind.CONFLICT ->
+              ExitCode.CONFLICT;
           default -> ExitCode.FAILED;
         };
     return new Failure(code, lines);

@@ -1,5 +1,6 @@
 package io.tidemark.tools.encryption;
 
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.encryption.MasterKeySource;
 import io.tidemark.node.encryption.MasterKeySourceException;
 import java.nio.file.Path;
@@ -42,5 +43,10 @@ public final class MasterKeyOptions {
    */
   public MasterKeySource load() {
     return MasterKeySource.of(file, command);
+  }
+
+  /** Like {@link #load}, with a node's keys if neither flag was given. */
+  public MasterKeySource loadOr(MasterKeyConfig configured) {
+    return isGiven() ? load() : MasterKeySource.of(configured.file(), configured.command());
   }
 }

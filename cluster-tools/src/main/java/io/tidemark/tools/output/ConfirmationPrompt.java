@@ -28,6 +28,11 @@ public final class ConfirmationPrompt {
     return yes || (console != null && console.isTerminal());
   }
 
+  /** Like {@link #confirm}, but proceeds if there is no terminal. */
+  public boolean confirmOnTerminal(String consequence, String name) {
+    return !canConfirm() || confirm(consequence, name);
+  }
+
   /**
    * Prompts for confirmation, unless {@code --yes} was given.
    *

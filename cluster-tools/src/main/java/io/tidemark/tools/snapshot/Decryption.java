@@ -3,6 +3,7 @@ package io.tidemark.tools.snapshot;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.SnapshotSource;
@@ -29,7 +30,13 @@ final class Decryption {
 
   @Mixin private MasterKeyOptions masterKeyOptions;
 
+  private MasterKeyConfig configured = MasterKeyConfig.NONE;
   private @Nullable MasterKeys masterKeys;
+
+  /** Sets the master keys that apply if no option gives any. Call it before reading. */
+  void defaultTo(MasterKeyConfig configured) {
+    this.configured = configured;
+  }
 
   /**
    * Returns the given master keys, which are loaded only once.
@@ -38,7 +45,7 @@ final class Decryption {
    */
   MasterKeys masterKeys() {
     if (masterKeys == null) {
-      List<MasterKey> loaded = masterKeyOptions.load().all();
+      List<MasterKey> loaded = masterKeyOptions.loadOr(configured).all();
       masterKeys = () -> loaded;
     }
     return masterKeys;

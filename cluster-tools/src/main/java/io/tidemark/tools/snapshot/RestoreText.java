@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RestoreText(
     String file,
+    TargetOptions target,
     NodeConfig config,
     SnapshotContent backup,
     SnapshotSummary state,
@@ -50,6 +51,11 @@ record RestoreText(
     lines.add("restored %s as node %s of a new cluster".formatted(config.dataDir(), config.name()));
     lines.add("CLUSTER            " + state.clusterId());
     lines.add("EPOCH              " + state.epoch());
+    lines.add(
+        "MEMBERS            "
+            + config.peers().keySet().stream()
+                .map(NodeName::value)
+                .collect(Collectors.joining(", ")));
     if (bounds == null) {
       lines.add("EXACT              nothing is skipped; API keys and open transactions stay");
     } else {
@@ -65,7 +71,7 @@ record RestoreText(
       lines.add(
           (bounds == null ? "With" : "Within the hour, with")
               + " the same file, run for each other node that is not restored yet:");
-      others().forEach(other -> lines.add("  " + command(other)));
+      others().stream().map(this::command).distinct().forEach(line -> lines.add("  " + line));
       lines.add("");
       lines.add("When all are restored, start all of them with these peers.");
     }
@@ -80,7 +86,8 @@ record RestoreText(
     lines.add("");
     if (backup.fence() == 0) {
       lines.add("The new cluster does not archive. Give it an empty --archive location, and run");
-      lines.add("'tidemark archive enable'. Never restore the old archive with --never-forced.");
+      lines.add("'tidemark archive enable'. Unless this is a drill whose IDs nobody uses, never");
+      lines.add("restore the old archive with --never-forced.");
       return;
     }
     lines.add("Start every node with the old cluster's --archive. The new cluster continues it");
@@ -95,11 +102,9 @@ record RestoreText(
 
   /** Returns the command for another node, pinning every value that the first run chose. */
   private String command(NodeName other) {
-    String peers =
-        config.peers().entrySet().stream()
-            .map(peer -> peer.getKey() + "=" + peer.getValue())
-            .collect(Collectors.joining(","));
-    return "tidemark snapshot restore %s --data-dir DIR --name %s --peers %s%s"
-        .formatted(file, other, peers, bounds == null ? "" : bounds.options());
+    return "tidemark snapshot restore "
+        + file
+        + target.argumentsFor(other, config)
+        + (bounds == null ? "" : bounds.options());
   }
 }

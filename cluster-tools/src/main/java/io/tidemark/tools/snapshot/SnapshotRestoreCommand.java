@@ -5,9 +5,7 @@ import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Tables;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MissingKeyException;
-import io.tidemark.node.config.LoadedConfig;
 import io.tidemark.node.config.NodeConfig;
-import io.tidemark.node.config.NodeConfigLoader;
 import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.node.identity.StartRefusedException;
 import io.tidemark.node.restore.ClusterPlan;
@@ -31,7 +29,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +45,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Create the data directory for one node of a NEW cluster from a backup. Needs no"
           + " running node.",
-      "An exact file from 'tidemark archive restore' needs only --data-dir, --name and --peers, and"
-          + " the master key if it is encrypted.",
+      "An exact file from 'tidemark archive restore' needs only --config, or else --data-dir,"
+          + " --name, --peers and any master key.",
       "With any other file, the old cluster may have issued IDs after the backup, so every number"
           + " line is raised past anything it could have reserved. You must supply that bound with"
           + " --reserved-at-most or --raise-by. To continue invoice numbers without a gap, add"
@@ -60,9 +57,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Example:",
-      "  tidemark snapshot restore tidemark.snapshot --data-dir /var/lib/tidemark --name n1 \\",
-      "    --peers n1=10.0.0.1:7400,n2=10.0.0.2:7400,n3=10.0.0.3:7400 \\",
-      "    --reserved-at-most 1000 --old-cluster-stopped"
+      "  tidemark snapshot restore tidemark.snapshot --config node.yaml \\",
+      "    --hold invoices --reserved-at-most 1000 --old-cluster-stopped"
     })
 final class SnapshotRestoreCommand implements Callable<Integer> {
 
@@ -80,22 +76,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
               + " it, and a backup of an encrypted cluster requires one.")
   private boolean plaintext;
 
-  @Option(
-      names = "--data-dir",
-      required = true,
-      paramLabel = "DIR",
-      description = "The data directory to create.")
-  private Path dataDir = Path.of("");
-
-  @Option(names = "--name", required = true, paramLabel = "NAME", description = "This node's name.")
-  private String name = "";
-
-  @Option(
-      names = "--peers",
-      required = true,
-      paramLabel = "NAME=HOST:PORT,...",
-      description = "All members of the new cluster, this one included.")
-  private String peers = "";
+  @Mixin private TargetOptions target;
 
   @Mixin private BoundOptions bounds;
 
@@ -115,7 +96,9 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
   public Integer call() {
     try {
       bounds.requireValid();
-      return restore(config(), bounds.restoredMillis());
+      NodeConfig config = target.load();
+      decryption.defaultTo(config.masterKeys());
+      return restore(config, bounds.restoredMillis());
     } catch (IllegalArgumentException e) {
       return fail(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
@@ -153,7 +136,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
           String.valueOf(e.getMessage()));
     } catch (UncheckedIOException | IOException e) {
       return fail(
-          ExitCode.FAILED, "%s; empty %s before you try again".formatted(e.getMessage(), dataDir));
+          ExitCode.FAILED,
+          "%s; empty %s before you try again".formatted(e.getMessage(), config.dataDir()));
     }
   }
 
@@ -163,7 +147,8 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     bounds.requireNone(spec.commandLine().getParseResult());
     refuseIfPresent(Restoration.whyUnusable(backup.cluster()));
     ExactRestorePlan plan = new ExactRestorePlan(backup, config.peers());
-    return new RestoreText(fileArguments(), config, backup, write(source, plan, config), null);
+    return new RestoreText(
+        fileArguments(), target, config, backup, write(source, plan, config), null);
   }
 
   private RestoreText restoreWithBounds(
@@ -188,7 +173,7 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     err.flush();
     SnapshotSummary state = write(source, plan, config);
     return new RestoreText(
-        fileArguments(), config, backup, state, new BoundsText(plan, forecast, newRootKey));
+        fileArguments(), target, config, backup, state, new BoundsText(plan, forecast, newRootKey));
   }
 
   private SnapshotSummary write(SnapshotSource source, ClusterPlan plan, NodeConfig config)
@@ -212,16 +197,6 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     if (refusal != null) {
       throw new IllegalArgumentException(refusal);
     }
-  }
-
-  private NodeConfig config() {
-    Map<String, String> flags =
-        Map.of("name", name, "data_dir", dataDir.toString(), "peers", peers);
-    return switch (NodeConfigLoader.load("", flags, Map.of())) {
-      case LoadedConfig.Refused(List<String> faults) ->
-          throw new IllegalArgumentException(String.join("; ", faults));
-      case LoadedConfig.Valid(NodeConfig valid, _) -> valid;
-    };
   }
 
   private int fail(ExitCode code, String line) {

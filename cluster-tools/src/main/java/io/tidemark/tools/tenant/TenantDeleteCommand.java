@@ -1,7 +1,9 @@
 package io.tidemark.tools.tenant;
 
+import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.output.ConfirmationPrompt;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -13,7 +15,10 @@ import picocli.CommandLine.Spec;
 /** Deletes an empty tenant. */
 @Command(
     name = "delete",
-    description = "Delete a tenant that has no keys or namespaces.",
+    description = {
+      "Delete a tenant that has no keys or namespaces.",
+      "This is final. On a terminal, it asks for confirmation."
+    },
     footer = {"", "Example:", "  tidemark tenant delete acme"})
 final class TenantDeleteCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -22,8 +27,16 @@ final class TenantDeleteCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", description = "The tenant.")
   private String name = "";
 
+  @Mixin private ConfirmationPrompt consent;
+
   @Override
   public Integer call() {
+    String consequence =
+        "This can't be undone: the name %s can't be used again, and its documents can't be read."
+            .formatted(name);
+    if (!consent.confirmOnTerminal(consequence, name)) {
+      return ExitCode.FAILED.code();
+    }
     return Fields.print(
         spec, client, client.call(ApiCall.mutation("DELETE", TenantPath.of(name), null)));
   }

@@ -14,6 +14,7 @@ import io.tidemark.tools.CommandRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -78,6 +79,73 @@ final class ReplayCommandsTest {
   }
 
   @Test
+  void aStoppedArchiveIsAWarningAndFailsOnlyWithAMaximumAge() throws IOException {
+    Files.setLastModifiedTime(archive.resolve(ArchiveKeys.segment(11)), FileTime.fromMillis(0));
+    assertTrue(json(run("verify", "-o", "json")).get("warnings").toString().contains("stopped"));
+    assertEquals(1, run("verify", "--max-age", "1d12h").exit());
+    assertEquals(0, run("verify", "--max-age", "99999d").exit());
+    assertFails(ExitCode.USAGE, "not a duration", run("verify", "--max-age", "5"));
+  }
+
+  @Test
+  void aDrillWritesAPlainBackupAndKeepsAwayFromTheNodesSettings() throws IOException {
+    JsonNode result = json(configured("n2", "archive verify --to " + file));
+    assertFalse(result.get("exact").asBoolean());
+    assertFalse(result.get("next_command").asText().contains("--config"));
+    assertNotFenced();
+    String restored = assertNextCommandWorks(result).out();
+    assertTrue(restored.contains("does not archive"), restored);
+    assertTrue(restored.contains("HELD"), restored);
+  }
+
+  @Test
+  void aDamagedArchiveIsSavedUpToTheDamage() throws IOException {
+    Files.delete(archive.resolve(ArchiveKeys.segment(5)));
+    JsonNode result = json(run("verify", "--to", file, "--until-damage", "-o", "json"));
+    assertEquals(4, result.get("last_segment").asLong());
+    assertNextCommandWorks(result);
+  }
+
+  @Test
+  void nodesGetTheSameStateFromTheirConfigurationsWithOrWithoutAFile() throws IOException {
+    String exact = "archive restore --fence-live --never-forced";
+    JsonNode first = json(configured("n1", exact)).required("restored");
+    JsonNode second = json(configured("n2", exact)).required("restored");
+    String next = json(configured("n3", exact + " --to " + file)).get("next_command").asText();
+    JsonNode third = json(configured("n3", "snapshot restore " + file));
+
+    assertEquals(first.required("sha256"), second.required("sha256"));
+    assertEquals(first.required("sha256"), third.required("sha256"));
+    assertEquals(
+        "tidemark snapshot restore %s --config %s".formatted(file, directory.resolve("node.yaml")),
+        next);
+    assertEquals(next, third.get("commands").get("n1").asText());
+  }
+
+  @Test
+  void aNodeThatCannotBeRestoredIsRefusedBeforeTheFence() throws IOException {
+    String exact = "archive restore --fence-live --never-forced";
+    assertNextCommandWorks(json(run("verify", "--to", file, "-o", "json")));
+    assertFails(ExitCode.CONFLICT, "is not empty", configured("n1", exact));
+    assertFails(ExitCode.USAGE, "remove 'join'", configured("n2", exact, "join: existing"));
+    assertFails(ExitCode.USAGE, "--to FILE", configured("n2", "archive restore"));
+    assertFails(ExitCode.USAGE, "--to FILE", run("restore", "--never-forced"));
+    assertNotFenced();
+  }
+
+  @Test
+  void argumentsOverrideTheConfiguration() throws IOException {
+    String other =
+        "archive verify file://%s --archive-region r --archive-endpoint http://127.0.0.1:1"
+            .formatted(directory);
+    assertFails(ExitCode.FAILED, "there is no archive", configured("n1", other));
+    assertFails(
+        ExitCode.USAGE,
+        "(from --outbound-ca-file)",
+        configured("n1", "archive verify --outbound-ca-file " + file));
+  }
+
+  @Test
   void aMissingSegmentIsNamed() throws IOException {
     Files.delete(archive.resolve(ArchiveKeys.segment(5)));
     assertFails(ExitCode.FAILED, ArchiveKeys.segment(5) + " is missing", run("verify"));
@@ -106,15 +174,36 @@ final class ReplayCommandsTest {
     return CommandRun.run(Stream.concat(common, Stream.of(flags)).toArray(String[]::new));
   }
 
-  private void assertNextCommandWorks(JsonNode result) {
+  private CommandRun configured(String node, String command, String... more) throws IOException {
+    String settings =
+        """
+        name: %s
+        data_dir: %s
+        peers: n1=127.0.0.1:7401,n2=127.0.0.1:7402,n3=127.0.0.1:7403
+        archive: file://%s
+        encryption_key_file: %s
+        """
+            .formatted(node, directory.resolve(node), archive, keyFile);
+    Path config =
+        Files.writeString(directory.resolve("node.yaml"), settings + String.join("\n", more));
+    return CommandRun.run((command + " -o json --config " + config).split(" "));
+  }
+
+  private void assertNotFenced() {
+    assertFalse(Files.exists(archive.resolve(ArchiveKeys.segment(12))));
+  }
+
+  private CommandRun assertNextCommandWorks(JsonNode result) {
     Map<String, String> values = new HashMap<>();
     values.put("DIR", directory.resolve("n1").toString());
     values.put("NAME", "n1");
+    values.put("N", "1");
     values.put("NAME=HOST:PORT,...", "n1=127.0.0.1:7400");
     Stream<String> words = Stream.of(result.get("next_command").asText().split(" ")).skip(1);
     CommandRun run =
         CommandRun.run(words.map(word -> values.getOrDefault(word, word)).toArray(String[]::new));
     assertEquals(0, run.exit(), run.err());
+    return run;
   }
 
   private static JsonNode json(CommandRun run) throws IOException {

@@ -280,9 +280,10 @@ final class SnapshotRestoreCommandTest {
   }
 
   @Test
-  void usingUpATenthOfAGaplessLineIsOnlyAWarning() throws Exception {
+  void everyGaplessSequenceThatIsRaisedGetsAWarning() throws Exception {
     CommandRun run = restore(backup(false));
-    assertEquals(1, json(run).path("warnings").size(), run.err());
+    assertEquals(2, json(run).path("warnings").size(), run.err());
+    assertTrue(run.err().contains("gap: credits by 5."), run.err());
     assertTrue(run.err().contains("5 of the 9 values"), run.err());
     assertTrue(run.err().contains("--hold invoices"), run.err());
   }
@@ -306,7 +307,7 @@ final class SnapshotRestoreCommandTest {
     JsonNode first = json(run);
     assertEquals("[\"invoices\"]", first.path("held").toString());
     assertEquals("{\"credits\":\"900\"}", first.path("raised_namespaces").toString());
-    assertEquals(2, first.path("warnings").size(), run.err());
+    assertEquals(3, first.path("warnings").size(), run.err());
     assertTrue(run.err().contains("orders, which is not gapless"), run.err());
     assertTrue(run.err().contains("--hold acme/* matches no sequence"), run.err());
     assertTrue(run.err().contains("no effect on other kinds"), run.err());

@@ -80,6 +80,18 @@ final class NodeConfigCheck {
         given.warnings);
   }
 
+  ArchiveAccess archiveAccess() {
+    if (!given.isSet(Settings.ARCHIVE)) {
+      given.errors.add("give the archive's URL, or --config with a file that sets 'archive'");
+    }
+    ArchiveLocation location = archive(null, outboundCaFile());
+    MasterKeyConfig masterKeys = masterKeys(null);
+    if (!given.errors.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", given.errors));
+    }
+    return new ArchiveAccess(requireNonNull(location), masterKeys);
+  }
+
   String zone(Setting<String> setting) {
     return Objects.requireNonNullElse(given.parse(setting), "");
   }

@@ -89,6 +89,22 @@ public final class NodeConfigLoader {
   }
 
   /**
+   * Loads only what it takes to read a node's archive, so it works on a machine without the node's
+   * certificates. The parameters are those of {@link #load}.
+   *
+   * @throws IllegalArgumentException if those settings are missing or invalid
+   */
+  public static ArchiveAccess loadArchive(
+      String file, Map<String, String> flags, Map<String, String> environment) {
+    NodeConfigLoader loader = new NodeConfigLoader();
+    List<String> fatal = loader.takeAll(file, flags, environment);
+    if (!fatal.isEmpty()) {
+      throw new IllegalArgumentException(String.join("; ", fatal));
+    }
+    return new NodeConfigCheck(loader.given).archiveAccess();
+  }
+
+  /**
    * Reads all sources. If the file is unreadable, returns its errors, which are then the only ones
    * to report: its settings would all seem to be missing.
    */

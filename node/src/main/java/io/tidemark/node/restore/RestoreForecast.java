@@ -8,6 +8,7 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.store.MemoryStore;
@@ -62,13 +63,11 @@ public record RestoreForecast(
     Map<String, Long> raised = new LinkedHashMap<>();
     List<String> unused = new ArrayList<>();
     List<String> warnings = new ArrayList<>();
+    List<String> gaps = new ArrayList<>();
     for (NamespaceRecord stored : sequences) {
       NamespaceRecord namespace = stored.restored();
       NamespaceKey key = namespace.key();
-      String name =
-          key.tenant().equals(TenantId.DEFAULT)
-              ? key.name().value()
-              : key.tenant().value() + "/" + key.name().value();
+      String name = nameOf(key);
       if (!stored.isFrozen()) {
         unused.add(name);
       }
@@ -86,12 +85,19 @@ public record RestoreForecast(
         warnings.add(
             "the restore uses up %d of the %d values of each line of the gapless sequence %s; to continue it without a gap, restore with --hold %s, or give it a lower bound with --raise-namespace %s=N"
                 .formatted(Math.min(skipped, values), values, name, name, name));
+      } else if (namespace.isGapless() && skipped > 0) {
+        gaps.add("%s by %d".formatted(name, skipped));
       } else if (!namespace.isGapless()
           && plan.namespaces().holds().stream().anyMatch(hold -> hold.matches(key))) {
         warnings.add(
             "--hold matches %s, which is not gapless and can't be held; it is raised by %d values"
                 .formatted(name, skipped));
       }
+    }
+    if (!gaps.isEmpty()) {
+      warnings.add(
+          "the restore raises these gapless sequences, which leaves a permanent gap: %s. To continue them without one, empty the data directory before any node starts, and restore with --hold NAME for each"
+              .formatted(String.join(", ", gaps)));
     }
     plan.namespaces()
         .bounds()
@@ -105,11 +111,24 @@ public record RestoreForecast(
         List.copyOf(warnings));
   }
 
+  /** Returns the sequences that a restore can hold. */
+  public static List<String> gaplessIn(View view) {
+    return sequences(view).stream()
+        .filter(NamespaceRecord::isGapless)
+        .map(namespace -> nameOf(namespace.key()))
+        .toList();
+  }
+
+  private static String nameOf(NamespaceKey key) {
+    return key.tenant().equals(TenantId.DEFAULT)
+        ? key.name().value()
+        : key.tenant().value() + "/" + key.name().value();
+  }
+
   /** Returns the sequences that are not deleted. */
-  private static List<NamespaceRecord> sequences(Tables tables) {
+  private static List<NamespaceRecord> sequences(View view) {
     List<NamespaceRecord> sequences = new ArrayList<>();
-    tables
-        .table(NamespaceRecord.TABLE)
+    view.table(NamespaceRecord.TABLE)
         .scanAll(
             (_, namespace) ->
                 namespace.deleted()

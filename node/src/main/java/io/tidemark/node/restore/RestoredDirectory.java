@@ -54,7 +54,8 @@ public final class RestoredDirectory {
     }
   }
 
-  private static void requireEmpty(Path directory) throws StartRefusedException, IOException {
+  /** Refuses a directory that a node has used. */
+  public static void requireEmpty(Path directory) throws StartRefusedException, IOException {
     if (Files.exists(directory) && !DataDirectory.isUnused(directory)) {
       throw new StartRefusedException(
           Kind.CONFLICT,

@@ -13,6 +13,7 @@ import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.archive.restore.Chain.Tail;
 import io.tidemark.node.archive.restore.ReplayReport.Exactness;
 import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.restore.RestoreForecast;
 import io.tidemark.replica.disk.DurableFiles;
 import io.tidemark.snapshot.LogicalBackup;
 import io.tidemark.snapshot.Progress;
@@ -27,6 +28,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>A fence halts the cluster for good, so whatever can be checked is checked before it.
- *   <li>A file is only written while a fence ends the archive, and has every entry before it.
+ *   <li>A file is only marked as restored while a fence ends the archive, and has every entry
+ *       before it.
  *   <li>A repeated restore reuses that fence, and writes the same state.
  * </ol>
  */
@@ -57,6 +60,7 @@ public final class ArchiveRestore {
   private final Progress progress;
   private final RestoreClock clock;
   private boolean mayHaveFenced;
+  private long listedMillis;
 
   /** What the operator states. */
   public enum Flag {
@@ -85,7 +89,30 @@ public final class ArchiveRestore {
         Replay replay = replayIn(work)) {
       Tail tail = list();
       replay.advanceTo(chain.lastSegment(tail));
-      return report(replay, tail, Set.of());
+      return report(replay, tail, exactness(replay.archive(), Set.of()));
+    }
+  }
+
+  /**
+   * Like {@link #verify}, and replaces the file atomically with a plain backup.
+   *
+   * @param untilDamage whether a missing or corrupt segment ends the replay instead of failing it
+   */
+  public ReplayReport export(Path file, boolean untilDamage) throws IOException {
+    Path directory = directoryOf(file);
+    try (WorkDirectory work = WorkDirectory.createIn(directory);
+        Replay replay = replayIn(work)) {
+      Tail tail = list();
+      if (untilDamage) {
+        replay.advanceUntilDamage(chain.lastIntactSegment(tail, replay::warnOfLoss));
+      } else {
+        replay.advanceTo(chain.lastSegment(tail));
+      }
+      requireWritable(replay, directory);
+      Path written = work.path().resolve("backup");
+      write(replay, written);
+      publish(written, file);
+      return report(replay, tail, Exactness.UNFENCED);
     }
   }
 
@@ -95,10 +122,17 @@ public final class ArchiveRestore {
    * @throws RestoreRefusedException if a cluster still writes to the archive
    */
   public ReplayReport restore(Path file, Set<Flag> flags) throws IOException {
-    Path directory = file.toAbsolutePath().getParent();
-    if (directory == null || (Files.exists(file) && !Files.isRegularFile(file))) {
-      throw new IOException(file + " is not a regular file");
-    }
+    return restore(file, flags, _ -> {});
+  }
+
+  /**
+   * Like {@link #restore(Path, Set)}, with a last check by the caller.
+   *
+   * @param beforeFence sees what is about to be fenced, and may throw to prevent that
+   */
+  public ReplayReport restore(Path file, Set<Flag> flags, Consumer<ReplayReport> beforeFence)
+      throws IOException {
+    Path directory = directoryOf(file);
     boolean live = flags.contains(Flag.FENCE_LIVE);
     try (WorkDirectory work = WorkDirectory.createIn(directory);
         Replay replay = replayIn(work)) {
@@ -106,7 +140,7 @@ public final class ArchiveRestore {
       Files.createFile(
           Files.createDirectory(work.path().resolve("name")).resolve(file.getFileName()));
       Tail tail = list();
-      long listedMillis = clock.millis();
+
       replay.advanceTo(chain.lastSegment(tail));
       if (live && !tail.isFence()) {
         // The first pass may have taken long.
@@ -115,7 +149,10 @@ public final class ArchiveRestore {
       }
       requireWritable(replay, directory);
       if (!tail.isFence() && !live) {
-        awaitSilence(tail, replay.last().segment(), listedMillis);
+        awaitSilence(tail, replay.last().segment());
+      }
+      if (!tail.isFence() && (live || chain.tail(tail).equals(tail))) {
+        beforeFence.accept(report(replay, tail, exactness(replay.archive(), flags)));
       }
       Tail fence = fence(tail, replay.last().hash(), live);
       replay.advanceTo(chain.lastSegment(fence));
@@ -126,12 +163,13 @@ public final class ArchiveRestore {
             "the archive was restored before. If a cluster ran from that restore, it archived"
                 + " nothing, so the bound must also cover its RAISED BY and all that it reserved");
       }
-      ReplayReport report = report(replay, fence, flags);
+      ReplayReport report = report(replay, fence, exactness(replay.archive(), flags));
       Path written = work.path().resolve("backup");
-      write(replay, fence, report.exactness() == Exactness.EXACT, written);
+      boolean exact = report.exactness() == Exactness.EXACT;
+      replay.replica().change(tables -> ArchiveRules.markRestored(tables, fence.number(), exact));
+      write(replay, written);
       requireLast(fence.number(), chain.tail(fence));
-      Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
-      DurableFiles.fsyncDirectory(directory);
+      publish(written, file);
       return report;
     }
   }
@@ -141,13 +179,29 @@ public final class ArchiveRestore {
     return mayHaveFenced;
   }
 
+  /** Returns the directory of a backup that is to be written. */
+  private static Path directoryOf(Path file) throws IOException {
+    Path directory = file.toAbsolutePath().getParent();
+    if (directory == null || (Files.exists(file) && !Files.isRegularFile(file))) {
+      throw new IOException(file + " is not a regular file");
+    }
+    return directory;
+  }
+
+  private static void publish(Path written, Path file) throws IOException {
+    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.fsyncDirectory(directoryOf(file));
+  }
+
   private Replay replayIn(WorkDirectory work) {
     return new Replay(chain, keys, work.path().resolve("replica"), progress);
   }
 
   private Tail list() throws IOException {
     progress.begin("listing the archive", Progress.UNKNOWN);
-    return chain.tail(null);
+    Tail tail = chain.tail(null);
+    listedMillis = clock.millis();
+    return tail;
   }
 
   private void requireWritable(Replay replay, Path directory) throws IOException {
@@ -165,7 +219,7 @@ public final class ArchiveRestore {
   }
 
   /** Returns once the tail has changed, or no running cluster can have been silent for so long. */
-  private void awaitSilence(Tail tail, Segment last, long listedMillis) throws IOException {
+  private void awaitSilence(Tail tail, Segment last) throws IOException {
     progress.begin("checking that no cluster writes to the archive", Progress.UNKNOWN);
     long writtenMillis = Math.max(tail.modifiedMillis(), last.writtenMillis());
     long silentMillis = Math.min(listedMillis, writtenMillis + CLOCK_ERROR_MAX.toMillis());
@@ -219,9 +273,9 @@ public final class ArchiveRestore {
     return tail;
   }
 
-  private void write(Replay replay, Tail fence, boolean exact, Path file) throws IOException {
+  private void write(Replay replay, Path file) throws IOException {
     MasterKey master = masterKey(replay);
-    replay.replica().change(tables -> ArchiveRules.markRestored(tables, fence.number(), exact));
+
     try (LogicalBackup backup = replay.replica().backup(progress)) {
       SnapshotFile.write(
           backup, file, master == null ? Sealing.NONE : EncryptedBackup.to(BackupKey.of(master)));
@@ -237,17 +291,24 @@ public final class ArchiveRestore {
         .orElse(null);
   }
 
-  private ReplayReport report(Replay replay, Tail tail, Set<Flag> flags) {
+  private ReplayReport report(Replay replay, Tail tail, Exactness exactness) {
     ArchiveRecord archive = replay.archive();
     MasterKey master = masterKey(replay);
+    // A copy has new modification times, and a writer's clock may have been ahead.
+    long writtenMillis =
+        Math.min(
+            tail.modifiedMillis(),
+            replay.reached().map(Segment::writtenMillis).orElse(replay.base().createdMillis()));
     return new ReplayReport(
         replay.replica().read(View::cluster),
         archive.mode(),
-        exactness(archive, flags),
+        exactness,
         replay.base(),
-        replay.last().segment().number(),
+        replay.reached().map(Segment::number).orElse(replay.base().firstSegment() - 1),
         tail.isFence() ? tail.number() : null,
         master == null ? null : master.id(),
+        Duration.ofMillis(Math.max(0, listedMillis - writtenMillis)),
+        replay.replica().read(RestoreForecast::gaplessIn),
         replay.warnings());
   }
 

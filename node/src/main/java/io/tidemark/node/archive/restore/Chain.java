@@ -33,6 +33,7 @@ final class Chain {
 
   private static final int PAGE_KEYS_MAX = 5_000;
   private static final int FETCHES_MAX = 8;
+  private static final int DAMAGED_TAIL_MAX = 10_000;
   private static final int ATTEMPTS_MAX = 4;
   private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
 
@@ -114,6 +115,36 @@ final class Chain {
     for (long number = tail.number(); ; number--) {
       if (ChainLink.decode(number, get(number)) instanceof Segment segment) {
         return segment;
+      }
+    }
+  }
+
+  /**
+   * Like {@link #lastSegment}, but skips damaged objects, and reports the earliest of them. It
+   * never goes back from those to the cluster before a fence, which lacks the raise of a restore.
+   */
+  Segment lastIntactSegment(Tail tail, Consumer<BrokenArchiveException> skipped)
+      throws IOException {
+    BrokenArchiveException damage = null;
+    for (long number = tail.number(); ; number--) {
+      ChainLink link;
+      try {
+        link = ChainLink.decode(number, get(number));
+      } catch (BrokenArchiveException e) {
+        if (number <= Math.max(1, tail.number() - DAMAGED_TAIL_MAX)) {
+          throw e;
+        }
+        damage = e;
+        continue;
+      }
+      if (link instanceof Segment segment) {
+        if (damage != null) {
+          skipped.accept(damage);
+        }
+        return segment;
+      }
+      if (damage != null) {
+        throw damage;
       }
     }
   }

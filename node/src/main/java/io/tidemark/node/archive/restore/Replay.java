@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,9 @@ final class Replay implements Closeable {
   private @Nullable ClusterSecret secret;
   private long appliedIndex;
 
+  /** Stays set if an entry fails, which leaves a state that the cluster never had. */
+  private boolean applying;
+
   private record Start(BaseRef base, ScratchReplica replica) {}
 
   /**
@@ -71,6 +75,35 @@ final class Replay implements Closeable {
    * @throws BrokenArchiveException if an object is missing, corrupt or out of place
    */
   void advanceTo(Segment target) throws IOException {
+    loadBaseOf(target);
+    applyUpTo(target);
+  }
+
+  /** Like {@link #advanceTo}, but stops with a warning before a missing or corrupt segment. */
+  void advanceUntilDamage(Segment target) throws IOException {
+    loadBaseOf(target);
+    try {
+      applyUpTo(target);
+    } catch (BrokenArchiveException damage) {
+      if (applying) {
+        throw damage;
+      }
+      warnOfLoss(damage);
+    }
+  }
+
+  void warnOfLoss(BrokenArchiveException damage) {
+    warn(
+        damage.getMessage()
+            + "; the file lacks everything from there on, so the bound must cover that too");
+  }
+
+  /** Returns the last segment that was applied, if there is more than the base. */
+  Optional<Segment> reached() {
+    return Optional.ofNullable(last).map(Chain.Stored::segment);
+  }
+
+  private void loadBaseOf(Segment target) throws IOException {
     if (last == null || !last.segment().base().equals(target.base())) {
       close();
       start = load(target);
@@ -78,6 +111,9 @@ final class Replay implements Closeable {
       secret = replica().read(View::cluster).secret();
       requireBaseOf(target);
     }
+  }
+
+  private void applyUpTo(Segment target) throws IOException {
     long from = last == null ? base().firstSegment() : last.segment().number() + 1;
     chain.forEach(
         from,
@@ -177,6 +213,7 @@ final class Replay implements Closeable {
   }
 
   private void apply(String key, ArchivedEntry entry) {
+    applying = true;
     List<Reply> replies;
     try {
       replies = replica().apply(entry.entry());
@@ -194,6 +231,7 @@ final class Replay implements Closeable {
               .formatted(entry.index()));
     }
     appliedIndex = entry.index();
+    applying = false;
   }
 
   @Override

@@ -5,7 +5,7 @@ public final class RestoreRefusedException extends RuntimeException {
 
   private static final long serialVersionUID = 1L;
 
-  RestoreRefusedException(String message) {
+  public RestoreRefusedException(String message) {
     super(message);
   }
 }

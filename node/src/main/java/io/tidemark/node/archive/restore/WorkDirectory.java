@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * A private directory for temporary files. It is deleted on closing, on a signal, or after a kill
  * by the next run in the same place.
  */
-final class WorkDirectory implements Closeable {
+public final class WorkDirectory implements Closeable {
 
   private static final String PREFIX = ".tidemark-replay-";
   private static final String LOCK = "lock";
@@ -35,7 +35,7 @@ final class WorkDirectory implements Closeable {
     this.lock = lock;
   }
 
-  static synchronized WorkDirectory createIn(Path parent) throws IOException {
+  public static synchronized WorkDirectory createIn(Path parent) throws IOException {
     if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
       throw new IOException(parent + " is not a directory that this user can write to");
     }
@@ -56,7 +56,7 @@ final class WorkDirectory implements Closeable {
     return work;
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 

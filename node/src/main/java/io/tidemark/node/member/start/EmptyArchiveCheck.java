@@ -4,10 +4,13 @@ import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.config.ArchiveAccess;
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.identity.StartRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -19,14 +22,20 @@ final class EmptyArchiveCheck {
 
   private final NodeName self;
   private final @Nullable ArchiveLocation location;
+  private final MasterKeyConfig masterKeys;
   private final boolean joinsAutomatically;
 
   /** Null until the store has responded. A node may wait for days, and requests cost money. */
   private @Nullable Boolean hasHistory;
 
-  EmptyArchiveCheck(NodeName self, @Nullable ArchiveLocation location, boolean joinsAutomatically) {
+  EmptyArchiveCheck(
+      NodeName self,
+      @Nullable ArchiveLocation location,
+      MasterKeyConfig masterKeys,
+      boolean joinsAutomatically) {
     this.self = self;
     this.location = location;
+    this.masterKeys = masterKeys;
     this.joinsAutomatically = joinsAutomatically;
   }
 
@@ -49,10 +58,14 @@ final class EmptyArchiveCheck {
     if (!hasHistory) {
       return Optional.empty();
     }
+    ArchiveAccess access = new ArchiveAccess(Objects.requireNonNull(location), masterKeys);
     String refusal =
-        "node %1$s is empty, but the archive %2$s holds the history of a cluster, whose IDs a new cluster would issue again. If that cluster is lost, run: tidemark archive restore %2$s --to FILE. If a majority of its members have their data, start them%3$s. Give an unrelated cluster an empty archive location"
+        "node %1$s is empty, but the archive %2$s holds the history of a cluster, whose IDs a new cluster would issue again. If that cluster is lost, run: tidemark archive restore %4$s --to FILE (or give --config with this node's file in place of the location and key). If a majority of its members have their data, start them%3$s. Give an unrelated cluster an empty archive location"
             .formatted(
-                self, location, joinsAutomatically ? "" : ", and this node with --join existing");
+                self,
+                location,
+                joinsAutomatically ? "" : ", and this node with --join existing",
+                access.locationArguments() + access.keyArguments());
     if (joinsAutomatically) {
       return Optional.of(refusal);
     }

@@ -66,7 +66,8 @@ public final class FirstStart {
     this.progress = progress;
     this.uuids = uuids;
     this.archive =
-        new EmptyArchiveCheck(config.name(), config.archive(), config.joinsAutomatically());
+        new EmptyArchiveCheck(
+            config.name(), config.archive(), config.masterKeys(), config.joinsAutomatically());
   }
 
   /**

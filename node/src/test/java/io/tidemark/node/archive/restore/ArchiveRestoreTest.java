@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -72,6 +73,48 @@ final class ArchiveRestoreTest {
     assertEquals(firstBase.index() + 3, report.cluster().applied().index());
     assertNull(report.fence());
     assertEquals(List.of(), DurableFiles.list(out));
+  }
+
+  @Test
+  void anExportOnlyReadsAndReportsTheAge() throws IOException {
+    store.before(
+        (operation, _) -> assertTrue(operation == Operation.GET || operation == Operation.LIST));
+    archive.sleep(Duration.ofHours(2));
+    assertEquals(Duration.ofHours(2), restore.export(file, false).age());
+    assertEquals(List.of(file), DurableFiles.list(out));
+  }
+
+  @Test
+  void anExportCanStopBeforeAnyDamagedSegment() throws IOException {
+    for (int number = 1; number <= 3; number++) {
+      corrupt(ArchiveKeys.segment(number));
+      assertThrows(BrokenArchiveException.class, () -> restore.export(file, false));
+      ReplayReport report = restore.export(file, true);
+      assertEquals(firstBase.index() + number - 1, report.cluster().applied().index());
+      assertTrue(report.warnings().getFirst().contains(ArchiveKeys.segment(number)));
+      corrupt(ArchiveKeys.segment(number)); // Flips the bit back.
+    }
+  }
+
+  @Test
+  void anExportNeverGoesBackAcrossAFence() throws IOException {
+    assertRestoresExactly();
+    store.overwrite(ArchiveKeys.segment(5), new byte[200]);
+    assertThrows(BrokenArchiveException.class, () -> restore.export(file, true));
+  }
+
+  @Test
+  void theCallerCanPreventTheFence() {
+    assertThrows(
+        CancellationException.class,
+        () ->
+            restore.restore(
+                file,
+                Set.of(),
+                _ -> {
+                  throw new CancellationException();
+                }));
+    assertEquals(3, store.keys(ArchiveKeys.SEGMENTS).size());
   }
 
   @Test
@@ -270,6 +313,7 @@ final class ArchiveRestoreTest {
     archive.unwritten.replaceAll(entry -> new ArchivedEntry(entry.entry(), 1));
     archive.writeSegment();
     assertRefused(BrokenArchiveException.class, "other numbers");
+    assertThrows(BrokenArchiveException.class, () -> restore.export(file, true));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.archive.store.DirectoryStore;
 import io.tidemark.node.archive.store.ObjectStore;
+import io.tidemark.node.config.MasterKeyConfig;
 import io.tidemark.node.identity.StartRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class EmptyArchiveCheckTest {
   private static final NodeName NODE = new NodeName("n1");
+  private static final MasterKeyConfig KEYS = new MasterKeyConfig(null, "vault --token secret");
 
   @TempDir Path directory;
 
   @Test
   void aClusterFormsWhereNothingWasArchived() throws Exception {
-    assertEquals(Optional.empty(), new EmptyArchiveCheck(NODE, null, false).reasonToWait());
+    assertEquals(Optional.empty(), new EmptyArchiveCheck(NODE, null, KEYS, false).reasonToWait());
     assertEquals(Optional.empty(), check(directory.resolve("new"), false).reasonToWait());
     put(ArchiveKeys.probe("left"));
     assertEquals(Optional.empty(), check(directory, false).reasonToWait());
@@ -36,6 +38,7 @@ final class EmptyArchiveCheckTest {
     var refusal = assertThrows(StartRefusedException.class, check(directory, false)::reasonToWait);
     assertEquals(StartRefusedException.Kind.CONFLICT, refusal.kind());
     assertTrue(refusal.toString().contains("tidemark archive restore file://" + directory));
+    assertTrue(refusal.toString().contains(" --encryption-key-command COMMAND --to FILE"));
   }
 
   @Test
@@ -54,7 +57,8 @@ final class EmptyArchiveCheckTest {
   }
 
   private static EmptyArchiveCheck check(Path archive, boolean joinsAutomatically) {
-    return new EmptyArchiveCheck(NODE, new ArchiveLocation.Directory(archive), joinsAutomatically);
+    return new EmptyArchiveCheck(
+        NODE, new ArchiveLocation.Directory(archive), KEYS, joinsAutomatically);
   }
 
   private void put(String key) throws IOException {
