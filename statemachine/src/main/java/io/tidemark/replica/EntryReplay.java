@@ -1,6 +1,7 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.LogPosition;
@@ -20,6 +21,13 @@ public final class EntryReplay {
 
   EntryReplay(ReplicaKeys keys) {
     this.keys = keys;
+  }
+
+  /** Returns an entry's commands, in the order of their replies. Fails like {@link #apply}. */
+  public List<Envelope> commandsOf(AppliedEntry entry) {
+    return entry.kind() == AppliedEntry.Kind.COMMANDS
+        ? keys.decode(entry.bytes()).envelopes()
+        : List.of();
   }
 
   /**

@@ -60,7 +60,7 @@ final class LogReplay {
                   if (entry.getIndex() == wanted[0]
                       && entry.getIndex() <= lastIndex
                       && isApplied(entry.getTerm(), entry.getIndex())) {
-                    store.writeOnly(tables -> replay.apply(tables, asApplied(entry)));
+                    store.writeOnly(tables -> replay.apply(tables, asApplied(entry, skips)));
                     wanted[0]++;
                   }
                 });
@@ -77,7 +77,7 @@ final class LogReplay {
     throw new IOException("entry %d is not in the log".formatted(next));
   }
 
-  private AppliedEntry asApplied(LogEntryProto entry) {
+  static AppliedEntry asApplied(LogEntryProto entry, SkippedEntries skips) {
     LogPosition position = new LogPosition(entry.getTerm(), entry.getIndex());
     if (entry.hasConfigurationEntry()) {
       return AppliedEntry.configuration(

@@ -1,5 +1,6 @@
 package io.tidemark.replica;
 
+import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Store;
@@ -49,6 +50,20 @@ public final class ScratchReplica implements AutoCloseable {
    */
   public static ScratchReplica load(SnapshotSource backup, Path directory, MasterKeys masters)
       throws IOException {
+    return open(directory, masters, store -> SnapshotFile.load(backup.workingIn(directory), store));
+  }
+
+  /** Like {@link #load}, with the state before a cluster's first entry. */
+  static ScratchReplica begin(String clusterId, Path directory, MasterKeys masters)
+      throws IOException {
+    return open(
+        directory,
+        masters,
+        store -> store.writeOnly(tables -> ReplicatedState.begin(tables, clusterId)));
+  }
+
+  private static ScratchReplica open(Path directory, MasterKeys masters, Consumer<Store> fill)
+      throws IOException {
     ReplicaDirectory home = new ReplicaDirectory(directory);
     Store store =
         HybridStore.openEmpty(
@@ -56,7 +71,7 @@ public final class ScratchReplica implements AutoCloseable {
             LmdbStore.mapBytesFor(ClusterRecord.ROWS_MAX_DEFAULT),
             masters.all().stream().findFirst().map(DataKey::generate).orElse(null));
     try {
-      SnapshotFile.load(backup.workingIn(directory), store);
+      fill.accept(store);
       return new ScratchReplica(store, home, masters);
     } catch (RuntimeException e) {
       store.close();

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.crypto.MasterKeys;
 import io.tidemark.crypto.MissingKeyException;
 import io.tidemark.node.encryption.MasterKeySourceException;
+import io.tidemark.node.identity.StartRefusedException;
+import io.tidemark.node.offline.OfflineBackup;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.snapshot.BrokenSnapshotException;
 import io.tidemark.snapshot.Progress;
@@ -13,12 +15,14 @@ import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.encrypted.BackupKey;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
+import io.tidemark.store.StoreFailedException;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.encryption.MasterKeyOptions;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -32,7 +36,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Saves a backup of a running cluster. */
+/** Saves a backup of a running cluster, or from a stopped node. */
 @Command(
     name = "save",
     description = {
@@ -40,13 +44,16 @@ import picocli.CommandLine.Spec;
       "The backup includes everything acknowledged before the command started. The file"
           + " appears under its name only once it is complete and its checksum is verified.",
       "An encrypted cluster encrypts the backup with its master key. You only need that key here"
-          + " to verify more than the header and the length."
+          + " to verify more than the header and the length.",
+      "With --data-dir, it needs no cluster, and saves what a stopped node knew to be committed."
+          + " An encrypted directory needs its master key."
     },
     footer = {
       "",
       "Examples:",
       "  tidemark snapshot save /backups/tidemark-2026-11-22.snapshot",
-      "  tidemark snapshot save tidemark.snapshot --encrypt-to backup.key"
+      "  tidemark snapshot save tidemark.snapshot --encrypt-to backup.key",
+      "  tidemark snapshot save tidemark.snapshot --data-dir /var/lib/tidemark"
     })
 final class SnapshotSaveCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -54,6 +61,12 @@ final class SnapshotSaveCommand implements Callable<Integer> {
 
   @Parameters(paramLabel = "FILE", description = "The file to write.")
   private Path file = Path.of("");
+
+  @Option(
+      names = "--data-dir",
+      paramLabel = "DIR",
+      description = "Read the data directory of a stopped node, without changing it.")
+  private @Nullable Path dataDir;
 
   @Option(names = "--force", description = "Replace FILE if it exists.")
   private boolean force;
@@ -80,6 +93,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     if (plaintext && keyFile != null) {
       return fail(ExitCode.USAGE, "give --plaintext or --encrypt-to, not both");
     }
+    if (dataDir != null && spec.commandLine().getParseResult().hasMatchedOption("--endpoints")) {
+      return fail(ExitCode.USAGE, "give --data-dir or --endpoints, not both");
+    }
     BackupKey key;
     MasterKeys masterKeys;
     try {
@@ -89,6 +105,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
       return fail(ExitCode.KEY_MISSING, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {
       return fail(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
+    if (dataDir != null) {
+      return saveStopped(dataDir, key, masterKeys);
     }
     SnapshotDownload.Result downloaded;
     try (ProgressReporter progress = ProgressLines.start(spec)) {
@@ -100,6 +119,35 @@ final class SnapshotSaveCommand implements Callable<Integer> {
       case SnapshotDownload.Result.Saved(Path temporary) -> finish(temporary, key, masterKeys);
       case SnapshotDownload.Result.Failed(Failure failure) -> CommandOutput.fail(spec, failure);
     };
+  }
+
+  private int saveStopped(Path directory, @Nullable BackupKey key, MasterKeys masterKeys) {
+    OfflineBackup.Report report;
+    try (ProgressReporter progress = ProgressLines.start(spec)) {
+      report = new OfflineBackup(masterKeys, key, plaintext, progress).save(directory, file);
+    } catch (StartRefusedException e) {
+      return fail(ExitCode.CONFLICT, String.valueOf(e.getMessage()));
+    } catch (MissingKeyException e) {
+      return fail(ExitCode.KEY_MISSING, "nothing was saved: " + e.getMessage());
+    } catch (AccessDeniedException e) {
+      return fail(ExitCode.FAILED, "nothing was saved: this user can't access " + e.getFile());
+    } catch (IOException
+        | UncheckedIOException
+        | StoreFailedException
+        | BrokenSnapshotException e) {
+      return fail(ExitCode.FAILED, "nothing was saved: " + e.getMessage());
+    }
+    report.warnings().forEach(line -> spec.commandLine().getErr().println("warning: " + line));
+    spec.commandLine().getErr().flush();
+    OfflineText text = new OfflineText(file, report);
+    CommandOutput.print(
+        spec,
+        switch (client.output()) {
+          case JSON -> text.json();
+          case PLAIN -> file.toString();
+          case TABLE -> text.table();
+        });
+    return ExitCode.OK.code();
   }
 
   private int finish(Path temporary, @Nullable BackupKey key, MasterKeys masterKeys)

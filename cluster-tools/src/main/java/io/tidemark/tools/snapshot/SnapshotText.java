@@ -26,6 +26,10 @@ final class SnapshotText {
 
   /** Returns one JSON object. */
   String json() {
+    return jsonObject().toString();
+  }
+
+  ObjectNode jsonObject() {
     ObjectNode json = new JsonMapper().createObjectNode();
     json.put("file", file.toString());
     json.put("cluster_id", content.summary().clusterId());
@@ -42,7 +46,7 @@ final class SnapshotText {
       json.put("exact", content.isExact());
       json.put("archive_fence", content.fence());
     }
-    return json.toString();
+    return json;
   }
 
   /** Returns one line per field. */

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DataDirectory implements AutoCloseable {
 
-  private static final String RAFT = "raft";
+  static final String RAFT = "raft";
   private static final String REPLICA = "replica";
-  private static final String PEER_PROGRESS = "sightings";
+  static final String PEER_PROGRESS = "sightings";
   private static final String ADDRESSES = "addresses";
   private static final String OTHER_CLUSTER = "other-cluster";
   private static final String SET_ASIDE = "removed";

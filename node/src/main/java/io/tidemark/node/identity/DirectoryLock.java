@@ -36,11 +36,33 @@ final class DirectoryLock implements AutoCloseable {
   static DirectoryLock acquire(Path directory) throws IOException, StartRefusedException {
     Path file = directory.resolve(NAME);
     FileChannel channel = PrivateFiles.open(file, CREATE, WRITE);
-    if (tryLock(channel) == null) {
+    if (tryLock(channel, false) == null) {
       channel.close();
       throw new StartRefusedException(
           StartRefusedException.Kind.CONFLICT,
           "data directory %s is in use by process %s; stop that one, or give this node a directory of its own"
+              .formatted(directory, holder(file)));
+    }
+    return new DirectoryLock(channel);
+  }
+
+  /**
+   * Keeps nodes out of the directory, without write access to it.
+   *
+   * @return null if there is no lock file, as in some copies
+   * @throws StartRefusedException if a node has the directory
+   */
+  static @Nullable DirectoryLock share(Path directory) throws IOException, StartRefusedException {
+    Path file = directory.resolve(NAME);
+    if (Files.notExists(file)) {
+      return null;
+    }
+    FileChannel channel = FileChannel.open(file);
+    if (tryLock(channel, true) == null) {
+      channel.close();
+      throw new StartRefusedException(
+          StartRefusedException.Kind.CONFLICT,
+          "data directory %s is in use by process %s; stop that node first"
               .formatted(directory, holder(file)));
     }
     return new DirectoryLock(channel);
@@ -58,9 +80,10 @@ final class DirectoryLock implements AutoCloseable {
     channel.close();
   }
 
-  private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
+  private static @Nullable FileLock tryLock(FileChannel channel, boolean shared)
+      throws IOException {
     try {
-      return channel.tryLock();
+      return channel.tryLock(0, Long.MAX_VALUE, shared);
     } catch (OverlappingFileLockException e) {
       return null;
     }

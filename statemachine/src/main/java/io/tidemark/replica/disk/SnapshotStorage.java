@@ -278,13 +278,24 @@ public final class SnapshotStorage implements StateMachineStorage {
     return false;
   }
 
+  /** Returns the snapshot that a start would load, or null. Changes nothing. */
+  public static @Nullable Path newestIn(ReplicaDirectory directory) throws IOException {
+    List<Path> old = movedAway(directory);
+    boolean halfInstalled = !old.isEmpty() && !Files.exists(directory.snapshots());
+    List<Path> all = snapshotsIn(halfInstalled ? old.getLast() : directory.snapshots());
+    return all.isEmpty() ? null : all.getLast();
+  }
+
+  private static List<Path> movedAway(ReplicaDirectory directory) throws IOException {
+    String prefix = directory.snapshots().getFileName() + MOVED_AWAY;
+    return DurableFiles.list(directory.root()).stream()
+        .filter(path -> path.getFileName().toString().startsWith(prefix))
+        .toList();
+  }
+
   /** Restores the snapshot directory after a crash between the two renames of an installation. */
   private void undoHalfInstall() throws IOException {
-    String movedAway = directory.snapshots().getFileName() + MOVED_AWAY;
-    List<Path> old =
-        DurableFiles.list(directory.root()).stream()
-            .filter(path -> path.getFileName().toString().startsWith(movedAway))
-            .toList();
+    List<Path> old = movedAway(directory);
     if (!old.isEmpty() && !Files.exists(directory.snapshots())) {
       DurableFiles.move(old.getLast(), directory.snapshots());
     }

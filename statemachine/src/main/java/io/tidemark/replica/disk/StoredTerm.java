@@ -26,12 +26,12 @@ public final class StoredTerm {
   }
 
   /**
-   * Throws unless the file is valid.
+   * Returns the term, if the file is valid.
    *
    * @param acknowledged the term of the last entry of the log
    * @throws DamagedLogException if the file is garbled, or older than the log
    */
-  public static void require(Path meta, long acknowledged) throws IOException {
+  public static long require(Path meta, long acknowledged) throws IOException {
     Properties properties = new Properties();
     try (Reader in = Files.newBufferedReader(meta)) {
       properties.load(in);
@@ -47,5 +47,6 @@ public final class StoredTerm {
           meta,
           "is at term %s, but the log holds an entry of term %d".formatted(term, acknowledged));
     }
+    return Long.parseLong(term);
   }
 }

@@ -134,7 +134,7 @@ public final class MembershipCheck {
       SortedSet<NodeName> others = new TreeSet<>(voters);
       others.remove(config.name());
       return new Verdict.Waiting(
-          "node %s waits for a majority of cluster %s before it votes; %s of %s other members responded: %s; start the others"
+          "node %s waits for a majority of cluster %s before it votes; %s of %s other members responded: %s; start the others. If they are lost for good, stop this node and run 'tidemark snapshot save FILE --data-dir DIR' on its directory, for a restore"
               .formatted(
                   config.name(),
                   identity.clusterId(),

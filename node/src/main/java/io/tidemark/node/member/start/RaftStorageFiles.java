@@ -122,7 +122,8 @@ public final class RaftStorageFiles {
     return matcher.matches() ? Long.parseLong(matcher.group(1)) : -1;
   }
 
-  private Path current() {
+  /** Returns the directory of the log's segments. */
+  public Path current() {
     return raft.resolve(clusterId).resolve("current");
   }
 
