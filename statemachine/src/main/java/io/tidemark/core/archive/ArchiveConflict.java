@@ -18,6 +18,10 @@ public record ArchiveConflict(boolean fenced, long segment) {
                 .formatted(segment);
     return found
         + ". It could issue IDs twice, so it can't run again. Use the cluster that replaced it, or"
-        + " create one with 'tidemark archive restore' and 'tidemark snapshot restore'";
+        + " create one with 'tidemark archive restore' and 'tidemark snapshot restore'"
+        + (fenced
+            ? ". If the fence was a mistake, this node may have documents that the archive lacks:"
+                + " restore from 'tidemark snapshot save FILE --data-dir DIR' instead"
+            : "");
   }
 }
