@@ -9,6 +9,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.archive.ArchiveControl;
 import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.HistoryStatus;
 import io.tidemark.node.backup.BackupSource;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.Submission;
@@ -55,6 +56,11 @@ public final class InMemoryMember implements LocalMember {
   /** Behaves like a node without an archive location, unless a test replaces it. */
   public volatile ArchiveControl archive =
       new ArchiveControl() {
+        @Override
+        public HistoryStatus history() {
+          return HistoryStatus.UNKNOWN;
+        }
+
         @Override
         public ArchiveStatus localStatus() {
           return ArchiveStatus.idle("n1", null, 0);

@@ -11,6 +11,7 @@ import io.tidemark.core.archive.ArchiveCommand.Claim;
 import io.tidemark.core.archive.ArchiveCommand.Enable;
 import io.tidemark.core.archive.ArchiveCommand.FinishChange;
 import io.tidemark.core.archive.ArchiveCommand.Halt;
+import io.tidemark.core.archive.ArchiveCommand.RecordLocations;
 import io.tidemark.core.archive.ArchiveCommand.SetMode;
 import io.tidemark.core.archive.ArchiveConflict;
 import io.tidemark.core.archive.ArchiveOutcome.ArchiveSet;
@@ -19,6 +20,7 @@ import io.tidemark.core.archive.ArchiveRecord.Pending;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.state.OneRow;
+import java.util.List;
 
 /** Encodes the archive setting, and its commands and outcomes. */
 final class ArchiveEncoding {
@@ -35,7 +37,8 @@ final class ArchiveEncoding {
               new ArchiveChain(
                   f.number(ArchiveChain::fence),
                   f.number(ArchiveChain::lastSegment),
-                  f.list(WRITER, ArchiveChain::writers)));
+                  f.list(WRITER, ArchiveChain::writers),
+                  f.optional(Codec.TEXT.list(), ArchiveChain::locations, List.of())));
 
   private static final Codec<ArchiveConflict> CONFLICT =
       array(
@@ -82,6 +85,14 @@ final class ArchiveEncoding {
         "archive_halt",
         Halt.class,
         f -> new Halt(f.number(Halt::term), f.field(CONFLICT, Halt::conflict)));
+    union.add(
+        "archive_locations",
+        RecordLocations.class,
+        f ->
+            new RecordLocations(
+                f.text(RecordLocations::archiveId),
+                f.number(RecordLocations::term),
+                f.list(Codec.TEXT, RecordLocations::locations)));
   }
 
   static void addOutcomes(Union<Outcome> union) {

@@ -37,13 +37,32 @@ final class ArchiveSamples {
           RestoreMark.NONE);
   static final Map<String, Command> COMMANDS =
       Map.of(
-          "enable", new ArchiveCommand.Enable("a1"),
-          "mode", new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true),
-          "finish", new ArchiveCommand.FinishChange(99),
-          "claim", new ArchiveCommand.Claim("a1", 6, 2, -5, 40),
-          "halt", new ArchiveCommand.Halt(2, new ArchiveConflict(true, 41)));
+          "enable",
+          new ArchiveCommand.Enable("a1"),
+          "mode",
+          new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true),
+          "finish",
+          new ArchiveCommand.FinishChange(99),
+          "locations",
+          new ArchiveCommand.RecordLocations("a1", 2, List.of("file:///a", "file:///b")),
+          "claim",
+          new ArchiveCommand.Claim("a1", 6, 2, -5, 40),
+          "halt",
+          new ArchiveCommand.Halt(2, new ArchiveConflict(true, 41)));
   static final List<Outcome> OUTCOMES =
       List.of(marked(RestoreMark.EXACT), marked(RestoreMark.INEXACT));
+  static final Outcome LOCATED =
+      new ArchiveOutcome.ArchiveSet(
+          new ArchiveRecord(
+              "a1",
+              ArchiveMode.SYNC,
+              null,
+              false,
+              new ArchiveChain(0, 1, List.of(), List.of("file:///a")),
+              null,
+              RestoreMark.NONE),
+          100);
+
   static final Membership CONFIGURATION =
       Membership.of(Set.of(VOTER), Set.of(LISTENER), Map.of(VOTER, "a:7400", LISTENER, "b:7400"));
 

@@ -471,9 +471,14 @@ final class GoldenFilesTest {
 
   private static void addArchive(List<Golden<?>> goldens) throws IOException {
     for (Map.Entry<String, Command> sample : ArchiveSamples.COMMANDS.entrySet()) {
-      goldens.add(entry("entry-archive-" + sample.getKey(), 8, sample.getValue()));
+      goldens.add(
+          entry(
+              "entry-archive-" + sample.getKey(),
+              sample.getValue().featureLevel(),
+              sample.getValue()));
     }
     goldens.add(replies("reply-archive", ArchiveSamples.OUTCOMES));
+    goldens.add(replies("reply-archive-locations", List.of(ArchiveSamples.LOCATED)));
     goldens.add(
         cbor(
             "configuration",

@@ -10,6 +10,7 @@ import io.tidemark.http.api.cluster.LimitsReport;
 import io.tidemark.http.api.cluster.Member;
 import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.CheckResult.Thresholds;
+import io.tidemark.node.archive.HistoryStatus;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.CertificateValidity;
@@ -102,6 +103,11 @@ public final class Diagnosis {
   /** Checks the archive, if it is enabled. */
   public void checkArchive(ArchiveReport report) {
     ArchiveFindings.add(found, report);
+  }
+
+  /** Checks that the cluster and its archive belong together. */
+  public void checkRollback(HistoryStatus status) {
+    RollbackFindings.add(found, status);
   }
 
   /** Returns what the checks have found. */

@@ -22,4 +22,7 @@ public interface ArchiveControl {
    * @throws ProblemException if a check fails
    */
   String prepare();
+
+  /** Asks the leader whether the cluster and its archive belong together. Works in every mode. */
+  HistoryStatus history();
 }

@@ -34,6 +34,7 @@ public final class ArchiveFeed {
   private final boolean buffering;
   private final LongSupplier nanos;
   private final ReplyGate gate;
+  private final RollbackGuard guard;
   private final Backlog backlog =
       new Backlog(Math.min(BACKLOG_BYTES_MAX, Runtime.getRuntime().maxMemory() / 12));
 
@@ -59,6 +60,7 @@ public final class ArchiveFeed {
     this.buffering = buffering;
     this.nanos = nanos;
     this.gate = new ReplyGate(this::elapsedMillis, completions);
+    this.guard = new RollbackGuard(buffering, gate, this::elapsedMillis);
   }
 
   /** Must be called before the replica starts. */
@@ -130,6 +132,10 @@ public final class ArchiveFeed {
 
   public ReplyGate gate() {
     return gate;
+  }
+
+  public RollbackGuard guard() {
+    return guard;
   }
 
   Backlog backlog() {

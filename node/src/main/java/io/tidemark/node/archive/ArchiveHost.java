@@ -22,6 +22,14 @@ public interface ArchiveHost extends StateReader {
   /** Fails if no leader responds. */
   CompletableFuture<ArchiveStatus> leaderStatus();
 
+  /**
+   * Asks a voter about its history. Completes with {@link HistoryStatus#UNKNOWN} if it doesn't
+   * respond.
+   *
+   * @param voter null for the leader
+   */
+  CompletableFuture<HistoryStatus> historyOf(@Nullable NodeName voter);
+
   /** Has a voter, which may be this node, run {@link Archiver#probe}. */
   CompletableFuture<StoreProbe.Result> probe(
       NodeName voter, @Nullable UUID race, long timeoutMillis);

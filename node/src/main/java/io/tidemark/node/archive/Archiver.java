@@ -3,6 +3,10 @@ package io.tidemark.node.archive;
 import io.tidemark.archive.Segment;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
+import io.tidemark.node.archive.restore.ArchiveReader;
+import io.tidemark.node.archive.restore.RestoreClock;
+import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.failure.Causes;
@@ -13,6 +17,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -44,6 +49,9 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   private final ArchiveHost host;
   private final ArchiveFeed feed;
   private final NodeStore store;
+  private final @Nullable String address;
+  private final RecordedLocations locations;
+  private final @Nullable HistoryComparison comparison;
   private final BackupWorkspace workspace;
   private final InstantSource wall;
   private final RandomGenerator random;
@@ -63,12 +71,23 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
       ArchiveHost host,
       ArchiveFeed feed,
       BackupWorkspace workspace,
+      MasterKeys keys,
       InstantSource wall,
       RandomGenerator random) {
     this.self = config.name();
     this.host = host;
     this.feed = feed;
-    this.store = new NodeStore(config.archive());
+    ArchiveLocation location = config.archive();
+    this.address = location == null ? null : location.address();
+    this.locations =
+        new RecordedLocations(
+            host, self, Objects.requireNonNullElse(address, ""), feed::elapsedMillis);
+    this.store = new NodeStore(location, locations::require);
+    ArchiveReader reader =
+        new ArchiveReader(
+            keys, config.dataDir().resolve("archive-replay"), RestoreClock.ofMachine());
+    this.comparison =
+        location == null ? null : new HistoryComparison(host, store, location, reader);
     this.workspace = workspace;
     this.wall = wall;
     this.random = random;
@@ -76,6 +95,10 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
 
   /** Follows leadership and the record. One thread calls it at short intervals. Never blocks. */
   public void poll() {
+    if (comparison != null && !closed) {
+      feed.guard()
+          .poll(host.leadingTerm(), comparison, task -> threads("history").newThread(task).start());
+    }
     WriterTerm current = term;
     if (current != null && !current.isCurrent()) {
       current.end();
@@ -96,6 +119,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     } else {
       current.measureLagMillis();
       watch(current);
+      locations.poll(store);
     }
   }
 
@@ -118,6 +142,9 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   }
 
   private void begin(ArchiveRecord record, long leading) {
+    if (!host.read(view -> view.cluster().current().containsKey(self))) {
+      return; // It can log nothing before it has registered.
+    }
     String clusterId = host.read(view -> view.cluster().clusterId());
     Segment.Author author =
         new Segment.Author(record.id(), clusterId, leading, random.nextLong(1, Long.MAX_VALUE));
@@ -190,7 +217,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
           try {
             return race == null
                 ? StoreProbe.check(store.get(), record().orElseThrow(), feed::elapsedMillis)
-                : StoreProbe.race(store.get(), race);
+                : StoreProbe.race(store.unchecked(), race);
           } catch (IOException | InterruptedException e) {
             return StoreProbe.Result.failed(Causes.message(e));
           } finally {
@@ -230,6 +257,17 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
           Problem.Code.NO_QUORUM,
           "no leader has reported the archive's status: " + Causes.message(e));
     }
+  }
+
+  /** Returns what this node knows, which is only its location unless it leads. Never blocks. */
+  public HistoryStatus localHistory() {
+    return new HistoryStatus(
+        address, feed.guard().doubt(), term == null ? List.of() : locations.strayVoters());
+  }
+
+  @Override
+  public HistoryStatus history() {
+    return host.historyOf(null).join();
   }
 
   /** Stops within a bounded time. A leader first archives what it has applied, if it can. */

@@ -51,6 +51,11 @@ public final class BackupRetention {
     return all.isEmpty() ? Optional.empty() : Optional.of(all.getLast());
   }
 
+  /** Returns the newest backup, if it includes entries after this log index. */
+  public Optional<Path> newerThan(long index) throws IOException {
+    return newest().filter(file -> index(file) > index);
+  }
+
   /** Deletes the oldest backups until at most {@code count} remain. */
   void keep(int count) throws IOException {
     List<Path> all = all();

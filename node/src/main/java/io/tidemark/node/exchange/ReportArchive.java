@@ -1,6 +1,8 @@
 package io.tidemark.node.exchange;
 
 import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.HistoryStatus;
+import org.jspecify.annotations.Nullable;
 
 /** Requests the archive's status from the leader. */
 public final class ReportArchive {
@@ -9,6 +11,6 @@ public final class ReportArchive {
   /** Names the sender's cluster. */
   public record Request(String clusterId) {}
 
-  /** The receiver's status. */
-  public record Response(ArchiveStatus status) {}
+  /** The receiver's status. An older version sends no history. */
+  public record Response(ArchiveStatus status, @Nullable HistoryStatus history) {}
 }

@@ -28,6 +28,7 @@ final class DirectoryPermissions {
           "sightings",
           "backup",
           "archive-work",
+          "archive-replay",
           "access.proof",
           "addresses");
 

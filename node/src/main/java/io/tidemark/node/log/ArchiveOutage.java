@@ -20,6 +20,11 @@ public final class ArchiveOutage {
         + " 'tidemark archive set-mode async --force'";
   }
 
+  /** Like {@link #detail}, for a cause that includes its own advice. */
+  public static String marked(String cause) {
+    return MARK + cause;
+  }
+
   /** Returns the problem code for the detail of any undecided proposal. */
   public static Problem.Code codeOf(String detail) {
     return detail.startsWith(MARK) ? Problem.Code.ARCHIVE_UNAVAILABLE : Problem.Code.NO_QUORUM;

@@ -320,7 +320,8 @@ final class MemberExchange implements PeerExchange {
     return now == null || !request.clusterId().equals(identity().clusterId())
         ? unable("report the archive", request.clusterId())
         : CompletableFuture.completedFuture(
-            new ReportArchive.Response(now.archiver().localStatus()));
+            new ReportArchive.Response(
+                now.archiver().localStatus(), now.archiver().localHistory()));
   }
 
   @Override

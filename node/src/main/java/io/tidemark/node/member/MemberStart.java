@@ -20,6 +20,7 @@ import io.tidemark.node.member.start.ClusterMove;
 import io.tidemark.node.member.start.FirstStart;
 import io.tidemark.node.member.start.MasterKeyCheck;
 import io.tidemark.node.member.start.MembershipCheck;
+import io.tidemark.node.member.start.NewerBackupCheck;
 import io.tidemark.node.member.start.PeerProgressStore;
 import io.tidemark.node.member.start.ProbeRounds;
 import io.tidemark.node.member.start.RaftStorageFiles;
@@ -215,6 +216,7 @@ public final class MemberStart {
         move == Move.NONE
             && existing.filter(known -> known.phase() == Identity.Phase.FORMED).isPresent();
     StoredLog log = untouched && checkedLog != null ? checkedLog : files.readLog();
+    NewerBackupCheck.require(config, identity, files.lastIndex(log));
     SkipAgreement skips =
         new SkipAgreement(
             config.name(),

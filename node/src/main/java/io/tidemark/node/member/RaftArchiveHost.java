@@ -11,6 +11,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.archive.ArchiveHost;
 import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.HistoryStatus;
 import io.tidemark.node.archive.StoreProbe;
 import io.tidemark.node.exchange.PeerExchange;
 import io.tidemark.node.exchange.PeerRpc;
@@ -22,6 +23,7 @@ import io.tidemark.node.member.health.PeerHealth;
 import io.tidemark.node.peer.MemberHealth;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -112,5 +114,19 @@ record RaftArchiveHost(
   @Override
   public void handOver(NodeName successor) {
     var _ = division.transferLeadership(successor, TIMEOUT_MILLIS);
+  }
+
+  @Override
+  public CompletableFuture<HistoryStatus> historyOf(@Nullable NodeName voter) {
+    NodeName asked = voter == null ? division.leader() : voter;
+    if (asked == null) {
+      return CompletableFuture.completedFuture(HistoryStatus.UNKNOWN);
+    }
+    ReportArchive.Request request = new ReportArchive.Request(division.clusterId());
+    return peers
+        .send(asked, PeerRpc.REPORT_ARCHIVE, request, local::reportArchive, TIMEOUT_MILLIS)
+        .thenApply(
+            response -> Objects.requireNonNullElse(response.history(), HistoryStatus.UNKNOWN))
+        .exceptionally(_ -> HistoryStatus.UNKNOWN);
   }
 }

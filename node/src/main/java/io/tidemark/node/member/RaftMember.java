@@ -91,7 +91,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         new Division(raft.server(), RaftServers.groupIdOf(setup.identity()), setup.addresses());
     this.pending = new PendingSubmissions(setup.ports().nanoTicker());
     this.gate = raft.archive().gate();
-    Submitter submitter = new Submitter(division, pending, gate, setup.ports().nanoTicker());
+    Submitter submitter =
+        new Submitter(division, pending, gate, raft.archive().guard(), setup.ports().nanoTicker());
     this.route = new LogRoute(division, submitter, client, pending);
     PeerHealth peerHealth = new PeerHealth();
     this.leadership =
@@ -164,6 +165,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                 stateMachine::openBackup,
                 directory.root().resolve("archive-work"),
                 disk::reserveBytes),
+            setup.ports().masterKeys(),
             wall,
             setup.ports().random());
     raft.exchange()
@@ -316,7 +318,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     return isJoining()
         ? CompletableFuture.completedFuture(
             new Submission.Refused("node %s is not a member yet".formatted(self())))
-        : route.submit(entry, timeoutMillis);
+        : raft.archive().guard().watch(entry, route.submit(entry, timeoutMillis));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.encoding.EncodingException;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.archive.ReplyGate;
+import io.tidemark.node.archive.RollbackGuard;
 import io.tidemark.node.failure.Causes;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.EntryRefusedException;
@@ -39,13 +40,20 @@ final class Submitter {
   private final Division division;
   private final PendingSubmissions pending;
   private final ReplyGate gate;
+  private final RollbackGuard guard;
   private final LongSupplier nanos;
   private final SubmitQueue queue;
 
-  Submitter(Division division, PendingSubmissions pending, ReplyGate gate, LongSupplier nanos) {
+  Submitter(
+      Division division,
+      PendingSubmissions pending,
+      ReplyGate gate,
+      RollbackGuard guard,
+      LongSupplier nanos) {
     this.division = division;
     this.pending = pending;
     this.gate = gate;
+    this.guard = guard;
     this.nanos = nanos;
     this.queue = new SubmitQueue(nanos);
   }
@@ -58,7 +66,10 @@ final class Submitter {
     if (!division.isLeaderReady()) {
       return notLeader();
     }
-    Submission refusal = gate.isGated() ? gate.refusal() : null;
+    Submission refusal = guard.refusal();
+    if (refusal == null && gate.isGated()) {
+      refusal = gate.refusal();
+    }
     if (refusal != null && !isExempt(entry)) {
       return CompletableFuture.completedFuture(refusal);
     }

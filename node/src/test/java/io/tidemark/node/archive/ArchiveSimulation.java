@@ -2,6 +2,7 @@ package io.tidemark.node.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.archive.ArchiveCommand;
@@ -57,6 +58,7 @@ final class ArchiveSimulation implements RestoreClock {
 
   private static final NamespaceName INVOICES = new NamespaceName("invoices");
   private static final int RESTORES = 2;
+  private static final int ROLLBACK_REFS = 8;
   private static final int EVENTS_MAX = 800;
   private static final int SETTLING_SECONDS = 40;
 
@@ -65,7 +67,8 @@ final class ArchiveSimulation implements RestoreClock {
     NONE,
     REPLY_BEFORE_ARCHIVING,
     FENCE_IGNORED,
-    FORCED_DESPITE_THE_PROMISE
+    FORCED_DESPITE_THE_PROMISE,
+    GRANT_BEFORE_COMPARING
   }
 
   /** What a batch of seeds must exercise. */
@@ -121,13 +124,57 @@ final class ArchiveSimulation implements RestoreClock {
     return happenings;
   }
 
-  private void form() {
+  /** Rolls all disks back to each point of a history, also to before the archive was enabled. */
+  void runRollbacks() {
+    SimulatedLeader leader = found();
+    int oldest = leader.logSize();
+    leader.commit(new ArchiveCommand.Enable(SimulatedLeader.ARCHIVE_ID));
+    for (int i = 0; i < ROLLBACK_REFS; i++) {
+      if (oneIn(3)) {
+        leader = leader.electNext();
+        leaders.add(leader);
+      }
+      request(leader, newRef());
+      if (oneIn(3)) {
+        changeMode(leader);
+      }
+      if (oneIn(2)) {
+        settle();
+      }
+    }
+    settle();
+    store.setFaulty(true);
+    for (int entries = oldest; entries < leader.logSize(); entries++) {
+      coldStart(leader.rolledBackTo(entries));
+    }
+    store.setFaulty(false);
+    assertTrue(leader.copy().passesGuard(), "the newest disks must serve");
+  }
+
+  /** Restarts the cluster a few times, and checks a number that it grants. Archives nothing. */
+  private void coldStart(SimulatedLeader first) {
+    int acknowledged = replies.size();
+    for (SimulatedLeader leader = first; !oneIn(4); leader = leader.electNext()) {
+      if (leader.passesGuard()) {
+        request(leader, newRef());
+      }
+    }
+    checkReplies();
+    replies.subList(acknowledged, replies.size()).clear();
+  }
+
+  private SimulatedLeader found() {
     String clusterId = newClusterId();
     SimulatedLeader first =
         start(state -> state.writeOnly(tables -> ReplicatedState.begin(tables, clusterId)));
     first.commit(
         new NamespaceCommand.PutNamespace(
             INVOICES, NamespaceRule.of(SequenceRule.DEFAULT), new Precondition.None(), false));
+    return first;
+  }
+
+  private void form() {
+    SimulatedLeader first = found();
     first.commit(new ArchiveCommand.Enable(SimulatedLeader.ARCHIVE_ID));
     settle();
     first.commit(new ArchiveCommand.SetMode(ArchiveMode.SYNC, false));

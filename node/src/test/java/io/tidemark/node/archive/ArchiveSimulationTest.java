@@ -78,6 +78,7 @@ final class ArchiveSimulationTest {
   }
 
   private List<Happening> run(long seed, Mutant mutant) throws IOException {
+    new ArchiveSimulation(seed, mutant, Files.createTempDirectory(directory, null)).runRollbacks();
     return new ArchiveSimulation(seed, mutant, Files.createTempDirectory(directory, null)).run();
   }
 }

@@ -24,6 +24,8 @@ import io.tidemark.crypto.MasterKeys;
 import io.tidemark.encoding.EntryEncoding;
 import io.tidemark.node.archive.ArchiveSimulation.Happening;
 import io.tidemark.node.archive.ArchiveSimulation.Mutant;
+import io.tidemark.node.archive.restore.ArchiveReader;
+import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.backup.BackupWorkspace;
 import io.tidemark.node.log.Submission;
 import io.tidemark.replica.AppliedEntry;
@@ -121,6 +123,27 @@ final class SimulatedLeader implements ArchiveWriter.Leader {
   /** Starts a second cluster from copies of the disks. */
   SimulatedLeader copy() {
     return new SimulatedLeader(simulation, origin, new ArrayList<>(log));
+  }
+
+  /** Starts the cluster from disks that have only the first entries of the log. */
+  SimulatedLeader rolledBackTo(int entries) {
+    return new SimulatedLeader(simulation, origin, new ArrayList<>(log.subList(0, entries)));
+  }
+
+  int logSize() {
+    return log.size();
+  }
+
+  /** Lets the guard work as after a cold start, and returns whether it admits entries. */
+  boolean passesGuard() {
+    ArchiveLocation location = () -> simulation.store;
+    ArchiveReader reader = new ArchiveReader(MasterKeys.NONE, simulation.newFile(), simulation);
+    feed.guard()
+        .poll(
+            author.term(),
+            new HistoryComparison(state::read, new NodeStore(location), location, reader),
+            Runnable::run);
+    return feed.guard().refusal() == null || simulation.mutant == Mutant.GRANT_BEFORE_COMPARING;
   }
 
   /** Returns whether it is neither deposed nor halted. */

@@ -177,6 +177,11 @@ final class WriterTermTest {
     }
 
     @Override
+    public CompletableFuture<HistoryStatus> historyOf(@Nullable NodeName voter) {
+      return CompletableFuture.completedFuture(HistoryStatus.UNKNOWN);
+    }
+
+    @Override
     public Set<NodeName> voters() {
       return Set.of(N1);
     }

@@ -22,9 +22,11 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.Archiver;
 import io.tidemark.node.archive.restore.ArchiveRestore;
 import io.tidemark.node.archive.restore.ReplayReport;
 import io.tidemark.node.archive.restore.RestoreClock;
+import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.archive.store.InMemoryStore;
 import io.tidemark.node.archive.store.InMemoryStore.Operation;
 import io.tidemark.node.config.NodeConfigs;
@@ -58,6 +60,8 @@ final class ArchivingClusterTest {
   private final Map<NodeName, InMemoryStore> clients = new HashMap<>();
 
   @TempDir private Path root;
+
+  private record Place(String address, InMemoryStore open) implements ArchiveLocation {}
 
   @Test
   void aRollingRestartNeedsNoNewBaseAndEveryReplyIsArchived() throws Exception {
@@ -96,14 +100,16 @@ final class ArchivingClusterTest {
     try (LocalCluster cluster = cluster(1)) {
       LocalNode node = startInSync(cluster);
       clientOf(node).goDown();
-      restart(cluster, node);
-
       Submission held = node.member().submit(node.entry(GATED), 1_500).join();
       String detail = assertInstanceOf(Submission.Unknown.class, held).detail();
       assertEquals(Problem.Code.ARCHIVE_UNAVAILABLE, ArchiveOutage.codeOf(detail));
       assertInstanceOf(Submission.Refused.class, node.submit(GATED).join());
       assertEquals("the store is down", status(node).error());
       assertTrue(status(node).lagMillis() > 1_000);
+
+      restart(cluster, node);
+      await(() -> node.member().archive().history().doubt() != null);
+      assertInstanceOf(Submission.Refused.class, node.submit(GATED).join());
 
       commit(node, new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true));
       long index = commit(node, GATED);
@@ -228,6 +234,49 @@ final class ArchivingClusterTest {
       clientOf(node).heal();
       store.overwrite(ArchiveKeys.segment(1), new byte[1]);
       assertUnfit(node, "choose an empty one");
+    }
+  }
+
+  @Test
+  void aLeaderNeitherContinuesACopyNorHaltsAtAFenceInIt() throws Exception {
+    try (LocalCluster cluster = cluster(1)) {
+      LocalNode node = startInSync(cluster);
+      node.close();
+      InMemoryStore copy = new InMemoryStore();
+      for (String key : store.keys(ArchiveKeys.SEGMENTS)) {
+        copy.overwrite(key, store.get(key).orElseThrow());
+      }
+      long fence = replay(node).lastSegment() + 1;
+      copy.overwrite(ArchiveKeys.segment(fence), new Fence(fence, ChainLink.NO_HASH).encode());
+
+      node.config = NodeConfigs.with(node.config, "archive", new Place("copy", copy));
+      restart(cluster, node);
+      await(() -> String.valueOf(status(node).error()).contains("may be a copy"));
+      assertInstanceOf(Submission.Refused.class, node.submit(GATED).join());
+
+      node.config = NodeConfigs.with(node.config, "archive", clientOf(node));
+      restart(cluster, node);
+      commit(node, GATED);
+      assertEquals(List.of(), List.copyOf(node.faults));
+    }
+  }
+
+  @Test
+  void aLaterLocationIsRecordedOnlyIfItIsTheSameStorage() throws Exception {
+    try (LocalCluster cluster = cluster(3)) {
+      startInSync(cluster);
+      LocalNode alias = cluster.node(2);
+      LocalNode stray = cluster.node(3);
+      alias.config = NodeConfigs.with(alias.config, "archive", new Place("alias", store));
+      stray.config =
+          NodeConfigs.with(stray.config, "archive", new Place("other", new InMemoryStore()));
+      restart(cluster, alias);
+      restart(cluster, stray);
+
+      Archiver archiver = cluster.node(1).member().archive();
+      await(() -> archiver.history().strayVoters().equals(List.of("n3")));
+      await(() -> archiver.isFitToLead(alias.name).join());
+      assertFalse(archiver.isFitToLead(stray.name).join());
     }
   }
 

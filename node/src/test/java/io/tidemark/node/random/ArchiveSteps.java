@@ -8,6 +8,7 @@ import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.restore.ExactRestoration;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.View;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -22,6 +23,7 @@ final class ArchiveSteps {
   static Step enable() {
     return client -> {
       client.propose(new ArchiveCommand.Enable(ID));
+      client.propose(new ArchiveCommand.RecordLocations(ID, TERM, List.of("file:///archive")));
       client.propose(new ArchiveCommand.Claim(ID, 7, TERM, 0, 0));
       client.propose(new ArchiveCommand.SetMode(ArchiveMode.SYNC, false));
     };

@@ -2,6 +2,7 @@ package io.tidemark.core.archive;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What a cluster knows about its chain of segments. A new leader may lack the entries of the last
@@ -12,12 +13,17 @@ import java.util.List;
  * @param lastSegment a number that the archive is known to have reached; 0 until a writer reports
  *     one
  * @param writers those that may have written the archive's last segment, oldest first
+ * @param locations the addresses that are known to lead to the archive itself, not to a copy; empty
+ *     until a leader records them
  */
-public record ArchiveChain(long fence, long lastSegment, List<Writer> writers) {
+public record ArchiveChain(
+    long fence, long lastSegment, List<Writer> writers, List<String> locations) {
 
   static final ArchiveChain EMPTY = after(0);
 
   static final int WRITERS_MAX = 16;
+
+  static final int LOCATIONS_MAX = 16;
 
   /**
    * A leader that may have written segments.
@@ -29,6 +35,33 @@ public record ArchiveChain(long fence, long lastSegment, List<Writer> writers) {
 
   public ArchiveChain {
     writers = List.copyOf(writers);
+    locations = List.copyOf(locations);
+  }
+
+  /** A chain without recorded locations. */
+  public ArchiveChain(long fence, long lastSegment, List<Writer> writers) {
+    this(fence, lastSegment, writers, List.of());
+  }
+
+  /** Returns whether a leader may write at this address, and draw conclusions from its tail. */
+  public boolean allows(String location) {
+    return locations.isEmpty() || locations.contains(location);
+  }
+
+  /** Adds the voters' current locations, and keeps as many former ones as fit. */
+  ArchiveChain withLocations(List<String> current) {
+    return new ArchiveChain(
+        fence,
+        lastSegment,
+        writers,
+        Stream.concat(current.stream(), locations.stream())
+            .distinct()
+            .limit(LOCATIONS_MAX)
+            .toList());
+  }
+
+  ArchiveChain withoutLocations() {
+    return new ArchiveChain(fence, lastSegment, writers);
   }
 
   static ArchiveChain after(long fence) {
@@ -53,7 +86,7 @@ public record ArchiveChain(long fence, long lastSegment, List<Writer> writers) {
     if (kept.size() > WRITERS_MAX) {
       kept.remove(1);
     }
-    return new ArchiveChain(fence, Math.max(lastSegment, claim.tailNumber()), kept);
+    return new ArchiveChain(fence, Math.max(lastSegment, claim.tailNumber()), kept, locations);
   }
 
   ArchiveChain withTermEndedAt(long index) {
@@ -62,7 +95,8 @@ public record ArchiveChain(long fence, long lastSegment, List<Writer> writers) {
         lastSegment,
         writers.stream()
             .map(writer -> new Writer(writer.token(), Math.min(writer.lastIndex(), index)))
-            .toList());
+            .toList(),
+        locations);
   }
 
   private int indexOf(long token) {

@@ -2,6 +2,7 @@ package io.tidemark.core.archive;
 
 import io.tidemark.core.command.Command;
 import io.tidemark.core.value.FeatureLevel;
+import java.util.List;
 
 /** Commands for the archive. Repeating one changes nothing. */
 public sealed interface ArchiveCommand extends Command {
@@ -51,4 +52,21 @@ public sealed interface ArchiveCommand extends Command {
    *     may mistake its successor's segments for another history
    */
   record Halt(long term, ArchiveConflict conflict) implements ArchiveCommand {}
+
+  /**
+   * Records addresses that lead to the archive.
+   *
+   * @param term the leader's term; the command is rejected in any other
+   */
+  record RecordLocations(String archiveId, long term, List<String> locations)
+      implements ArchiveCommand {
+    public RecordLocations {
+      locations = List.copyOf(locations);
+    }
+
+    @Override
+    public int featureLevel() {
+      return FeatureLevel.ARCHIVE_LOCATIONS;
+    }
+  }
 }

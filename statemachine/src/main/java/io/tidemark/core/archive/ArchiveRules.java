@@ -45,6 +45,7 @@ public final class ArchiveRules {
     return switch (command) {
       case IncarnationCommand.RegisterIncarnation _,
           ArchiveCommand.Claim _,
+          ArchiveCommand.RecordLocations _,
           ArchiveCommand.FinishChange _,
           ArchiveCommand.Halt _ ->
           true;
@@ -108,7 +109,11 @@ public final class ArchiveRules {
       case ArchiveCommand.Enable c -> rules.enable(archive, c);
       case ArchiveCommand.SetMode c -> rules.setMode(archive, c);
       case ArchiveCommand.FinishChange c -> rules.finishChange(archive, c);
-      case ArchiveCommand.Claim c -> rules.claim(archive, c);
+      case ArchiveCommand.Claim c ->
+          rules.changeChain(archive, c.archiveId(), c.term(), archive.chain().with(c));
+      case ArchiveCommand.RecordLocations c ->
+          rules.changeChain(
+              archive, c.archiveId(), c.term(), archive.chain().withLocations(c.locations()));
       case ArchiveCommand.Halt c -> rules.halt(archive, c);
     };
   }
@@ -122,7 +127,9 @@ public final class ArchiveRules {
       return outcome(before);
     }
     ArchiveChain chain =
-        before != null && before.id().equals(id) ? before.chain() : ArchiveChain.EMPTY;
+        before != null && before.id().equals(id)
+            ? before.chain().withoutLocations()
+            : ArchiveChain.EMPTY;
     boolean forced = before != null && before.forced();
     return change(
         "archive.enabled",
@@ -160,14 +167,15 @@ public final class ArchiveRules {
     return change("archive.changed", archive.withMode(pending.mode()));
   }
 
-  private Outcome claim(ArchiveRecord archive, ArchiveCommand.Claim command) {
-    if (command.term() != transition.position().term()) {
-      return deposed(command.term());
+  private Outcome changeChain(
+      ArchiveRecord archive, String archiveId, long term, ArchiveChain next) {
+    if (term != transition.position().term()) {
+      return deposed(term);
     }
-    if (!archive.isEnabled() || !archive.id().equals(command.archiveId())) {
+    if (!archive.isEnabled() || !archive.id().equals(archiveId)) {
       return notEnabled();
     }
-    return store(archive.withChain(archive.chain().with(command)));
+    return store(archive.withChain(next));
   }
 
   private Outcome halt(ArchiveRecord archive, ArchiveCommand.Halt command) {

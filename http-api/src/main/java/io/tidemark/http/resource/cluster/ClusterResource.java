@@ -57,6 +57,7 @@ final class ClusterResource {
     state.ifPresent(report -> diagnosis.checkState(report, context.caller()));
     if (diagnosis.hasQuorum()) {
       try {
+        diagnosis.checkRollback(node.serving().archive().history());
         diagnosis.checkArchive(ArchiveReport.of(node.serving().archive().appliedStatus()));
         if (state.filter(StateReport::encrypted).isPresent()) {
           diagnosis.checkEncryption(EncryptionStatus.of(node.serving().encryption().status()));

@@ -7,6 +7,7 @@ import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.node.archive.ArchiveControl;
 import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.HistoryStatus;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
@@ -84,6 +85,11 @@ public final class ArchiveService {
         state.readLocal(
             view -> new Setting(ArchiveRecord.of(view), view.cluster().applied().index()));
     return statusOf(setting.archive(), setting.index());
+  }
+
+  /** See {@link ArchiveControl#history}. */
+  public HistoryStatus history() {
+    return control.history();
   }
 
   /**

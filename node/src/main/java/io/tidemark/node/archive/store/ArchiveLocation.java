@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where an archive is. Its {@code toString} is the URL, which never holds a secret. */
@@ -18,6 +20,11 @@ public interface ArchiveLocation {
    * SDK takes about a second.
    */
   ObjectStore open() throws IOException;
+
+  /** Returns the URL with whatever else selects the storage, such as the server. */
+  default String address() {
+    return toString();
+  }
 
   /**
    * Parses {@code s3://BUCKET/PREFIX} or {@code file:///DIRECTORY}.
@@ -122,6 +129,22 @@ public interface ArchiveLocation {
     @Override
     public String toString() {
       return ("s3://" + name + "/" + prefix).replaceFirst("/$", "");
+    }
+
+    @Override
+    public String address() {
+      return Stream.of(
+              Objects.toString(endpoint, ""),
+              System.getenv("AWS_ENDPOINT_URL_S3"),
+              System.getenv("AWS_ENDPOINT_URL"))
+          .filter(server -> server != null && !server.isBlank())
+          .findFirst()
+          .map(
+              server ->
+                  this
+                      + " at "
+                      + server.replaceFirst("//.*@", "//").replaceFirst("/*([?#].*)?$", ""))
+          .orElseGet(this::toString);
     }
 
     /** Initialized on first use. */

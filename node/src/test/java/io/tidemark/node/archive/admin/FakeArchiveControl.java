@@ -2,6 +2,7 @@ package io.tidemark.node.archive.admin;
 
 import io.tidemark.node.archive.ArchiveControl;
 import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.HistoryStatus;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
@@ -48,6 +49,11 @@ public final class FakeArchiveControl implements ArchiveControl {
   public String prepare() {
     failIfTold();
     return "archive-1";
+  }
+
+  @Override
+  public HistoryStatus history() {
+    return HistoryStatus.UNKNOWN;
   }
 
   private void failIfTold() {
