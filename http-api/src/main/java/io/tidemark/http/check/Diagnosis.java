@@ -144,7 +144,7 @@ public final class Diagnosis {
           "quorum",
           null,
           "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
-          "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from a backup"
+          "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from its archive, or from a stopped survivor: tidemark snapshot save FILE --data-dir DIR"
               .formatted(String.join(" and ", checks.silentVoters())));
     } else if (!hasQuorum() && majorityHasLeader()) {
       found.add(
