@@ -232,6 +232,7 @@ public final class ArchiveRestore {
   /** Returns the fence at the archive's end, after writing it if there is none. */
   private Tail fence(Tail replayed, String hash, boolean live) throws IOException {
     progress.begin("fencing the archive", Progress.UNKNOWN);
+    chain.requireConditionalPuts();
     long deadlineMillis = clock.millis() + FENCING_MAX.toMillis();
     Tail tail = replayed.isFence() ? replayed : chain.tail(replayed);
     while (!tail.isFence()) {
@@ -248,6 +249,7 @@ public final class ArchiveRestore {
       }
       tail = putFenceAfter(tail, hash, live ? RACED_NUMBERS_MAX : 1);
     }
+    chain.requireFenceHolds(tail);
     return tail;
   }
 

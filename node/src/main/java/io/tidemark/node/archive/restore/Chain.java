@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -185,6 +186,35 @@ final class Chain {
   /** Returns false if the number is taken, perhaps by an attempt whose response was lost. */
   boolean put(Fence fence) throws IOException {
     return retrying(() -> store.putIfAbsent(ArchiveKeys.segment(fence.number()), fence.encode()));
+  }
+
+  /** Tests the store with a spare key, because a fence could otherwise replace a new segment. */
+  void requireConditionalPuts() throws IOException {
+    String key = ArchiveKeys.probe(UUID.randomUUID().toString());
+    retrying(() -> store.putIfAbsent(key, new byte[1]));
+    try {
+      requireRefused(key, new byte[2]);
+    } finally {
+      try {
+        store.delete(key);
+      } catch (IOException _) {
+        // A restore needs no permission to delete. Its successor prunes the object.
+      }
+    }
+  }
+
+  /** Puts a stored fence a second time, which must fail as the fenced cluster's put will. */
+  void requireFenceHolds(Tail fence) throws IOException {
+    requireRefused(ArchiveKeys.segment(fence.number()), get(fence.number()));
+  }
+
+  private void requireRefused(String key, byte[] bytes) throws IOException {
+    if (retrying(() -> store.putIfAbsent(key, bytes))) {
+      throw new RestoreRefusedException(
+          "the store overwrites objects despite If-None-Match, so a fence would not stop the old"
+              + " cluster. Check the bucket's versioning. Failing that, destroy the old cluster,"
+              + " copy the archive to a store with conditional writes, and restore from there");
+    }
   }
 
   private long copy(BaseRef base, Path file) throws IOException {

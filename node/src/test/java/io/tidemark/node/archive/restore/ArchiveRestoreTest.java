@@ -238,8 +238,8 @@ final class ArchiveRestoreTest {
   @Test
   void aFailureAfterTheFenceIsReportedAndCanBeRepeated() throws IOException {
     store.after(
-        (operation, _) -> {
-          if (operation == Operation.PUT) {
+        (operation, key) -> {
+          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
             store.goDown();
           }
         });
@@ -253,8 +253,8 @@ final class ArchiveRestoreTest {
   @Test
   void noFileIsWrittenIfTheArchiveContinuesAfterTheFence() {
     store.after(
-        (operation, _) -> {
-          if (operation == Operation.PUT) {
+        (operation, key) -> {
+          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
             store.overwrite(ArchiveKeys.segment(5), new byte[200]);
           }
         });
@@ -362,8 +362,8 @@ final class ArchiveRestoreTest {
     archive.changeKey(keys.getFirst());
     archive.grow();
     store.before(
-        (operation, _) -> {
-          if (operation == Operation.PUT) {
+        (operation, key) -> {
+          if (operation == Operation.PUT && key.startsWith(ArchiveKeys.SEGMENTS)) {
             try (Stream<Path> files = Files.walk(out)) {
               for (Path each : files.filter(Files::isRegularFile).toList()) {
                 String content = Files.readString(each, StandardCharsets.ISO_8859_1);
@@ -396,8 +396,10 @@ final class ArchiveRestoreTest {
   private void growBeforePuts(int count) {
     AtomicInteger left = new AtomicInteger(count);
     store.before(
-        (operation, _) -> {
-          if (operation == Operation.PUT && left.getAndDecrement() > 0) {
+        (operation, key) -> {
+          if (operation == Operation.PUT
+              && key.startsWith(ArchiveKeys.SEGMENTS)
+              && left.getAndDecrement() > 0) {
             archive.grow();
           }
         });
