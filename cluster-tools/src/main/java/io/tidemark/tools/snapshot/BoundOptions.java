@@ -174,6 +174,11 @@ final class BoundOptions {
     }
   }
 
+  /** Returns whether this run chooses the bounds, which the other nodes only repeat. */
+  boolean isFirstRun() {
+    return restoredAt == null;
+  }
+
   /** Returns the time by which the old cluster had stopped. */
   long restoredMillis() {
     Instant now = wall.instant();

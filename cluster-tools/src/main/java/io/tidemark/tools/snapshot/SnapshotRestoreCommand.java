@@ -1,10 +1,12 @@
 package io.tidemark.tools.snapshot;
 
 import io.tidemark.access.ApiKeyText;
+import io.tidemark.archive.BrokenArchiveException;
 import io.tidemark.core.restore.Restoration;
 import io.tidemark.core.state.Tables;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.crypto.MissingKeyException;
+import io.tidemark.node.archive.store.ArchiveLocation;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.encryption.MasterKeySourceException;
 import io.tidemark.node.identity.StartRefusedException;
@@ -20,6 +22,7 @@ import io.tidemark.snapshot.SnapshotContent;
 import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.SnapshotSource;
 import io.tidemark.snapshot.SnapshotSummary;
+import io.tidemark.store.StoreFailedException;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
@@ -29,6 +32,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -167,6 +171,11 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     ApiKeyText newRootKey = bounds.newRootKey(backup);
     RestorePlan plan = bounds.plan(backup, config, restoredMillis, newRootKey);
     refuseIfPresent(plan.restoration().refusal(backup.cluster()));
+    RestoredDirectory.requireEmpty(config.dataDir());
+    ArchiveLocation archive = config.archive();
+    if (archive != null && backup.fence() == 0 && bounds.isFirstRun()) {
+      requireCovers(archive, source, plan);
+    }
     RestoreForecast forecast = RestoreForecast.of(plan, rules);
     PrintWriter err = spec.commandLine().getErr();
     forecast.warnings().forEach(warning -> err.println("warning: " + warning));
@@ -174,6 +183,32 @@ final class SnapshotRestoreCommand implements Callable<Integer> {
     SnapshotSummary state = write(source, plan, config);
     return new RestoreText(
         fileArguments(), target, config, backup, state, new BoundsText(plan, forecast, newRootKey));
+  }
+
+  /** An archive that can't be read must not prevent the restore of a backup. */
+  private void requireCovers(ArchiveLocation archive, SnapshotSource source, RestorePlan plan)
+      throws StartRefusedException {
+    Optional<String> shortfall;
+    try (ProgressReporter progress = ProgressLines.start(spec)) {
+      shortfall =
+          BoundCheck.shortfall(
+              source.reportingTo(progress), plan, archive, decryption.masterKeys());
+    } catch (IOException
+        | UncheckedIOException
+        | BrokenArchiveException
+        | MissingKeyException
+        | StoreFailedException e) {
+      spec.commandLine()
+          .getErr()
+          .printf("warning: the bound was not checked against %s: %s%n", archive, e.getMessage());
+      return;
+    }
+    if (shortfall.isPresent()) {
+      throw new StartRefusedException(
+          StartRefusedException.Kind.CONFLICT,
+          "%s shows that the bound is too low: %s. Give a higher bound, or use 'tidemark archive restore', which has the newer state"
+              .formatted(archive, shortfall.get()));
+    }
   }
 
   private SnapshotSummary write(SnapshotSource source, ClusterPlan plan, NodeConfig config)

@@ -134,6 +134,19 @@ final class ReplayCommandsTest {
   }
 
   @Test
+  void theConfiguredArchiveRefutesALowBoundIfItCanBeRead() throws IOException {
+    Path base = archive.resolve(json(run("verify", "-o", "json")).get("base").asText());
+    String restore = "snapshot restore %s --old-cluster-stopped --raise-by ".formatted(base);
+    assertFails(ExitCode.CONFLICT, "the bound is too low", configured("n1", restore + 0));
+    json(configured("n1", restore + 100_000));
+
+    Files.delete(archive.resolve(ArchiveKeys.segment(5)));
+    CommandRun unchecked = configured("n2", restore + 0);
+    assertEquals(0, unchecked.exit(), unchecked.err());
+    assertTrue(unchecked.err().contains("the bound was not checked"), unchecked.err());
+  }
+
+  @Test
   void argumentsOverrideTheConfiguration() throws IOException {
     String other =
         "archive verify file://%s --archive-region r --archive-endpoint http://127.0.0.1:1"

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Checks that a restored cluster continues every number line above its predecessor's marks. */
-final class RestoreCoverage {
+public final class RestoreCoverage {
   private record Owner(NamespaceRecord namespace, String series) {}
 
   private RestoreCoverage() {}
@@ -41,7 +41,7 @@ final class RestoreCoverage {
   }
 
   /** Describes the first line on which the restored cluster would repeat values. */
-  static Optional<String> shortfall(View archived, StateReader restored) {
+  public static Optional<String> shortfall(View archived, StateReader restored) {
     if (!archived.cluster().lineage().equals(restored.read(View::cluster).lineage())) {
       return Optional.empty();
     }
