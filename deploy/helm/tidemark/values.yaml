@@ -50,6 +50,8 @@ voters:
     size: 10Gi
     # Default: the default StorageClass.
     className: ""
+    # Keeps the claims out of Velero's snapshots, which must never be restored. Recommended for a new install.
+    excludeFromVelero: false
   # How long a restarted voter must be ready before the next one restarts. Needs Kubernetes 1.34.
   minReadySeconds: 10
   # More variables, as in a container's "env"; see docs/reference/configuration.md.

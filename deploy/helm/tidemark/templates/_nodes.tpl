@@ -9,6 +9,9 @@ labels:
   {{- with $.Values.podLabels }}{{ toYaml . | nindent 2 }}{{ end }}
 annotations:
   kubectl.kubernetes.io/default-container: tidemark
+  {{- if and (eq (last .) "voter") (not (hasKey ($.Values.podAnnotations | default dict) "backup.velero.io/backup-volumes-excludes")) }}
+  backup.velero.io/backup-volumes-excludes: data
+  {{- end }}
   {{- with $.Values.podAnnotations }}{{ toYaml . | nindent 2 }}{{ end }}
 {{- end }}
 

@@ -81,7 +81,11 @@ spec:
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim
-      metadata: {name: data}
+      metadata:
+        name: data
+        {{- if .Values.voters.storage.excludeFromVelero }}
+        labels: {velero.io/exclude-from-backup: "true"}
+        {{- end }}
       spec: {{- include "tidemark.claimSpec" .Values.voters.storage | nindent 8 }}
 ---
 apiVersion: policy/v1
