@@ -125,19 +125,24 @@ final class PeerTlsCheck {
   }
 
   /**
-   * An expired certificate is only a warning, because its replacement is loaded without a restart.
+   * A chain that is valid at another time is only a warning, because a corrected clock or a new
+   * certificate takes effect without a restart.
    */
   private void requireValidChain(
       Path file, List<X509Certificate> chain, Path authority, TrustedCas authorities) {
-    Instant end = chain.getFirst().getNotAfter().toInstant();
     Instant now = Instant.now();
     try {
-      authorities.requireTrusted(chain, end.isBefore(now) ? end : now);
-      if (end.isBefore(now)) {
+      Instant valid = authorities.nearestTrustedTime(chain, now);
+      if (valid.isBefore(now)) {
         given.warn(
             Settings.PEER_TLS_CERTIFICATE,
             "%s expired at %s, and peers no longer accept it; renew it: tidemark certs renew"
-                .formatted(file, end));
+                .formatted(file, valid));
+      } else if (valid.isAfter(now)) {
+        given.warn(
+            Settings.PEER_TLS_CERTIFICATE,
+            "%s is not valid before %s, and this machine's clock says %s; the node can't reach its peers until then, so check its time synchronisation"
+                .formatted(file, valid, now));
       }
     } catch (CertificateException e) {
       given.error(

@@ -12,9 +12,11 @@ import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -67,6 +69,31 @@ public record TrustedCas(List<X509Certificate> certificates) {
     } catch (GeneralSecurityException e) {
       throw new CertificateException("it was not issued by a trusted CA", e);
     }
+  }
+
+  /**
+   * Returns {@code now} if a certificate chains to one of these CAs now, or else the nearest time
+   * at which it does.
+   *
+   * @throws CertificateException if it never does
+   */
+  public Instant nearestTrustedTime(List<X509Certificate> chain, Instant now)
+      throws CertificateException {
+    List<Instant> times = new ArrayList<>(List.of(now));
+    for (X509Certificate link : chain) {
+      times.add(link.getNotBefore().toInstant());
+      times.add(link.getNotAfter().toInstant());
+    }
+    times.sort(Comparator.comparing(time -> Duration.between(now, time).abs()));
+    for (Instant time : times) {
+      try {
+        requireTrusted(chain, time);
+        return time;
+      } catch (CertificateException _) {
+        // The path may be valid at the next time.
+      }
+    }
+    throw new CertificateException("it was not issued by a trusted CA");
   }
 
   /**

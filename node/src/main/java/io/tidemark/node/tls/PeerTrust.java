@@ -89,6 +89,11 @@ final class PeerTrust extends X509ExtendedTrustManager {
       throws CertificateException {
     Instant now = wall.instant();
     Instant end = chain[0].getNotAfter().toInstant();
+    Instant start = chain[0].getNotBefore().toInstant();
+    if (now.isBefore(start)) {
+      throw refused(
+          "%s that is not valid before %s; check this machine's clock".formatted(subject, start));
+    }
     if (now.isAfter(end)) {
       throw refused("%s that expired at %s; renew it: %s".formatted(subject, end, renewal));
     }

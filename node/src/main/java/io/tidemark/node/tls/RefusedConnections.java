@@ -26,7 +26,7 @@ final class RefusedConnections {
 
   void refused(String why) {
     long now = wall.millis();
-    loggedMillis.values().removeIf(last -> now - last >= REPEAT_MILLIS);
+    loggedMillis.values().removeIf(last -> Math.abs(now - last) >= REPEAT_MILLIS);
     if (loggedMillis.size() < MESSAGES_MAX && loggedMillis.putIfAbsent(why, now) == null) {
       LOG.warn("refused a connection: {}", why);
     }
