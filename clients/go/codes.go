@@ -46,6 +46,7 @@ const (
 	CodeSequenceExhausted      Code = "sequence_exhausted"
 	CodeSeriesInvalid          Code = "series_invalid"
 	CodeStateFull              Code = "state_full"
+	CodeTimeHeld               Code = "time_held"
 	CodeTransactionEnded       Code = "transaction_ended"
 	CodeTransactionForgotten   Code = "transaction_forgotten"
 	CodeTransactionNotFound    Code = "transaction_not_found"

@@ -69,6 +69,7 @@ export type ProblemCode =
   | "state_full"
   | "tenant_in_use"
   | "tenant_not_found"
+  | "time_held"
   | "token_issuer_not_found"
   | "transaction_ended"
   | "transaction_forgotten"

@@ -119,6 +119,7 @@ class ErrorCode(_OpenEnum):
     STATE_FULL = "state_full"
     TENANT_IN_USE = "tenant_in_use"
     TENANT_NOT_FOUND = "tenant_not_found"
+    TIME_HELD = "time_held"
     TOKEN_ISSUER_NOT_FOUND = "token_issuer_not_found"
     TRANSACTIONS_OPEN = "transactions_open"
     TRANSACTION_ENDED = "transaction_ended"

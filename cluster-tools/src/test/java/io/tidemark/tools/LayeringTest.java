@@ -70,6 +70,7 @@ final class LayeringTest {
           "encryption",
           "issuer",
           "archive",
+          "time",
           "restore");
 
   private static final int FILES_MAX = 30;

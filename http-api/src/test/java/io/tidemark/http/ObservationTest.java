@@ -171,6 +171,7 @@ final class ObservationTest extends SharedServer {
             Optional.of(new NodeName("n2")),
             7,
             1_700_000_000_000L,
+            0,
             91,
             new NodeName("n1"),
             List.of(
@@ -232,7 +233,7 @@ final class ObservationTest extends SharedServer {
     assertJson(
         """
         {"cluster_id":"c-1","epoch":2,"leader":"n2","term":7,
-         "replicated_time":"2023-11-14T22:13:20Z","configuration_index":91,"self":"n1","access":"report","rows":5000,"rows_max":10000000,"members":[
+         "replicated_time":"2023-11-14T22:13:20Z","held_time":null,"configuration_index":91,"self":"n1","access":"report","rows":5000,"rows_max":10000000,"members":[
           {"name":"n1","role":"voter","state":"up","raft_address":"127.0.0.1:7400",
            "http_address":"127.0.0.1:8080","raft_role":"follower","leader":"n2","term":7,
            "commit_index":100,"applied_index":98,"lag":2,"version":"1.2.3","ready":true,
@@ -261,7 +262,7 @@ final class ObservationTest extends SharedServer {
   void aClusterThatIsNotFormedHasNoIdAndNoLeader() throws Exception {
     assertJson(
         """
-        {"cluster_id":null,"epoch":0,"leader":null,"term":null,"replicated_time":null,
+        {"cluster_id":null,"epoch":0,"leader":null,"term":null,"replicated_time":null,"held_time":null,
          "configuration_index":null,"self":"n1","access":null,"rows":null,"rows_max":null,"members":[],"pending":null,"issuers":[]}
         """,
         server.get("/v1/cluster"));
@@ -389,6 +390,7 @@ final class ObservationTest extends SharedServer {
             2,
             Optional.of(self),
             7,
+            0,
             0,
             91,
             self,

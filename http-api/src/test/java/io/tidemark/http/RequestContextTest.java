@@ -73,6 +73,8 @@ final class RequestContextTest extends SharedServer {
         "POST   | /v1/destinations/shop/rotate       | {}",
         "DELETE | /v1/destinations/shop              | -",
         "PATCH  | /v1/cluster/limits                 | {}",
+        "PATCH  | /v1/cluster/time                   | {\"step_limit\":\"1d\"}",
+        "POST   | /v1/cluster/time/accept            | {\"time\":\"2027-01-01T00:00:00Z\"}",
         "POST   | /v1/cluster/commit                 | {}",
       })
   void everyChangeCarriesTheContext(String method, String path, @Nullable String body)

@@ -60,6 +60,9 @@ final class PeriodIT {
   void everyPeriodStartsAtOneAndNoNumberRepeats() {
     cluster.startAll();
     cluster.awaitAllReady();
+    Answer limit =
+        cluster.node(0).call("PATCH", "/v1/cluster/time", Map.of(), "{\"step_limit\":\"36500d\"}");
+    assertEquals(200, limit.status(), limit::toString);
     List<Namespace> namespaces =
         ZONES.stream()
             .flatMap(

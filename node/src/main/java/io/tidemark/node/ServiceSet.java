@@ -21,6 +21,7 @@ import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.MembershipService;
 import io.tidemark.node.operate.OperationsService;
+import io.tidemark.node.operate.TimeService;
 import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.search.SearchService;
 import io.tidemark.node.service.request.ProblemException;
@@ -48,6 +49,7 @@ public record ServiceSet(
     UpgradeService upgrades,
     MembershipService membership,
     LimitService limits,
+    TimeService time,
     ArchiveService archive,
     EncryptionService encryption,
     BackupService backups,

@@ -1,5 +1,6 @@
 package io.tidemark.node;
 
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -18,8 +19,8 @@ import io.tidemark.node.meter.SequenceMeters;
 import io.tidemark.node.meter.TenantMeters;
 import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.StateSurvey;
-import io.tidemark.node.process.ClockWatch;
 import io.tidemark.node.process.DiskWatch;
+import io.tidemark.node.process.HeldTimeWatch;
 import io.tidemark.node.process.OwnIncarnation;
 import io.tidemark.node.schedule.Recurring;
 import io.tidemark.node.service.IdIssuing;
@@ -59,6 +60,7 @@ public final class Serving implements IdIssuing {
   private final LocalMember member;
   private final EncryptionComponents encryption;
   private final ServingComponents parts;
+  private final HeldTimeWatch heldTime;
 
   Serving(
       NodeConfig config,
@@ -75,6 +77,7 @@ public final class Serving implements IdIssuing {
     this.scheduler = scheduler;
     this.applied = applied;
     this.member = member;
+    this.heldTime = new HeldTimeWatch(member);
     this.encryption = encryption;
     this.parts = new ServingComponents(config, member, encryption, applied, environment, scheduler);
   }
@@ -168,7 +171,7 @@ public final class Serving implements IdIssuing {
           + " reachable";
     }
     if (!parts.issuance.hasWindow()) {
-      return ClockWatch.WINDOWLESS;
+      return heldTime.windowlessReason();
     }
     // Early, so that a load balancer moves away before requests are refused.
     return parts.issuance.confirmation().endsSoon(nanos.getAsLong()) ? UNCONFIRMED : "";
@@ -185,7 +188,7 @@ public final class Serving implements IdIssuing {
     if (!parts.issuance.confirmation().isLive(nanos.getAsLong())) {
       return UNCONFIRMED;
     }
-    return parts.issuance.hasWindow() ? "" : ClockWatch.WINDOWLESS;
+    return parts.issuance.hasWindow() ? "" : heldTime.windowlessReason();
   }
 
   /**
@@ -241,6 +244,10 @@ public final class Serving implements IdIssuing {
     Recurring.run(
         scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, parts.disk::poll);
     parts.clockReports.start(scheduler);
+    Recurring.run(scheduler, "watch for held time", HeldTimeWatch.POLL_MILLIS, heldTime::poll);
+    Gauge.builder("tidemark.time.held", heldTime, watch -> watch.isHeld() ? 1 : 0)
+        .description("1 while replicated time is held because most voters' clocks jumped ahead")
+        .register(registry);
     Recurring.run(
         scheduler,
         "keep replicated time current",

@@ -49,6 +49,7 @@ import io.tidemark.node.operate.LimitService;
 import io.tidemark.node.operate.MembershipService;
 import io.tidemark.node.operate.OperationsService;
 import io.tidemark.node.operate.StateSurvey;
+import io.tidemark.node.operate.TimeService;
 import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.outbound.OutboundTrust;
 import io.tidemark.node.peer.Peers;
@@ -240,6 +241,7 @@ final class ServingComponents {
         new UpgradeService(commands, ungated, peers),
         new MembershipService(extraReports.around(member.roster()), log, leaderTracker, nanos),
         new LimitService(commands, ungated),
+        new TimeService(commands, ungated),
         archive,
         encryption.service(commands, cluster, peers, disk::reserveBytes, archive::appliedStatus),
         new BackupService(

@@ -44,6 +44,8 @@ import io.tidemark.core.register.RegisterRules;
 import io.tidemark.core.register.RetentionSweep;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.tenant.TenantRules;
+import io.tidemark.core.time.TimeCommand;
+import io.tidemark.core.time.TimeRules;
 import io.tidemark.core.transaction.CompensationSweep;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionCompensations;
@@ -87,6 +89,10 @@ final class Dispatcher {
   }
 
   private static Outcome route(Transition transition, Envelope envelope) {
+    Rejected held = TimeRules.refusal(transition, envelope.command());
+    if (held != null) {
+      return held;
+    }
     return switch (envelope.command()) {
       case IncarnationCommand c -> incarnation(transition, envelope, c);
       case IssuerCommand c -> IssuerRules.decide(transition, envelope, c);
@@ -107,6 +113,7 @@ final class Dispatcher {
       case EventCommand c -> EventRules.decide(transition, envelope, c);
       case CompensationCommand c -> compensation(transition, envelope, c);
       case LimitCommand.SetLimits c -> LimitRules.set(transition, c);
+      case TimeCommand c -> TimeRules.decide(transition, envelope, c);
       case EncryptionCommand c -> EncryptionRules.decide(transition, envelope, c);
       case ArchiveCommand c -> ArchiveRules.decide(transition, envelope, c);
       default ->

@@ -28,12 +28,13 @@ import java.util.List;
  *       replica and in every replay.
  *   <li>Every result that follows from the tables and the entry is a value, including {@link
  *       Rejected}. An exception means that the node must halt.
- *   <li>A command is atomic. A rejected one changes nothing except its proposer's reported clock.
+ *   <li>A command is atomic. A rejected one changes nothing except its proposer's reported clock,
+ *       and the time or hold that follows from it.
  *   <li>A high-water mark only increases, and the ranges of a line never overlap.
  *   <li>The windows of a time line never overlap: each starts at or after the previous one's end.
  *   <li>Incarnation and namespace numbers are never reused.
  *   <li>Replicated time never decreases, and never exceeds the time that a majority of the voters'
- *       clocks has reached.
+ *       clocks has reached. It takes a step above the limit only if an operator accepts it.
  * </ol>
  */
 public final class ReplicatedState {

@@ -237,6 +237,7 @@ final class EnumEncoding {
                 case WINDOW_CONFLICT -> "window_conflict";
                 case CLOCK_OUT_OF_BOUNDS -> "clock_out_of_bounds";
                 case NO_WORKER_FREE -> "no_worker_free";
+                case TIME_HELD -> "time_held";
                 case NOT_OWNER -> "not_owner";
                 case STATE_FULL -> "state_full";
                 case INCARNATIONS_EXHAUSTED -> "incarnations_exhausted";

@@ -65,7 +65,8 @@ public final class Schema {
               IssuerEncoding.PACE,
               RegisterEncoding.UNUSED,
               RegisterEncoding.CORRECTIONS,
-              ArchiveEncoding.ARCHIVE));
+              ArchiveEncoding.ARCHIVE,
+              TimeEncoding.STEP));
 
   private static final int ABSENT = -1;
 

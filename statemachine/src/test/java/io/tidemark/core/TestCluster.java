@@ -18,7 +18,9 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.Membership;
@@ -69,7 +71,7 @@ public final class TestCluster {
     return nowMillis;
   }
 
-  /** Advances the clock of every node, and has every voter report it. */
+  /** Advances the clock of every node, and has every voter report it. Accepts a long step. */
   public void passMillis(long millis) {
     nowMillis += millis;
     for (NodeName voter : cluster().voters()) {
@@ -80,6 +82,11 @@ public final class TestCluster {
               nowMillis,
               ++lastNonce,
               new IncarnationCommand.ReportClock()));
+    }
+    if (store.read(TimeStepRecord::of).isHeld()) {
+      NodeName voter = cluster().voters().first();
+      new TestProcess(this, voter, cluster().current().getOrDefault(voter, IncarnationNumber.NONE))
+          .propose(new TimeCommand.AcceptStep(nowMillis));
     }
     assertEquals(nowMillis, cluster().replicatedTimeMillis());
   }

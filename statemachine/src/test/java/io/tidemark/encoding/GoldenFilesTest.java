@@ -114,6 +114,8 @@ final class GoldenFilesTest {
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
     commands.add(LimitSamples.COMMAND.getClass());
+    commands.add(TimeSamples.LIMIT.getClass());
+    commands.add(TimeSamples.ACCEPT.getClass());
     commands.add(EncryptionSamples.CHANGE.getClass());
     commands.add(EncryptionSamples.PAD.getClass());
     IssuerSamples.COMMANDS.values().forEach(command -> commands.add(command.getClass()));
@@ -136,7 +138,7 @@ final class GoldenFilesTest {
                 EncryptionSamples.OUTCOMES,
                 IssuerSamples.OUTCOMES,
                 ArchiveSamples.OUTCOMES,
-                List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME))
+                List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME, TimeSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
             .collect(Collectors.toSet()));
@@ -458,6 +460,13 @@ final class GoldenFilesTest {
     goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
     addRow(goldens, LimitEncoding.LIMITS, OneRow.KEY, LimitSamples.LIMITS);
     addRow(goldens, CompensationEncoding.SWEEP, OneRow.KEY, LimitSamples.SWEEP_CURSOR);
+    goldens.add(entry("entry-time-limit", 10, TimeSamples.LIMIT));
+    goldens.add(entry("entry-time-accept", 10, TimeSamples.ACCEPT));
+    goldens.add(
+        replies(
+            "reply-time",
+            List.of(TimeSamples.OUTCOME, Outcome.Rejected.of(RejectionReason.TIME_HELD, "no"))));
+    addRow(goldens, TimeEncoding.STEP, OneRow.KEY, TimeSamples.STEP);
   }
 
   private static void addIssuers(List<Golden<?>> goldens) throws IOException {

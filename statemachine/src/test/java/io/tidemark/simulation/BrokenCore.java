@@ -34,6 +34,7 @@ import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionKey;
@@ -452,6 +453,13 @@ final class BrokenCore {
           cluster.voters().forEach(voter -> clocks.put(voter, envelope.clockMillis()));
         }
         tables.putCluster(changed(cluster, cluster.nextIncarnation(), clocks, cluster.current()));
+        return Decider.REAL.apply(tables, position, entry);
+      };
+
+  /** Treats every step of replicated time like the first after a restore, which has no limit. */
+  static final Decider FOLLOWS_ANY_JUMP =
+      (tables, position, entry) -> {
+        TimeStepRecord.restore(tables);
         return Decider.REAL.apply(tables, position, entry);
       };
 

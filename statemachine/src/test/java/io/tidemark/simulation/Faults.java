@@ -1,6 +1,8 @@
 package io.tidemark.simulation;
 
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.state.TimeStepRecord;
+import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +25,27 @@ final class Faults {
     if (world.scenario.hurried()) {
       hurry();
     }
+    if (world.scenario.hasBadTimeServer()) {
+      world.scheduler.after(world.scenario.durationMillis() / 2, this::jumpYearsAhead);
+    }
+  }
+
+  /** All machines but at most one follow a bad time server. */
+  private void jumpYearsAhead() {
+    if (world.members.stream().anyMatch(Faults::limitsTimeSteps)) {
+      world.coverage.saw(Happening.MOST_CLOCKS_JUMPED_YEARS);
+      world.machines.stream()
+          .skip(chance.between(0, 1))
+          .forEach(machine -> jump(machine, 11 * 365 * 24 * HOUR_MILLIS));
+    }
+  }
+
+  /** The first time of a new or restored cluster has no limit. */
+  private static boolean limitsTimeSteps(Member member) {
+    Replica replica = member.replica();
+    return replica != null
+        && replica.store().cluster().featureLevel() >= FeatureLevel.TIME_STEP_LIMIT
+        && !TimeStepRecord.of(replica.store()).restored();
   }
 
   /** Leases last minutes of served time, and a run lasts seconds. */

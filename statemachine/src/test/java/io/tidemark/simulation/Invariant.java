@@ -38,6 +38,8 @@ enum Invariant {
   REPLICATED_TIME_RISES,
   /** Replicated time never runs ahead of what a majority of the voters has last reported. */
   REPLICATED_TIME_FOLLOWS_MAJORITY,
+  /** Replicated time takes no step above the limit by itself. */
+  TIME_STEP_WITHIN_LIMIT,
   /** A namespace number belongs to one name. */
   NAMESPACE_NUMBER_GIVEN_ONCE,
   /** A refused command changes no row and no counter; only clocks may have moved. */

@@ -66,6 +66,11 @@ record Scenario(
         register && chance.percent(50));
   }
 
+  /** Whether most clocks jump years ahead for a while, as they do in one run of eight. */
+  boolean hasBadTimeServer() {
+    return durationMillis % 8 == 0;
+  }
+
   /** Whether processes can be registered for as long as the run lasts. */
   boolean hasIncarnationsToSpare() {
     return firstIncarnation == 1;

@@ -8,6 +8,7 @@ import io.tidemark.core.state.Store;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
@@ -62,15 +63,15 @@ final class SimulatedStore implements Store, Tables {
   }
 
   /**
-   * Like {@link #digest}, but without the rows that depend on clocks: the cluster record and the
-   * age record.
+   * Like {@link #digest}, but without the rows that depend on clocks: the cluster record, the age
+   * record and the held step.
    */
   long rowsDigest() {
     long digest = 0;
     for (Rows<?, ?> rows : tables) {
       digest += rows.digest;
     }
-    return digest - rowsOf(AgeRecord.TABLE).digest;
+    return digest - rowsOf(AgeRecord.TABLE).digest - rowsOf(TimeStepRecord.TABLE).digest;
   }
 
   /** How many rows share a limit; the cluster's record is not counted. */

@@ -6,6 +6,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TimeWindow;
@@ -85,6 +86,12 @@ final class TimeLedger {
             Invariant.REPLICATED_TIME_FOLLOWS_MAJORITY,
             "%d was reached by %d of %d voters only: %s"
                 .formatted(now, reached, voters.size(), reports));
+      }
+      if (replicatedTimeMillis > 0
+          && now - replicatedTimeMillis > TimeStepRecord.DEFAULT.limitMillis()) {
+        throw new InvariantViolation(
+            Invariant.TIME_STEP_WITHIN_LIMIT,
+            "jumped from %d to %d".formatted(replicatedTimeMillis, now));
       }
       replicatedTimeMillis = now;
     }

@@ -92,6 +92,9 @@ final class WindowExtension {
       }
       case Outcome.Rejected rejected
           when rejected.reason() == RejectionReason.CLOCK_OUT_OF_BOUNDS -> {}
+      // An earlier copy may have been granted.
+      case Outcome.Rejected rejected when rejected.reason() == RejectionReason.TIME_HELD ->
+          unanswered = request;
       default -> onLost.run();
     }
   }

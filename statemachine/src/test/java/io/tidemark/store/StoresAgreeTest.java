@@ -30,6 +30,7 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -210,6 +211,7 @@ final class StoresAgreeTest {
                 List.of(
                     withCommand(sender, new IncarnationCommand.FinishUpgrade(FeatureLevel.LATEST)),
                     withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000)),
+                    withCommand(sender, new TimeCommand.SetStepLimit(86_400_000)),
                     withCommand(sender, new EncryptionCommand.PadLog(1)),
                     withCommand(sender, new ArchiveCommand.Enable("a1")),
                     withCommand(

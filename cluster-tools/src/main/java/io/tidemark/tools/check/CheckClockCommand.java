@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     description =
         "Check each member's clock offset from the cluster median, in either direction. A"
             + " node with a large offset can't reserve time windows. An unresponsive member is"
-            + " a warning.",
+            + " a warning. It is critical if replicated time is held, or ahead of most clocks.",
     exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     footer = {"", "Example:", "  tidemark check clock --warning 250 --critical 5000"})

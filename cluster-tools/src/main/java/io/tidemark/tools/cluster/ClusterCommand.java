@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
       ClusterFindingsCommand.class,
       ClusterTrafficCommand.class,
       LimitsCommand.class,
+      ClusterTimeCommand.class,
       TransferLeaderCommand.class,
       ReconcileCommand.class,
       RollingRestartCommand.class

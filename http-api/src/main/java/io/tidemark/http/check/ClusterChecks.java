@@ -61,8 +61,15 @@ public record ClusterChecks(Cluster cluster) {
             "the largest lag is %s, of %s".formatted(Tenths.plain(worst.value()), worst.label()));
   }
 
-  /** Checks each member's offset from the median clock. */
+  /** Checks each member's offset from the median clock, and replicated time against the clocks. */
   public CheckResult clock(Thresholds thresholds) {
+    CheckResult offsets = clockOffsets(thresholds);
+    return TimeFault.find(cluster, voters())
+        .map(fault -> new CheckResult("clock", Level.CRITICAL, fault.summary(), offsets.measures()))
+        .orElse(offsets);
+  }
+
+  private CheckResult clockOffsets(Thresholds thresholds) {
     return each(
         "clock",
         thresholds,

@@ -227,6 +227,15 @@ public final class Diagnosis {
             "The clock of %s is off by %s"
                 .formatted(name, new ClockOffset(value.longValue()).amount()),
         "Check its time synchronisation. With a large offset, it can't issue time-based IDs");
+    TimeFault.find(cluster, checks.voters())
+        .ifPresent(
+            fault ->
+                found.add(
+                    Severity.CRITICAL,
+                    "clock",
+                    null,
+                    capitalized(fault.summary()),
+                    fault.advice()));
     found.otherwiseOk("clock", "The clocks of the members that respond agree");
     checkMetric(
         "disk",

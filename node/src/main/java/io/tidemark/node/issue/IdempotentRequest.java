@@ -1,5 +1,7 @@
 package io.tidemark.node.issue;
 
+import io.tidemark.core.command.Outcome;
+import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.node.issue.IdempotentStep.CatchUp;
@@ -179,6 +181,10 @@ final class IdempotentRequest {
       }
       String detail;
       switch (proposal) {
+        case Proposal.Decided(_, Outcome.Rejected rejected, _)
+            when rejected.reason() == RejectionReason.TIME_HELD -> {
+          return Finish.with(withEffect(Problem.of(rejected)));
+        }
         case Proposal.Decided decided -> {
           return outcomes.verdict(step, decided);
         }

@@ -45,6 +45,7 @@ public final class ClientCommands {
           RejectionReason.TENANT_NOT_FOUND,
           RejectionReason.DESTINATION_NOT_FOUND,
           RejectionReason.NOT_ALLOWED, // A key may have revoked itself.
+          RejectionReason.TIME_HELD, // Refused before the rules could recognize the retry.
           RejectionReason.MARK_NOT_RAISED);
 
   private final Proposer proposer;

@@ -43,6 +43,7 @@ public interface ClusterObservation {
    *
    * @param clusterId empty before the cluster is formed
    * @param replicatedTimeMillis 0 if unknown
+   * @param heldTimeMillis where the held step of replicated time leads; 0 if there is none
    * @param incarnations the current incarnation of each member that has one
    * @param membersIndex the log index of the membership configuration that this node has applied;
    *     -1 if none
@@ -58,6 +59,7 @@ public interface ClusterObservation {
       Optional<NodeName> leader,
       long term,
       long replicatedTimeMillis,
+      long heldTimeMillis,
       long membersIndex,
       NodeName self,
       List<MemberStatus> members,
@@ -77,6 +79,7 @@ public interface ClusterObservation {
           leader,
           -1,
           timeMillis,
+          0,
           -1,
           self,
           members,

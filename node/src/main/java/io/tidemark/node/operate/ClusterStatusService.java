@@ -2,6 +2,7 @@ package io.tidemark.node.operate;
 
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.ClusterRecord;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.access.StoredAccess;
@@ -64,6 +65,7 @@ public final class ClusterStatusService {
         Optional.ofNullable(member.leader()),
         member.raftState().term(),
         cluster.replicatedTimeMillis(),
+        member.read(TimeStepRecord::of).heldMillis(),
         membersIndex,
         config.name(),
         members,

@@ -56,7 +56,8 @@ public final class ClockReports {
   public void refused(RejectionReason reason) {
     switch (reason) {
       // A rule is also invalid while its epoch is in the future.
-      case CLOCK_OUT_OF_BOUNDS, NO_WORKER_FREE, RULE_INVALID, LEASE_HELD -> requested = true;
+      case CLOCK_OUT_OF_BOUNDS, TIME_HELD, NO_WORKER_FREE, RULE_INVALID, LEASE_HELD ->
+          requested = true;
       default -> {}
     }
   }

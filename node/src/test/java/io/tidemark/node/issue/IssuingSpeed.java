@@ -6,6 +6,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.namespace.SequenceRule.RangeSize;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.support.Confirmation;
@@ -64,6 +65,7 @@ final class IssuingSpeed {
             base.failed(),
             base.metrics());
     node.clock.stepMillis(System.currentTimeMillis() - node.clock.millis());
+    node.outcomeOf(new TimeCommand.AcceptStep(node.clock.millis()));
     IdGenerators generators = new IdGenerators(real, node::live, TestingClock.START_MILLIS);
     node.put(
         "orders",

@@ -3,6 +3,8 @@ package io.tidemark.node.issue;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.incarnation.IncarnationOutcome;
+import io.tidemark.core.state.TimeStepRecord;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.TestingClock;
@@ -31,6 +33,10 @@ public final class TestingCluster {
     ticker.advanceMillis(millis);
     nodes.forEach(node -> node.clock.stepMillis(millis));
     reportClocks();
+    if (millis > TimeStepRecord.DEFAULT.limitMillis()) {
+      node(1).outcomeOf(new TimeCommand.AcceptStep(node(1).clock.millis()));
+      reportClocks();
+    }
   }
 
   public long replicatedMillis() {

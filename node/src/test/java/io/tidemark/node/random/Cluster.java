@@ -17,7 +17,9 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.Store;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -143,6 +145,10 @@ final class Cluster implements AutoCloseable {
     clock.requestBegins();
     Proposer proposer = node(EncodedLog.VOTER).proposer;
     proposer.propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode()).join();
+    if (log().read(TimeStepRecord::of).isHeld()) {
+      proposer.propose(new TimeCommand.AcceptStep(clock.millis()), RequestContext.ofNode()).join();
+      proposer.propose(new IncarnationCommand.ReportClock(), RequestContext.ofNode()).join();
+    }
     nodes.values().forEach(ServedNode::timePassed);
   }
 

@@ -18,6 +18,7 @@ import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.issuer.IssuerOutcome;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.restore.Restoration;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
@@ -70,6 +71,26 @@ final class NodeSteps {
       client.note("the wall clock steps by %d ms".formatted(millis));
       StepClock clock = client.cluster().clock;
       clock.set(clock.millis() + millis);
+    };
+  }
+
+  /** A request arrives while the clock is years ahead. Replicated time must not follow. */
+  static Step duringClockJump(Dice dice, Step request) {
+    Command limit = new TimeCommand.SetStepLimit(Duration.ofDays(dice.pick(1, 400)).toMillis());
+    return client -> {
+      Cluster cluster = client.cluster();
+      if (cluster.log().read(view -> view.cluster().featureLevel()) < limit.featureLevel()) {
+        return;
+      }
+      client.propose(limit);
+      client.note("the wall clock jumps ahead by 11 years");
+      cluster.clock.whileAhead(Duration.ofDays(11 * 365).toMillis(), () -> request.run(client));
+      client.note("the wall clock is corrected");
+      client.propose(new IncarnationCommand.ReportClock());
+      if (cluster.log().read(view -> view.cluster().replicatedTimeMillis())
+          > cluster.clock.latestMillis()) {
+        throw new Violation("a clock jump is held", "replicated time has followed it");
+      }
     };
   }
 

@@ -150,6 +150,12 @@ final class ScriptWriter {
     if (dice.percent(30)) {
       archived();
     }
+    if (dice.percent(30)) {
+      steps.add(
+          NodeSteps.duringClockJump(
+              dice, dice.pick(dice.pick(List.of(ISSUING, TRANSACTIONS, MARKS))).apply(dice)));
+      add(ISSUING, 2);
+    }
     return List.copyOf(steps);
   }
 

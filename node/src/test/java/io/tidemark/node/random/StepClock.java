@@ -58,6 +58,17 @@ final class StepClock implements InstantSource {
     latestMillis = Math.max(latestMillis, millis);
   }
 
+  /** Runs something while the wall clock is too far ahead for replicated time to follow. */
+  void whileAhead(long millis, Runnable action) {
+    long latest = latestMillis();
+    set(millis() + millis);
+    action.run();
+    synchronized (this) {
+      latestMillis = latest;
+      set(wallMillis - millis);
+    }
+  }
+
   /** Returns the latest time that the wall clock has shown. */
   synchronized long latestMillis() {
     return latestMillis;

@@ -87,5 +87,7 @@ public enum RejectionReason {
   /** Only its whole transaction can cancel the document. */
   PART_OF_TRANSACTION,
   /** The numbers were not skipped, or their reason can't be replaced. */
-  NOT_A_GAP
+  NOT_A_GAP,
+  /** A majority of the clocks is beyond the step limit of replicated time. */
+  TIME_HELD
 }

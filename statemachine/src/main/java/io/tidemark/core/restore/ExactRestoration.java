@@ -7,6 +7,7 @@ import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.Membership;
 import java.util.Collections;
@@ -38,6 +39,7 @@ public record ExactRestoration(String clusterId) implements Fork {
     if (unusable != null) {
       throw new IllegalStateException(unusable);
     }
+    TimeStepRecord.restore(tables);
     EncryptionRules.clear(tables);
     ArchiveRules.restore(tables);
     Transition transition = new Transition(restored(backup), tables);

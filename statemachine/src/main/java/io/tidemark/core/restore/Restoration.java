@@ -13,6 +13,7 @@ import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
@@ -188,6 +189,7 @@ public record Restoration(
     }
     AccessRestoration.applyTo(tables, rootKey, recordedMillis(tables));
     TransactionRestoration.applyTo(tables);
+    TimeStepRecord.restore(tables);
     EncryptionRules.clear(tables);
     ArchiveRules.restore(tables);
     EpochFloor floor = backup.floor().raised(valuesMax, floorMillis(backup));

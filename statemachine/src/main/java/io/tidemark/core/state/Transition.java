@@ -259,22 +259,55 @@ public final class Transition {
    * to the stored clocks or those of the entry.
    */
   public void reportClock(NodeName node, long millis) {
-    long reached = 0;
+    long stored = 0;
+    long carried = 0;
     if (voters().contains(node) && ClockReadings.isValid(millis)) {
       Long known = clockMillis.put(node, millis);
       // The commands of an entry carry the same clock.
       if (!timed || known == null || known != millis) {
         timed = true;
-        reached = majorityTimeMillis(voters(), clockMillis.values());
+        stored = majorityTimeMillis(voters(), clockMillis.values());
       }
     }
     if (!carriedClocks.isEmpty() && featureLevel >= FeatureLevel.ENTRY_CLOCKS) {
       ClockReadings readings = new ClockReadings(voters(), node, millis, carriedClocks);
       carriedClocks = Map.of();
-      reached = Math.max(reached, readings.majorityMillis());
-      timeConfirmed = readings.confirm(Math.max(reached, replicatedTimeMillis));
+      carried = readings.majorityMillis();
+      timeConfirmed = readings.confirm(Math.max(Math.max(stored, carried), replicatedTimeMillis));
     }
-    advanceTime(reached);
+    if (featureLevel < FeatureLevel.TIME_STEP_LIMIT) {
+      advanceTime(Math.max(stored, carried));
+    } else if (stored > 0 || carried > 0) {
+      advanceWithinLimit(stored, carried, millis);
+    }
+  }
+
+  /**
+   * Advances replicated time, or holds it while the majority is beyond the step limit. The stored
+   * clocks can be old. So the entry's clocks overrule them, and they end a hold only if the
+   * proposer's clock agrees.
+   */
+  private void advanceWithinLimit(long storedMillis, long carriedMillis, long proposerMillis) {
+    TimeStepRecord step = TimeStepRecord.of(tables);
+    long boundMillis =
+        replicatedTimeMillis == 0 || step.restored()
+            ? Long.MAX_VALUE
+            : Math.max(replicatedTimeMillis, before.floor().timeMillis()) + step.limitMillis();
+    long majorityMillis = carriedMillis > 0 ? carriedMillis : storedMillis;
+    if (majorityMillis > boundMillis) {
+      step.hold(tables, majorityMillis);
+    } else if (!step.isHeld() || carriedMillis > 0 || proposerMillis <= boundMillis) {
+      step.hold(tables, 0);
+      advanceTime(
+          storedMillis > boundMillis ? carriedMillis : Math.max(storedMillis, carriedMillis));
+    }
+  }
+
+  /** Takes the held step. This can't be rolled back. */
+  public void takeHeldStep() {
+    TimeStepRecord step = TimeStepRecord.of(tables);
+    advanceTime(step.heldMillis());
+    step.hold(tables, 0);
   }
 
   private void advanceTime(long reachedMillis) {

@@ -37,7 +37,9 @@ import io.tidemark.core.restore.Restoration.NamespaceBounds;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
@@ -197,6 +199,9 @@ final class RegisterCluster {
   /** Advances the clock. Served time advances by at most a minute. */
   void pass(long millis) {
     nowMillis += millis;
+    if (millis > TimeStepRecord.DEFAULT.limitMillis()) {
+      propose(new TimeCommand.AcceptStep(nowMillis));
+    }
     granted(IncarnationOutcome.ClockReported.class, new IncarnationCommand.ReportClock());
   }
 

@@ -19,6 +19,7 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.encryption.WrappedKey;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration.Cutoff;
@@ -72,9 +73,14 @@ final class ExactRestorationTest {
     cluster.store.writeOnly(fork::applyTo);
   }
 
-  private Map<String, String> rowsWithoutEventsAndArchive() {
+  private Map<String, String> rowsThatMustStay() {
     Map<String, String> rows = cluster.dump();
-    rows.keySet().removeIf(key -> key.startsWith("event") || key.startsWith("archive"));
+    rows.keySet()
+        .removeIf(
+            key ->
+                key.startsWith("event")
+                    || key.startsWith("archive")
+                    || key.startsWith("time_step"));
     return rows;
   }
 
@@ -93,15 +99,29 @@ final class ExactRestorationTest {
     n1.granted(
         TransactionOutcome.class,
         new TransactionCommand.Reserve("open", List.of(item), "", 60_000, List.of()));
-    Map<String, String> before = rowsWithoutEventsAndArchive();
+    Map<String, String> before = rowsThatMustStay();
     cluster.store.writeOnly(
         tables -> EncryptionRules.adopt(tables, WrappedKey.of(new byte[WrappedKey.BYTES])));
 
     mark(true);
     restore(EXACT);
 
-    assertEquals(before, rowsWithoutEventsAndArchive());
+    assertEquals(before, rowsThatMustStay());
     assertEquals(Optional.of(CONTINUED), cluster.find(ArchiveRecord::of));
+  }
+
+  @Test
+  void onlyTheFirstStepOfTimeAfterARestoreHasNoLimit() {
+    long year = 365 * 86_400_000L;
+    mark(true);
+    restore(EXACT);
+    TestProcess successor = cluster.start("n1");
+    cluster.changeVoters("n1");
+    for (int years = 1; years <= 2; years++) {
+      successor.proposeAt(
+          TestCluster.BEGIN_MILLIS + years * year, new IncarnationCommand.ReportClock());
+      assertEquals(TestCluster.BEGIN_MILLIS + year, cluster.cluster().replicatedTimeMillis());
+    }
   }
 
   @Test

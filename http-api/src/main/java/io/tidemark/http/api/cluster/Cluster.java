@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader's name
  * @param term the Raft term
  * @param replicatedTime the time that a majority of the clocks has reached
+ * @param heldTime the time of the majority's clocks, while it is beyond the step limit
  * @param configurationIndex log index of the last membership change
  * @param self the node that served this request
  * @param access whether credentials are required
@@ -33,6 +34,7 @@ public record Cluster(
     @Nullable String leader,
     @Nullable Long term,
     @Nullable Instant replicatedTime,
+    @Nullable Instant heldTime,
     @Nullable Long configurationIndex,
     String self,
     @Schema(oneOf = AccessMode.class) @Nullable String access,
@@ -50,6 +52,7 @@ public record Cluster(
         overview.leader().map(NodeName::value).orElse(null),
         Unknowns.number(overview.term()),
         Unknowns.time(overview.replicatedTimeMillis()),
+        Unknowns.time(overview.heldTimeMillis()),
         Unknowns.number(overview.membersIndex()),
         overview.self().value(),
         overview.access().map(AccessMode::word).orElse(null),

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *       outcome is known, so that it can't lose the compare-and-set to itself. A rejection because
  *       the requested time has passed is final, because replicated time never goes back. A
  *       rejection because it is too far ahead is not: an earlier copy that is applied later may
- *       still be granted.
+ *       still be granted. Neither is one during a hold of replicated time.
  *   <li>Losing the compare-and-set to another process halts the node, because it means that a clone
  *       of this process is running.
  * </ol>
@@ -47,6 +47,12 @@ public abstract class WindowLine {
    */
   private static final long CATCH_UP_AHEAD_MILLIS_MAX =
       WindowCommand.WINDOW_AHEAD_MILLIS_MAX - 5_000;
+
+  /**
+   * An extension that ends further ahead came from a clock that has been corrected, and is given
+   * up. No copy is in transit for that long. If one were granted anyway, the node would halt.
+   */
+  private static final long UNDECIDED_AHEAD_MILLIS_MAX = 2 * 3_600_000;
 
   private final IssuingContext context;
   private final Replenishment replenishment;
@@ -257,7 +263,7 @@ public abstract class WindowLine {
       Extension extension,
       boolean repeated,
       long expiryNanos) {
-    if (repeated && isAhead(extension, outcome)) {
+    if (repeated && staysUndecided(extension, outcome)) {
       return CompletableFuture.completedFuture(ReservationResult.without(proposal));
     }
     undecided = null;
@@ -287,13 +293,16 @@ public abstract class WindowLine {
   }
 
   /**
-   * Returns whether another copy of an extension that was rejected for its time may still be
-   * granted.
+   * Returns whether another copy of a rejected extension may have been granted, or may still be.
    */
-  private boolean isAhead(Extension extension, Outcome outcome) {
-    return outcome instanceof Outcome.Rejected(var reason, String _, _)
-        && reason == RejectionReason.CLOCK_OUT_OF_BOUNDS
-        && extension.newEnd() > context.applied().replicatedMillis();
+  private boolean staysUndecided(Extension extension, Outcome outcome) {
+    if (!(outcome instanceof Outcome.Rejected(var reason, String _, _))) {
+      return false;
+    }
+    return reason == RejectionReason.TIME_HELD
+        || (reason == RejectionReason.CLOCK_OUT_OF_BOUNDS
+            && extension.newEnd() > context.applied().replicatedMillis()
+            && extension.newEnd() < latestMillis() + UNDECIDED_AHEAD_MILLIS_MAX);
   }
 
   /** Handles the loss of the owner by reserving another one; returns null if that is impossible. */

@@ -60,7 +60,7 @@ public record Problem(
     Code code = codeOf(rejected.reason());
     boolean retryable =
         switch (code) {
-          case CLOCK_OUT_OF_BOUNDS, WORKERS_EXHAUSTED, NO_QUORUM, DRAINING -> true;
+          case CLOCK_OUT_OF_BOUNDS, TIME_HELD, WORKERS_EXHAUSTED, NO_QUORUM, DRAINING -> true;
           default -> false;
         };
     return new Problem(
@@ -78,6 +78,7 @@ public record Problem(
       case DEFAULT_NAMESPACE -> Code.NAMESPACE_PROTECTED;
       case MARK_NOT_RAISED -> Code.MARK_NOT_RAISED;
       case CLOCK_OUT_OF_BOUNDS -> Code.CLOCK_OUT_OF_BOUNDS;
+      case TIME_HELD -> Code.TIME_HELD;
       case NO_WORKER_FREE -> Code.WORKERS_EXHAUSTED;
       case STATE_FULL, INCARNATIONS_EXHAUSTED -> Code.STATE_FULL;
       case UNKNOWN_FEATURE -> Code.UNKNOWN_FEATURE;
@@ -158,6 +159,8 @@ public record Problem(
     RANGE_EXHAUSTED(503, "Range exhausted"),
     /** This node's clock is too far from the majority's to be granted a window. */
     CLOCK_OUT_OF_BOUNDS(503, "Clock out of bounds"),
+    /** Most voters' clocks have jumped ahead, and replicated time has not followed. */
+    TIME_HELD(503, "Time held"),
     /** All worker numbers are within other processes' windows. */
     WORKERS_EXHAUSTED(503, "Workers exhausted"),
     /** The node is stopping. */

@@ -223,6 +223,37 @@ final class TimeLineTest {
   }
 
   @Test
+  void nothingStaysAheadAfterAHeldJumpInWhichAReplyWasLost() {
+    stepAllClocks(100_000 * HOUR);
+    node.log.next(Fate.LOSE_REPLY);
+    assertNull(generator.tryIssue(1));
+    assertServesOnceTheClocksReturn();
+  }
+
+  @Test
+  void aHoldDoesNotHideThatAnExtensionWasGranted() {
+    node.log.next(Fate.LOSE_REPLY);
+    assertNull(generator.tryIssue(1));
+    stepAllClocks(100_000 * HOUR);
+    assertServesOnceTheClocksReturn();
+  }
+
+  private void assertServesOnceTheClocksReturn() {
+    cluster.passMillis(25);
+    assertEquals(Problem.Code.TIME_HELD, problem(node.issue(generator, 1)).code());
+    assertTrue(node.context.periodClock().millis() < TestingClock.START_MILLIS + 60_000);
+    stepAllClocks(-100_000 * HOUR);
+    cluster.passMillis(200);
+    assertEquals(node.clock.millis(), millisOf(id(node.issue(generator, 1))));
+    assertEquals(List.of(), node.faults.causes());
+  }
+
+  private void stepAllClocks(long millis) {
+    cluster.nodes.forEach(each -> each.clock.stepMillis(millis));
+    cluster.passMillis(0);
+  }
+
+  @Test
   void losingTheCompareAndSetToACloneHalts() {
     Proposer clone =
         new Proposer(node.log, new NodeName("n1"), node.clock, node.limits, node.faults, 900_000);

@@ -1,0 +1,26 @@
+package io.tidemark.http.api.cluster;
+
+import io.tidemark.http.json.DurationText;
+import io.tidemark.node.operate.TimeService;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of replicated time.
+ *
+ * @param replicatedTime the time that the cluster records
+ * @param heldTime the time of the majority's clocks, while it is beyond the step limit
+ * @param stepLimit the largest step that needs no confirmation, such as 60d; null below feature
+ *     level 10
+ */
+public record ClusterTime(
+    @Nullable Instant replicatedTime, @Nullable Instant heldTime, @Nullable String stepLimit) {
+
+  /** Converts the node's result. */
+  public static ClusterTime of(TimeService.Status status) {
+    return new ClusterTime(
+        Unknowns.time(status.replicatedMillis()),
+        Unknowns.time(status.heldMillis()),
+        status.limitMillis() == 0 ? null : DurationText.of(status.limitMillis()));
+  }
+}

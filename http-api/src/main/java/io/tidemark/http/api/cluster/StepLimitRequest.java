@@ -1,0 +1,27 @@
+package io.tidemark.http.api.cluster;
+
+import io.tidemark.core.time.TimeCommand.SetStepLimit;
+import io.tidemark.http.json.DurationString;
+import io.tidemark.http.json.DurationText;
+import io.tidemark.http.json.FieldErrors;
+import io.tidemark.http.json.Validated;
+
+/**
+ * The request that changes the step limit of replicated time.
+ *
+ * @param stepLimit the largest step that needs no confirmation, from 10m to 36500d
+ */
+public record StepLimitRequest(@DurationString String stepLimit) implements Validated {
+
+  @Override
+  public void validate(FieldErrors errors) {
+    if (!stepLimit.isEmpty() && !toCommand().isValid()) {
+      errors.addError("step_limit", "must be " + SetStepLimit.RANGE);
+    }
+  }
+
+  /** Converts the request. */
+  public SetStepLimit toCommand() {
+    return new SetStepLimit(DurationText.parse(stepLimit).orElse(0));
+  }
+}
