@@ -53,8 +53,9 @@ public final class StoppedReplica {
    * How far the log can be replayed.
    *
    * @param lastIndex the last readable entry; never below the confirmed one
+   * @param damaged whether the node may have acknowledged entries after the last one
    */
-  public record Extent(long confirmedIndex, long lastIndex) {}
+  public record Extent(long confirmedIndex, long lastIndex, boolean damaged) {}
 
   /**
    * @param current Ratis' directory {@code current}
@@ -100,9 +101,11 @@ public final class StoppedReplica {
    * @param commitIndex what the node last recorded as its own commit index, or -1
    */
   public Extent scan(ClusterRecord loaded, NodeName node, long commitIndex) throws IOException {
+    boolean damaged = false;
     try {
       StoredLog.read(current, loaded.applied().index());
     } catch (DamagedLogException e) {
+      damaged = true;
       warnings.accept(e.damage());
     }
     DurabilityMarker marker = marker(loaded.clusterId());
@@ -114,6 +117,7 @@ public final class StoppedReplica {
     long reached =
         Math.max(commitIndex, Math.max(marker.applied().index(), marker.snapshot().index()));
     if (last < reached) {
+      damaged = true;
       warnings.accept(
           "the node had reached entry %d, but its files are only usable up to entry %d; later documents are neither saved nor listed"
               .formatted(reached, last));
@@ -131,9 +135,10 @@ public final class StoppedReplica {
             "entry %d halted the node; later documents are neither saved nor listed"
                 .formatted(failed.index()));
         last = failed.index() - 1;
+        damaged = true;
       }
     }
-    return new Extent(Math.min(confirmed, last), last);
+    return new Extent(Math.min(confirmed, last), last, damaged);
   }
 
   /** Visits entries within the {@link Extent} in order, with one log segment in memory. */

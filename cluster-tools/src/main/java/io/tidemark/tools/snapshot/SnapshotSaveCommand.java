@@ -68,6 +68,11 @@ final class SnapshotSaveCommand implements Callable<Integer> {
       description = "Read the data directory of a stopped node, without changing it.")
   private @Nullable Path dataDir;
 
+  @Option(
+      names = "--until-damage",
+      description = "With --data-dir, save what precedes damage in the log instead of failing.")
+  private boolean untilDamage;
+
   @Option(names = "--force", description = "Replace FILE if it exists.")
   private boolean force;
 
@@ -95,6 +100,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
     }
     if (dataDir != null && spec.commandLine().getParseResult().hasMatchedOption("--endpoints")) {
       return fail(ExitCode.USAGE, "give --data-dir or --endpoints, not both");
+    }
+    if (untilDamage && dataDir == null) {
+      return fail(ExitCode.USAGE, "--until-damage needs --data-dir DIR");
     }
     BackupKey key;
     MasterKeys masterKeys;
@@ -124,7 +132,9 @@ final class SnapshotSaveCommand implements Callable<Integer> {
   private int saveStopped(Path directory, @Nullable BackupKey key, MasterKeys masterKeys) {
     OfflineBackup.Report report;
     try (ProgressReporter progress = ProgressLines.start(spec)) {
-      report = new OfflineBackup(masterKeys, key, plaintext, progress).save(directory, file);
+      report =
+          new OfflineBackup(masterKeys, key, plaintext, untilDamage, progress)
+              .save(directory, file);
     } catch (StartRefusedException e) {
       return fail(ExitCode.CONFLICT, String.valueOf(e.getMessage()));
     } catch (MissingKeyException e) {

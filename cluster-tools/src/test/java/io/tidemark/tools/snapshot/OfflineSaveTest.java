@@ -113,7 +113,7 @@ final class OfflineSaveTest {
   }
 
   @Test
-  void ignoresATornTailAndWarnsOfOtherDamage() throws IOException {
+  void ignoresATornTailButNoOtherDamage() throws IOException {
     LogPosition first = node.bind("order-1");
     int secondOffset = (int) Files.size(node.log);
     node.bind("order-2");
@@ -124,7 +124,7 @@ final class OfflineSaveTest {
     byte[] bytes = Files.readAllBytes(node.log);
     bytes[secondOffset + 10] ^= 1;
     Files.write(node.log, bytes);
-    assertSaved(first, 1);
+    assertSavedOnlyUntilDamage(first);
   }
 
   @Test
@@ -135,7 +135,7 @@ final class OfflineSaveTest {
     SkippedEntries skips = SkippedEntries.open(node.replica.root());
     skips.fail(failed);
     skips.offer(failed);
-    assertSaved(first, 1);
+    assertSavedOnlyUntilDamage(first);
 
     skips.skip(failed);
     assertSaved(last, 0);
@@ -153,7 +153,7 @@ final class OfflineSaveTest {
 
     Files.move(node.replica.snapshots(), node.replica.root().resolve("snapshots.tmp1"));
     Files.delete(node.log);
-    assertSaved(first, 1);
+    assertSavedOnlyUntilDamage(first);
   }
 
   @Test
@@ -205,8 +205,15 @@ final class OfflineSaveTest {
     assertRefused(1, "no identity file");
   }
 
-  private void assertSaved(LogPosition position, int warnings) throws IOException {
-    JsonNode saved = saved();
+  private void assertSavedOnlyUntilDamage(LogPosition position) throws IOException {
+    Files.deleteIfExists(backup);
+    assertRefused(1, "--until-damage to save this one up to entry " + position.index());
+    assertSaved(position, 1, "--until-damage");
+  }
+
+  private void assertSaved(LogPosition position, int warnings, String... options)
+      throws IOException {
+    JsonNode saved = saved(options);
     assertEquals(position.index(), saved.path("index").asLong(), saved::toString);
     assertEquals(warnings, saved.path("warnings").size(), saved::toString);
   }
@@ -218,8 +225,9 @@ final class OfflineSaveTest {
     assertFalse(Files.exists(backup));
   }
 
-  private JsonNode saved() throws IOException {
-    CommandRun run = save("-o", "json");
+  private JsonNode saved(String... options) throws IOException {
+    CommandRun run =
+        save(Stream.concat(Stream.of("-o", "json"), Stream.of(options)).toArray(String[]::new));
     assertEquals(0, run.exit(), run.err());
     return new JsonMapper().readTree(run.out());
   }

@@ -55,6 +55,7 @@ public final class OfflineBackup {
   private final MasterKeys keys;
   private final @Nullable BackupKey encryptTo;
   private final boolean plaintext;
+  private final boolean untilDamage;
   private final Progress progress;
   private final List<String> warnings = new ArrayList<>();
 
@@ -73,12 +74,18 @@ public final class OfflineBackup {
   /**
    * @param encryptTo encrypts the file instead of the cluster's master key
    * @param plaintext whether the master key is left unused even without {@code encryptTo}
+   * @param untilDamage whether damage in the log ends the replay instead of failing it
    */
   public OfflineBackup(
-      MasterKeys keys, @Nullable BackupKey encryptTo, boolean plaintext, Progress progress) {
+      MasterKeys keys,
+      @Nullable BackupKey encryptTo,
+      boolean plaintext,
+      boolean untilDamage,
+      Progress progress) {
     this.keys = keys;
     this.encryptTo = encryptTo;
     this.plaintext = plaintext;
+    this.untilDamage = untilDamage;
     this.progress = progress;
   }
 
@@ -162,6 +169,11 @@ public final class OfflineBackup {
       warnings.addFirst(
           "the directory has no snapshot, and no committed log from the first entry on");
       throw new IOException(String.join("; ", warnings));
+    }
+    if (extent.damaged() && !untilDamage) {
+      throw new IOException(
+          "%s. Use another node's directory, or give --until-damage to save this one up to entry %d"
+              .formatted(String.join("; ", warnings), extent.confirmedIndex()));
     }
     stopped.forEach(loaded.applied().index() + 1, extent.confirmedIndex(), replica::apply);
     return extent;
