@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
     name = "enable",
     description = {
       "Start archiving, and wait until the cluster can be restored from the archive.",
-      "Every voter must be reachable and have the same --archive. Safe to repeat."
+      "Every voter must be reachable and have the same --archive. Safe to repeat.",
+      "If the archive is enabled already, the leader starts a new base."
     },
     footer = {"", "Example:", "  tidemark archive enable --mode sync"})
 final class ArchiveEnableCommand implements Callable<Integer> {

@@ -5,9 +5,13 @@ import io.tidemark.http.api.archive.ArchiveProgress;
 import io.tidemark.http.api.archive.ArchiveProgress.ArchiveBase;
 import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.node.archive.ArchiveStatus;
+import io.tidemark.node.archive.admin.ArchiveService;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Describes an archive that is behind, or can't be restored from. */
+/** Describes an archive that is off, behind or damaged, or can't be restored from. */
 final class ArchiveFindings {
   private static final String CHECK = "archive";
   private static final String FOLLOW = "Follow the progress: tidemark archive status";
@@ -18,12 +22,56 @@ final class ArchiveFindings {
   /** In sync mode, requests fail at this lag. */
   private static final long SYNC_LAG_CRITICAL_MILLIS = 2_000;
 
+  /** A base is begun daily. */
+  private static final Duration BASE_AGE_MAX = Duration.ofHours(36);
+
   private ArchiveFindings() {}
 
-  static void add(FindingList found, ArchiveReport report) {
-    if (report.mode().equals(ArchiveMode.OFF.word())) {
+  static void add(
+      FindingList found, ArchiveService.Status status, boolean configured, Instant now) {
+    if (status.mode() == ArchiveMode.OFF) {
+      if (configured) {
+        found.add(
+            Severity.WARNING,
+            CHECK,
+            null,
+            "The archive is configured but off, so nothing is archived",
+            "Remove the archive setting, or run: tidemark archive enable. After the restore of a"
+                + " plain backup, that needs an empty location");
+      }
       return;
     }
+    if (status.writer() != null) {
+      addBase(found, status.writer(), now);
+    }
+    addProgress(found, ArchiveReport.of(status));
+  }
+
+  private static void addBase(FindingList found, ArchiveStatus writer, Instant now) {
+    ArchiveStatus.Base base = writer.base();
+    if (base == null) {
+      return;
+    }
+    if (writer.damage() != null) {
+      found.add(
+          Severity.WARNING,
+          CHECK,
+          null,
+          "The archive was damaged, and has been repaired: " + writer.damage(),
+          "Make sure that no lifecycle rule or other program changes or deletes its objects");
+    }
+    Duration age = Duration.between(Instant.ofEpochMilli(base.createdMillis()), now);
+    if (age.compareTo(BASE_AGE_MAX) > 0) {
+      found.add(
+          Severity.WARNING,
+          CHECK,
+          null,
+          "The archive's daily base backup is %d hours old".formatted(age.toHours()),
+          FOLLOW);
+    }
+  }
+
+  private static void addProgress(FindingList found, ArchiveReport report) {
     ArchiveProgress writer = report.writer();
     if (writer == null) {
       found.add(Severity.WARNING, CHECK, null, "No leader reports on the archive", FOLLOW);
@@ -34,7 +82,7 @@ final class ArchiveFindings {
     String summary =
         "The archive is %s s behind in %s mode, %s%s"
             .formatted(
-                Tenths.plain(lag / 1_000.0),
+                (base == null ? "at least " : "") + Tenths.plain(lag / 1_000.0),
                 report.mode(),
                 base == null
                     ? "with no known base backup to restore from"
@@ -52,7 +100,9 @@ final class ArchiveFindings {
               + " archive set-mode async --force");
     } else if (writer.error() != null || lag > LAG_WARNING_MILLIS || !report.restorable()) {
       found.add(
-          lag > LAG_CRITICAL_MILLIS ? Severity.CRITICAL : Severity.WARNING,
+          lag > LAG_CRITICAL_MILLIS || (writer.error() != null && !report.restorable())
+              ? Severity.CRITICAL
+              : Severity.WARNING,
           CHECK,
           null,
           summary,

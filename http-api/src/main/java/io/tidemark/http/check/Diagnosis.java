@@ -1,7 +1,6 @@
 package io.tidemark.http.check;
 
 import io.tidemark.access.AccessMode;
-import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.Findings;
@@ -11,6 +10,7 @@ import io.tidemark.http.api.cluster.Member;
 import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.CheckResult.Thresholds;
 import io.tidemark.node.archive.HistoryStatus;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.peer.CertificateValidity;
@@ -100,9 +100,9 @@ public final class Diagnosis {
     found.otherwiseOk(result.check(), capitalized(result.summary()));
   }
 
-  /** Checks the archive, if it is enabled. */
-  public void checkArchive(ArchiveReport report) {
-    ArchiveFindings.add(found, report);
+  /** Checks the archive, if it is enabled or this node has a location for it. */
+  public void checkArchive(ArchiveService.Status status, boolean configured) {
+    ArchiveFindings.add(found, status, configured, now);
   }
 
   /** Checks that the cluster and its archive belong together. */

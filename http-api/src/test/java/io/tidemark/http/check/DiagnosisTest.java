@@ -16,7 +16,6 @@ import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
-import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.Findings.Finding;
 import io.tidemark.http.json.ApiJson;
@@ -139,7 +138,8 @@ final class DiagnosisTest {
 
   @ParameterizedTest
   @CsvSource({
-    "OFF, true, 0,, ''",
+    "OFF, true, 0,, warning",
+    "ASYNC, false, 0, missing, critical",
     "ASYNC, true, 5000,, ok",
     "ASYNC, false, 0,, warning",
     "ASYNC, true, 0, denied, warning",
@@ -155,15 +155,29 @@ final class DiagnosisTest {
     writer.hasBase = hasBase;
     writer.lagMillis = lagMillis;
     writer.error = error;
+    writer.baseMillis = NOW.toEpochMilli();
+    assertEquals(severity, archiveSeverities(mode, writer, true));
+  }
+
+  @Test
+  void anOldBaseAndRepairedDamageAreWarningsButHavingNoArchiveIsNot() throws IOException {
+    FakeArchiveControl writer = new FakeArchiveControl();
+    assertEquals("", archiveSeverities(ArchiveMode.OFF, writer, false));
+    assertEquals("warning", archiveSeverities(ArchiveMode.SYNC, writer, true));
+    writer.baseMillis = NOW.toEpochMilli();
+    writer.damage = "a base is missing";
+    assertEquals("warning", archiveSeverities(ArchiveMode.SYNC, writer, true));
+  }
+
+  private static String archiveSeverities(
+      ArchiveMode mode, FakeArchiveControl writer, boolean configured) throws IOException {
     Diagnosis diagnosis = of("enforce", UP, UP);
     diagnosis.checkArchive(
-        ArchiveReport.of(new ArchiveService.Status(mode, null, true, false, 0, writer.status())));
-    assertEquals(
-        severity,
-        diagnosis.findings().findings().stream()
-            .filter(each -> each.check().equals("archive"))
-            .map(Finding::severity)
-            .collect(Collectors.joining()));
+        new ArchiveService.Status(mode, null, true, false, 0, writer.status()), configured);
+    return diagnosis.findings().findings().stream()
+        .filter(each -> each.check().equals("archive"))
+        .map(Finding::severity)
+        .collect(Collectors.joining());
   }
 
   @Test

@@ -39,40 +39,6 @@ public record ArchiveStatus(
     @Nullable Boolean masterKeysComplete,
     boolean plaintext) {
 
-  /** Creates a status without damage. */
-  public ArchiveStatus(
-      String node,
-      @Nullable String location,
-      boolean writing,
-      long archivedIndex,
-      long lagEntries,
-      long lagMillis,
-      long lastSegment,
-      @Nullable Base base,
-      @Nullable Upload upload,
-      @Nullable String error,
-      long putFailures,
-      List<String> masterKeys,
-      @Nullable Boolean masterKeysComplete,
-      boolean plaintext) {
-    this(
-        node,
-        location,
-        writing,
-        archivedIndex,
-        lagEntries,
-        lagMillis,
-        lastSegment,
-        base,
-        upload,
-        error,
-        null,
-        putFailures,
-        masterKeys,
-        masterKeysComplete,
-        plaintext);
-  }
-
   /** A complete base backup of the state at a log index. */
   public record Base(long index, long createdMillis, long sizeBytes) {}
 

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a new leader reports about the archive's master keys. All bases are under its key, A. */
+/** What a new leader reports about master keys and lag. All bases are under its key, A. */
 final class WriterTermTest {
   private static final MasterKey A = MasterKey.generate();
   private static final MasterKey B = MasterKey.generate();
@@ -95,6 +95,27 @@ final class WriterTermTest {
     assertReports(Set.of(A.id()), false);
   }
 
+  @Test
+  void aLeaderThatCannotWriteCountsTheLagFromTheLastSegment() throws InterruptedException {
+    plant(1, 10, ROTATIONS);
+    start(10, ROTATIONS);
+    clock.stepMillis(40_000);
+    store.before(
+        (operation, _) -> {
+          if (operation == InMemoryStore.Operation.PUT) {
+            throw new IOException("denied");
+          }
+        });
+    WriterTerm term = newTerm();
+    term.start();
+    try {
+      Awaitility.await().until(() -> term.measureLagMillis() == 40_000);
+    } finally {
+      term.end();
+      term.finish(5_000);
+    }
+  }
+
   private static AppliedEntry entry(long index, MasterKey key) {
     return AppliedEntry.commands(
         new LogPosition(1, index), EncryptedEntry.encrypt(new byte[1], DataKey.generate(key)));
@@ -106,7 +127,15 @@ final class WriterTermTest {
     List<ArchivedEntry> archived =
         entries.stream().map(each -> new ArchivedEntry(each, 0)).toList();
     Segment segment =
-        new Segment(number, ChainLink.NO_HASH, FORMER_LEADER, 0, base, 0, baseIndex + 1, archived);
+        new Segment(
+            number,
+            ChainLink.NO_HASH,
+            FORMER_LEADER,
+            clock.millis(),
+            base,
+            0,
+            baseIndex + 1,
+            archived);
     store.overwrite(base.key(), new byte[1]);
     store.overwrite(ArchiveKeys.segment(number), segment.encode());
   }
@@ -134,19 +163,17 @@ final class WriterTermTest {
     applied.forEach(entry -> feed.logged(() -> entry, List.of()));
   }
 
-  private void assertReports(Set<String> keys, boolean complete) throws InterruptedException {
+  private WriterTerm newTerm() {
     BackupSource none =
         _ -> {
           throw new IOException("bases are planted");
         };
-    WriterTerm term =
-        new WriterTerm(
-            AUTHOR,
-            host,
-            feed,
-            new NodeStore(store),
-            new BackupWorkspace(none, work, _ -> 0),
-            clock);
+    return new WriterTerm(
+        AUTHOR, host, feed, new NodeStore(store), new BackupWorkspace(none, work, _ -> 0), clock);
+  }
+
+  private void assertReports(Set<String> keys, boolean complete) throws InterruptedException {
+    WriterTerm term = newTerm();
     assertEquals(false, term.status(N1).masterKeysComplete());
     term.start();
     try {

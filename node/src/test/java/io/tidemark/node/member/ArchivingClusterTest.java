@@ -75,7 +75,7 @@ final class ArchivingClusterTest {
         assertTrue(replay(leader).cluster().applied().index() >= index);
       }
       assertEquals(1, store.keys(ArchiveKeys.BASES).size());
-      assertEquals(List.of(), store.keys(ArchiveKeys.PROBES));
+      await(() -> store.keys(ArchiveKeys.PROBES).isEmpty());
       cluster.nodes.forEach(node -> assertEquals(List.of(), List.copyOf(node.faults)));
     }
   }
@@ -187,17 +187,24 @@ final class ArchivingClusterTest {
   }
 
   @Test
-  void aMissingObjectIsMadeUpForByANewBase() throws Exception {
+  void aMissingObjectOrARepeatedSettingStartsANewBase() throws Exception {
     try (LocalCluster cluster = cluster(1)) {
       LocalNode node = startInSync(cluster);
       long before = commit(node, GATED);
       store.delete(ArchiveKeys.segment(1));
       restart(cluster, node);
 
-      await(() -> status(node).archivedIndex() >= 0);
-      await(() -> Objects.requireNonNull(status(node).base()).index() > before);
+      await(
+          () -> {
+            ArchiveStatus.Base base = status(node).base();
+            return base != null && base.index() > before;
+          });
       long index = commit(node, GATED);
       assertTrue(replay(node).cluster().applied().index() >= index);
+      assertEquals(ArchiveKeys.segment(1) + " is missing", status(node).damage());
+
+      long requested = commit(node, new ArchiveCommand.SetMode(ArchiveMode.SYNC, false));
+      await(() -> Objects.requireNonNull(status(node).base()).index() >= requested);
     }
   }
 

@@ -16,7 +16,11 @@ final class ArchiveMetersTest {
   private final FakeArchiveControl writer = new FakeArchiveControl();
 
   private List<Double> progress() {
-    return Stream.of("lag.seconds", "lag.entries", "base.age.seconds")
+    return values("lag.seconds", "lag.entries", "base.age.seconds");
+  }
+
+  private List<Double> values(String... names) {
+    return Stream.of(names)
         .map(name -> registry.get("tidemark.archive." + name).gauge().value())
         .toList();
   }
@@ -30,6 +34,12 @@ final class ArchiveMetersTest {
         InstantSource.fixed(Instant.ofEpochSecond(100)));
     writer.lagMillis = 1_500;
     assertEquals(List.of(1.5, 2.0, 40.0), progress());
+
+    assertEquals(List.of(1.0, 0.0, 0.0), values("configured", "unrestorable", "damaged"));
+    writer.hasBase = false;
+    writer.error = "a base is missing";
+    writer.damage = writer.error;
+    assertEquals(List.of(1.0, 1.0), values("unrestorable", "damaged"));
 
     writer.writing = false;
     assertEquals(List.of(Double.NaN, Double.NaN, Double.NaN), progress());

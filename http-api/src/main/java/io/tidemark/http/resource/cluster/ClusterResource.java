@@ -6,7 +6,6 @@ import io.micronaut.http.annotation.Get;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.RequiresPermission;
-import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.Findings;
@@ -15,6 +14,7 @@ import io.tidemark.http.check.Diagnosis;
 import io.tidemark.http.check.HttpsCertificate;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.node.NodeServices;
+import io.tidemark.node.archive.admin.ArchiveService;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.service.request.ProblemException;
@@ -58,7 +58,8 @@ final class ClusterResource {
     if (diagnosis.hasQuorum()) {
       try {
         diagnosis.checkRollback(node.serving().archive().history());
-        diagnosis.checkArchive(ArchiveReport.of(node.serving().archive().appliedStatus()));
+        ArchiveService archive = node.serving().archive();
+        diagnosis.checkArchive(archive.appliedStatus(), archive.isConfigured());
         if (state.filter(StateReport::encrypted).isPresent()) {
           diagnosis.checkEncryption(EncryptionStatus.of(node.serving().encryption().status()));
         }

@@ -92,6 +92,11 @@ public final class ArchiveService {
     return control.history();
   }
 
+  /** Returns whether this node has an archive location, whatever the mode. */
+  public boolean isConfigured() {
+    return control.localStatus().location() != null;
+  }
+
   /**
    * Starts archiving, unless the cluster does already. It stays in async mode if the first base
    * outlasts the request.

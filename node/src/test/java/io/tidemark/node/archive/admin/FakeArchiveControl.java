@@ -14,6 +14,8 @@ public final class FakeArchiveControl implements ArchiveControl {
   public volatile boolean hasBase = true;
   public volatile long lagMillis;
   public volatile @Nullable String error;
+  public volatile @Nullable String damage;
+  public volatile long baseMillis = 60_000;
   public volatile List<String> masterKeys = List.of();
   public volatile @Nullable Boolean masterKeysComplete = true;
 
@@ -30,9 +32,10 @@ public final class FakeArchiveControl implements ArchiveControl {
         2,
         lagMillis,
         hasBase ? 7 : 0,
-        hasBase ? new ArchiveStatus.Base(5, 60_000, 900) : null,
+        hasBase ? new ArchiveStatus.Base(5, baseMillis, 900) : null,
         hasBase ? null : new ArchiveStatus.Upload(100, 900),
         error,
+        damage,
         3,
         masterKeys,
         masterKeysComplete,
