@@ -301,6 +301,21 @@ tests:
         eval_time: 4m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkClockOff", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
+  - name: time is held, and later ahead of most clocks
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_time_held{job="tidemark", node="n1"}', values: '1x8 0x40'}
+      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n1"}', values: '-3600x48'}
+      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n2"}', values: '0x12 -3600x36'}
+      - {series: 'tidemark_clock_offset_seconds{job="tidemark", node="n3"}', values: '0x48'}
+    promql_expr_test:
+      - expr: 'ALERTS{alertstate="firing", alertname=~"TidemarkTime.*"}'
+        eval_time: 2m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTimeHeld", alertstate="firing", severity="critical"}', value: 1}]
+      - expr: 'ALERTS{alertstate="firing", alertname=~"TidemarkTime.*"}'
+        eval_time: 6m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTimeAhead", alertstate="firing", severity="critical"}', value: 1}]
+
   - name: backups have stopped
     interval: 15s
     input_series:

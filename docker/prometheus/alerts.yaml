@@ -117,6 +117,22 @@ groups:
           summary: "the clock of {{ $labels.node }} is {{ $value }} s off"
           action: "Look at its time synchronisation; tidemark check clock."
 
+      - alert: TidemarkTimeHeld
+        expr: max(tidemark_time_held{job="tidemark"}) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "most clocks have jumped ahead, so replicated time is held and changes are refused"
+          action: "Correct the clocks. Only if they are right: tidemark cluster time accept."
+
+      - alert: TidemarkTimeAhead
+        expr: quantile(0.5, tidemark_clock_offset_seconds{job="tidemark"}) < -60
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "replicated time is ahead of most clocks, so dates are wrong and leases don't expire"
+          action: "Correct the clocks if they are behind; tidemark cluster findings."
+
       - alert: TidemarkBackupOld
         # Twice the default interval of scheduled backups. Never fires if none are scheduled.
         expr: min(tidemark_backup_age_seconds{job="tidemark"}) > 12 * 3600
