@@ -9,6 +9,7 @@ import io.tidemark.core.lease.PoolNumberKey;
 import io.tidemark.core.lease.PoolNumberRecord;
 import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.state.AgeRecord;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClockReadings;
 import io.tidemark.core.value.FeatureLevel;
@@ -39,7 +40,7 @@ public final class LeaseService {
   /** The longest that a call waits for a lease to change. */
   public static final Duration WAIT_MAX = Duration.ofSeconds(30);
 
-  /** The time shown for a lease that only waits for the periodic clock reports. */
+  /** The time shown for a lease that only waits for replicated time to advance. */
   private static final long OVERDUE_MILLIS = 1_000;
 
   /** The suggested wait at the lease limit, after which some leases have probably expired. */
@@ -175,9 +176,13 @@ public final class LeaseService {
   /** Returns whether a clock report would expire the lease. */
   private boolean isOverdue(View view, NamespaceKey key) {
     LeaseRecord lease = held(view, key);
-    return lease != null
-        && view.cluster().featureLevel() >= FeatureLevel.ENTRY_CLOCKS
-        && remainingMillis(view, lease) <= 0;
+    return lease != null && nextEntryAdvancesTime(view) && remainingMillis(view, lease) <= 0;
+  }
+
+  /** Below level 6, time waits for a majority's reports. During a hold, it stands still. */
+  private static boolean nextEntryAdvancesTime(View view) {
+    return view.cluster().featureLevel() >= FeatureLevel.ENTRY_CLOCKS
+        && !TimeStepRecord.of(view).isHeld();
   }
 
   private static boolean isHeldByAnother(View view, NamespaceKey key, String holder) {
@@ -198,10 +203,7 @@ public final class LeaseService {
     }
     long remaining = remainingMillis(view, lease);
     if (remaining <= 0) {
-      // It expires with the next entry or, below level 6, with the next clock reports of a
-      // majority.
-      boolean current = view.cluster().featureLevel() >= FeatureLevel.ENTRY_CLOCKS;
-      remaining = current ? 1 : OVERDUE_MILLIS;
+      remaining = nextEntryAdvancesTime(view) ? 1 : OVERDUE_MILLIS;
     }
     return Optional.of(new Held(lease.holder(), lease.token(), Duration.ofMillis(remaining), true));
   }

@@ -24,6 +24,7 @@ import io.tidemark.node.service.request.RequestContext;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,13 @@ final class LeaseServiceTest {
           node.state,
           node.context.shares(),
           new VoterClocks(
-              new NodeName("n1"), _ -> Map.of(), Optional::empty, node.clock, node.ticker),
+              new NodeName("n1"),
+              _ ->
+                  Map.of(
+                      new NodeName("n1"), CompletableFuture.completedFuture(node.clock.millis())),
+              Optional::empty,
+              node.clock,
+              node.ticker),
           new TestingTicker());
 
   /** A tenant may use half of the maximum number of pools. */
@@ -83,6 +90,21 @@ final class LeaseServiceTest {
     assertEquals(Problem.Code.LIMIT_REACHED, problemOf(() -> claim(ACME, "new")).code());
     assertDoesNotThrow(() -> claim(ACME, "known-7"));
     assertDoesNotThrow(() -> claim(TenantId.DEFAULT, "new"));
+  }
+
+  @Test
+  void watchersOfALeaseNeitherWriteNorSpinWhileTimeIsHeld() {
+    NamespaceName lease = new NamespaceName("nightly-report");
+    RequestContext context = context(TenantId.DEFAULT);
+    granted(() -> service.acquire(context, lease, "host-7", LIFE));
+    node.clock.stepMillis(Duration.ofDays(4_000).toMillis());
+    // This read reports the clock, which begins the hold.
+    assertTrue(requested(() -> service.holder(context, lease)).isPresent());
+
+    int entries = node.log.submitted().size();
+    Duration left = requested(() -> service.holder(context, lease)).orElseThrow().left();
+    assertEquals(Duration.ofSeconds(1), left);
+    assertEquals(entries, node.log.submitted().size());
   }
 
   @Test
