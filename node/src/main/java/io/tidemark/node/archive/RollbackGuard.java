@@ -35,9 +35,17 @@ public final class RollbackGuard {
   static final long WAIT_MILLIS_MAX = 30_000;
   static final long RETRY_MILLIS = 1_000;
 
+  /** A shorter wait is part of an ordinary start, and is not reported. */
+  static final long REPORT_MILLIS = 10_000;
+
   private static final String UNREAD_ADVICE =
       "Repair the store or the node's archive settings. If the disks were rolled back, stop the"
           + " cluster and restore it, because IDs would repeat";
+
+  private static final Doubt REPLAYING =
+      new Doubt(
+          "the leader is still replaying the archive, to check the bound of the restore",
+          "Wait. It takes as long as 'tidemark archive verify'");
 
   /** Compares the applied state with the archive. */
   interface Comparison {
@@ -59,7 +67,7 @@ public final class RollbackGuard {
   private boolean replaying;
   private boolean wasSync;
   private long term = -1;
-  private long deadlineMillis;
+  private long termBeganMillis;
   private long retryMillis;
   private @Nullable String failure;
   private @Nullable Doubt conflict;
@@ -108,7 +116,11 @@ public final class RollbackGuard {
     if (passed || term < 0) {
       return null;
     }
-    return conflict == null && (gaveUp || (!served && failure != null)) ? unread() : conflict;
+    boolean delayed = failure != null || millis.getAsLong() - termBeganMillis >= REPORT_MILLIS;
+    if (conflict == null && (gaveUp || (!served && delayed))) {
+      return replaying ? REPLAYING : unread();
+    }
+    return conflict;
   }
 
   private Doubt unread() {
@@ -140,14 +152,14 @@ public final class RollbackGuard {
       term = leading;
       conflict = null;
       retryMillis = now;
-      deadlineMillis = now + WAIT_MILLIS_MAX;
+      termBeganMillis = now;
       wasSync = gate.isGated();
     }
     if (passed || leading < 0 || conflict != null) {
       return;
     }
     // Leaving sync took force, so an operator has decided not to wait for a store that fails.
-    boolean over = now >= deadlineMillis || (wasSync && failure != null);
+    boolean over = now - termBeganMillis >= WAIT_MILLIS_MAX || (wasSync && failure != null);
     if (over && !served && !gaveUp && !replaying && !gate.isGated()) {
       gaveUp = true;
       LOG.warn("{}", unread().text());

@@ -32,6 +32,16 @@ final class RollbackGuardTest {
   }
 
   @Test
+  void aLongWaitIsReportedBeforeTheStoreHasFailed() {
+    gate.setGated(true);
+    guard.poll(1, DOWN, _ -> {});
+    pollAfter(RollbackGuard.REPORT_MILLIS - 1, DOWN);
+    assertNull(guard.doubt());
+    pollAfter(1, DOWN);
+    assertNotNull(guard.doubt());
+  }
+
+  @Test
   void forceEndsTheWaitInSyncButDoesNotOverrideAConflict() {
     gate.setGated(true);
     pollAfter(0, DOWN);
@@ -56,6 +66,7 @@ final class RollbackGuardTest {
           replaying.run();
           pollAfter(RollbackGuard.WAIT_MILLIS_MAX, DOWN);
           assertNotNull(guard.refusal());
+          assertNotNull(guard.doubt());
           return null;
         });
     assertNull(guard.refusal());
