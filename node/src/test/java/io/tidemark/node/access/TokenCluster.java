@@ -12,7 +12,9 @@ import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.issue.TestingNode;
@@ -148,6 +150,9 @@ final class TokenCluster {
   void passMillis(long millis) {
     node.ticker.advanceMillis(millis);
     node.clock.stepMillis(millis);
+    if (millis > TimeStepRecord.DEFAULT.limitMillis()) {
+      node.outcomeOf(new TimeCommand.AcceptStep(node.clock.millis()));
+    }
     node.outcomeOf(new IncarnationCommand.ReportClock());
     authorizer.sweep();
   }
