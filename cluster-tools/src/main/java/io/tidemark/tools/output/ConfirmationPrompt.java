@@ -1,10 +1,12 @@
 package io.tidemark.tools.output;
 
 import io.tidemark.server.command.ExitCode;
+import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
 import java.io.Console;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -28,9 +30,17 @@ public final class ConfirmationPrompt {
     return yes || (console != null && console.isTerminal());
   }
 
-  /** Like {@link #confirm}, but proceeds if there is no terminal. */
+  /**
+   * Like {@link #confirm}, but proceeds if a script seems to be the caller: standard input or
+   * output is not a terminal, or the output is JSON.
+   */
   public boolean confirmOnTerminal(String consequence, String name) {
-    return !canConfirm() || confirm(consequence, name);
+    return printsJson() || !canConfirm() || confirm(consequence, name);
+  }
+
+  boolean printsJson() {
+    @Nullable OptionSpec output = spec.findOption("--output");
+    return output != null && output.<Object>getValue() == ClientOptions.Output.JSON;
   }
 
   /**
