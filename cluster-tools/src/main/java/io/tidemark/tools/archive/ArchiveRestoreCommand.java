@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "Replay the archive, fence it, and restore a node or write a backup. Needs no cluster.",
       "The fence halts the old cluster for good, so on a terminal it asks first. For a drill, use"
           + " 'tidemark archive verify'. Use the original archive, not a copy. If the command is"
-          + " interrupted, run it again.",
+          + " interrupted, delete what it left in the data directory and run it again.",
       "For an exact restore, run it on each node with --config and --never-forced. Otherwise run it"
           + " once with --to, and give that file to 'tidemark snapshot restore'."
     },

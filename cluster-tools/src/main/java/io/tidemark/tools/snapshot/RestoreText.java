@@ -85,9 +85,10 @@ record RestoreText(
     }
     lines.add("");
     if (backup.fence() == 0) {
-      lines.add("The new cluster does not archive. Give it an empty --archive location, and run");
-      lines.add("'tidemark archive enable'. Unless this is a drill whose IDs nobody uses, never");
-      lines.add("restore the old archive with --never-forced.");
+      lines.add("The new cluster does not archive. Unless this is a drill whose IDs nobody uses:");
+      lines.add("- Start it with the old cluster's --archive, so that it checks the bound.");
+      lines.add("- Once it serves, give it an empty location and run 'tidemark archive enable'.");
+      lines.add("- Never restore the old archive with --never-forced.");
       return;
     }
     lines.add("Start every node with the old cluster's --archive. The new cluster continues it");
