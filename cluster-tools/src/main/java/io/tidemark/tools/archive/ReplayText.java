@@ -156,7 +156,7 @@ record ReplayText(
   private String nextStep() {
     if (node != null) {
       return "Start this node. The cluster forms when all members are up. On each that is not"
-          + " restored yet, run:";
+          + " restored yet, run with its own settings:";
     }
     if (isPlainBackup()) {
       return "Wrote %s. The archive is unchanged. Unless this is a drill whose IDs nobody uses, stop the old\ncluster for good. N is the most values per second that any sequence can have reserved since the\nlast entry. Run on the first new node:"
