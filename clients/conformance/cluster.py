@@ -46,20 +46,21 @@ class Request:
 
 
 class Cluster:
-    def __init__(self, directory: Path, first_port: int) -> None:
+    def __init__(self, directory: Path, first_port: int, launcher: Path = TIDEMARK) -> None:
+        self._launcher = launcher
         self.directory = directory
         self.ports = {f"n{i + 1}": first_port + 2 * i for i in range(3)}
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self._key_file = directory / "root.key"
-        subprocess.check_output([TIDEMARK, "access", "draw", self._key_file])
-        shown = subprocess.check_output([TIDEMARK, "access", "show-key", self._key_file])
+        subprocess.check_output([launcher, "access", "draw", self._key_file])
+        shown = subprocess.check_output([launcher, "access", "show-key", self._key_file])
         self.root_key = shown.decode().strip()
 
     def start_stopped_nodes(self) -> None:
         raft = {name: f"127.0.0.1:{port + 1}" for name, port in self.ports.items()}
         for name in self.ports.keys() - self._running.keys():
             command = [
-                str(TIDEMARK),
+                str(self._launcher),
                 "server",
                 f"--name={name}",
                 f"--data-dir={self.directory / name}",
@@ -89,6 +90,9 @@ class Cluster:
             time.sleep(0.1)
         assert response.status < 300, f"{method} {path}: {response}"
         return json.loads(response.body)
+
+    def supported_level(self) -> int:
+        return int(self.call("GET", "/v1/cluster/upgrade")["target_level"])
 
     def leader(self) -> str:
         end = time.monotonic() + WAIT_SECONDS_MAX

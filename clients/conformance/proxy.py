@@ -29,6 +29,7 @@ class Action(StrEnum):
     CUT_RESPONSE = auto()  # Closes the connection after half of the body.
     STALL_RESPONSE = auto()  # Sends half of the body, and keeps the connection open.
     DELAY = auto()
+    SLOW_RESPONSE = auto()  # Responds `seconds` after the request arrived.
     HOLD = auto()  # Never responds. The node gets the request at the step `deliver_held`.
     DUPLICATE = auto()  # Sends the request to all nodes at once.
     RESPOND = auto()  # Returns the fault's response, and forwards nothing.
@@ -44,6 +45,7 @@ class Fault:
     match: str = ""
     times: int | None = None
     chance: float = 1
+    seconds: float = 0
     status: int = 200
     headers: dict[str, str] = field(default_factory=dict)
     body: object = ""
@@ -175,6 +177,11 @@ class Network:
             case Action.DELAY:
                 time.sleep(self._random.uniform(0, 0.2))
                 exchange.respond(forward())
+            case Action.SLOW_RESPONSE:
+                due = time.monotonic() + fault.seconds
+                response = forward()
+                self._closed.wait(due - time.monotonic())
+                exchange.respond(response)
             case Action.HOLD:
                 self.held.append(forward)
                 self._closed.wait()

@@ -29,35 +29,20 @@ def check(actual: Any, expected: Any) -> None:
     assert matches(actual, expected), f"expected {expected}, but got {actual}"
 
 
-class Scenario:
-    def __init__(self, cluster: Cluster, network: Network, driver: Driver) -> None:
-        self._cluster = cluster
-        self._network = network
+class OfflineScenario:
+    """The steps that need no cluster. On its own, it runs them against a client's fake."""
+
+    def __init__(self, driver: Driver) -> None:
         self._driver = driver
         self._name = "s" + secrets.token_hex(6)
         self._seen: set[str] = set()
-        self._signing_key = secrets.token_bytes(32)
-        self._variables: Json = {
-            "name": self._name,
-            "url": network.urls[0],
-            "dead_url": network.dead_url,
-            "tls_url": network.tls_url,
-            "ca_file": str(cluster.directory / "ca.pem"),
-            "receiver": network.receiver_url,
-            "secret": "whsec_" + base64.b64encode(self._signing_key).decode(),
-        }
+        self._variables: Json = {"name": self._name, "receiver": "http://receiver.invalid/undo"}
 
     def run(self, scenario: Json) -> None:
-        path = f"/v1/namespaces/{self._name}"
-        self.http(f"PUT {path}", {"kind": "sequence", "mode": "gapless"})
-        self.http(f"PUT {path}-range", {"kind": "sequence"})
-        self.connect({})
-        self.repeat([1, 1], scenario["steps"])
-        self.faults([])
-        report = self._cluster.call("GET", f"{path}/gaps")
-        check(report, {"unexplained": "0", "explained": report["cancelled"]})
-        used = int(report["issued"]) + int(report["cancelled"])
-        assert used == scenario.get("numbers", 0), f"{used} numbers were used"
+        self.send({"op": "connect", "fake": True, "urls": [], "deadline_ms": 60_000}, {"ok": None})
+        self.repeat([1, 1], [step for step in scenario["steps"] if "faults" not in step])
+        following = {"op": "generate_for", "namespace": self._name, "ref": "after the scenario"}
+        self.send(following, {"ok": {"id": str(scenario.get("numbers", 0) + 1)}})
 
     def _step(self, step: Json) -> None:
         (method, argument), *options = step.items()
@@ -99,20 +84,6 @@ class Scenario:
                     raise
                 time.sleep(0.1)
 
-    def connect(self, settings: Json) -> None:
-        """Replaces the client."""
-        defaults = {
-            "urls": self._network.urls,
-            "api_key": self._cluster.root_key,
-            "deadline_ms": 60_000,
-        }
-        self.send({"op": "connect", **defaults, **settings}, {"ok": None})
-
-    def crash(self, settings: Json) -> None:
-        """Kills the application, and starts it again."""
-        self._driver.close()
-        self.connect(settings)
-
     def send(
         self, request: Json, expect: Json, seconds: list[float] | None = None, save: str = ""
     ) -> None:
@@ -132,6 +103,49 @@ class Scenario:
         assert len(ids) == count and all(isinstance(each, str) for each in ids), response
         assert len(set(ids) - self._seen) == count, f"an ID was issued twice: {ids}"
         self._seen.update(ids)
+
+
+class Scenario(OfflineScenario):
+    """Runs against a cluster, and adds the steps that need one."""
+
+    def __init__(self, cluster: Cluster, network: Network, driver: Driver) -> None:
+        super().__init__(driver)
+        self._cluster = cluster
+        self._network = network
+        self._signing_key = secrets.token_bytes(32)
+        self._variables |= {
+            "url": network.urls[0],
+            "dead_url": network.dead_url,
+            "tls_url": network.tls_url,
+            "ca_file": str(cluster.directory / "ca.pem"),
+            "key": cluster.root_key,
+            "receiver": network.receiver_url,
+            "secret": "whsec_" + base64.b64encode(self._signing_key).decode(),
+        }
+
+    def run(self, scenario: Json) -> None:
+        path = f"/v1/namespaces/{self._name}"
+        self.http(f"PUT {path}", {"kind": "sequence", "mode": "gapless"})
+        self.http(f"PUT {path}-range", {"kind": "sequence"})
+        self.connect({})
+        self.repeat([1, 1], scenario["steps"])
+        self.faults([])
+        report = self._cluster.call("GET", f"{path}/gaps")
+        check(report, {"unexplained": "0", "explained": report["cancelled"]})
+        used = int(report["issued"]) + int(report["cancelled"])
+        assert used == scenario.get("numbers", 0), f"{used} numbers were used"
+
+    def connect(self, settings: Json) -> None:
+        """Replaces the client."""
+        defaults: Json = {"urls": self._network.urls, "deadline_ms": 60_000}
+        if "tokens" not in settings:
+            defaults["api_key"] = self._cluster.root_key
+        self.send({"op": "connect", **defaults, **settings}, {"ok": None})
+
+    def crash(self, settings: Json) -> None:
+        """Kills the application, and starts it again."""
+        self._driver.close()
+        self.connect(settings)
 
     def http(self, line: str, body: object = None, expect: Json | None = None) -> None:
         """Calls the cluster directly."""

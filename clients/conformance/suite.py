@@ -8,6 +8,7 @@ import sys
 import tempfile
 import time
 import traceback
+from collections.abc import Iterator
 from contextlib import ExitStack, closing
 from itertools import chain, product
 from multiprocessing.pool import ThreadPool
@@ -15,43 +16,66 @@ from pathlib import Path
 
 import yaml
 
-from cluster import Cluster
+from cluster import TIDEMARK, Cluster
 from driver import COMMANDS, Driver
 from proxy import Network, create_certificates
-from scenario import Json, Scenario
+from scenario import Json, OfflineScenario, Scenario
 
 log = logging.getLogger(__name__)
 
 
-def passes(data: Json, cluster: Cluster, driver: Driver, seed: int) -> bool:
+def passes(data: Json, scenario: OfflineScenario, driver: Driver, label: str) -> bool:
     begun = time.monotonic()
-    title = f"{driver.name}: {data['name']}"
-    with closing(Network(cluster, random.Random(seed))) as network:
-        try:
-            Scenario(cluster, network, driver).run(data)
-        except (AssertionError, LookupError, OSError, TypeError, ValueError):
-            requests = "\n  ".join(["The last requests:", *network.log[-20:]])
-            log.error("FAILED %s\n%s%s", title, traceback.format_exc(limit=0), requests)
-            driver.close()  # It may be in the middle of a request.
-            return False
+    title = f"{label}: {data['name']}"
+    try:
+        scenario.run(data)
+    except (AssertionError, LookupError, OSError, TypeError, ValueError):
+        log.error("FAILED %s\n%s", title, traceback.format_exc(limit=0).rstrip())
+        driver.close()  # It may be in the middle of a request.
+        return False
     log.info("ok %s (%.1f s)", title, time.monotonic() - begun)
     return True
 
 
+def passes_online(data: Json, cluster: Cluster, driver: Driver, seed: int) -> bool:
+    with closing(Network(cluster, random.Random(seed))) as network:
+        passed = passes(data, Scenario(cluster, network, driver), driver, driver.name)
+        if not passed:
+            log.error("The last requests of %s:\n  %s", driver.name, "\n  ".join(network.log[-20:]))
+        return passed
+
+
+def run_offline(scenarios: list[Json], drivers: list[Driver]) -> list[bool]:
+    return [
+        passes(scenario, OfflineScenario(driver), driver, f"{driver.name} (fake)")
+        for driver, scenario in product(drivers, scenarios)
+        if scenario.get("offline")
+    ]
+
+
+def supported(scenarios: list[Json], level: int) -> Iterator[Json]:
+    for scenario in scenarios:
+        if scenario.get("level", level) <= level:
+            yield scenario
+        else:
+            log.info("skipped at feature level %d: %s", level, scenario["name"])
+
+
 def run(scenarios: list[Json], cluster: Cluster, drivers: list[Driver], seed: int) -> list[bool]:
     """Most scenarios only wait for deadlines, so the drivers run them side by side."""
+    cluster.start_stopped_nodes()
+    scenarios = list(supported(scenarios, cluster.supported_level()))
     shared = [each for each in scenarios if not each.get("exclusive")]
     exclusive = [each for each in scenarios if each.get("exclusive")]
 
     def run_shared(driver: Driver) -> list[bool]:
-        return [passes(scenario, cluster, driver, seed) for scenario in shared]
+        return [passes_online(scenario, cluster, driver, seed) for scenario in shared]
 
-    cluster.start_stopped_nodes()
     with ThreadPool(len(drivers)) as pool:  # Unlike an executor, it doesn't delay Ctrl-C.
         results = list(chain(*pool.map(run_shared, drivers)))
     for scenario, driver in product(exclusive, drivers):
         cluster.start_stopped_nodes()
-        results.append(passes(scenario, cluster, driver, seed))
+        results.append(passes_online(scenario, cluster, driver, seed))
     return results
 
 
@@ -61,6 +85,9 @@ def main() -> int:
     parser.add_argument("--match", default="", help="only scenarios with this in their name")
     parser.add_argument("--port", type=int, default=18580, help="the first of the nodes' six ports")
     parser.add_argument("--seed", type=int, default=random.randrange(2**32))
+    target = parser.add_mutually_exclusive_group()
+    target.add_argument("--fake", action="store_true", help="only the in-memory fakes; no cluster")
+    target.add_argument("--server", type=Path, default=TIDEMARK, help="another build's launcher")
     options = parser.parse_args()
     if unknown := set(options.drivers) - set(COMMANDS):
         parser.error(f"no such driver: {', '.join(unknown)}")
@@ -68,7 +95,7 @@ def main() -> int:
         scenario
         for file in sorted(Path(__file__).parent.glob("scenarios/*.yaml"))
         for scenario in yaml.safe_load(file.read_bytes())
-        if options.match in scenario["name"]
+        if options.match in scenario["name"] and (scenario.get("offline") or not options.fake)
     ]
     if not scenarios:
         parser.error(f"no scenario has '{options.match}' in its name")
@@ -77,12 +104,15 @@ def main() -> int:
     log.info("--seed %d", options.seed)
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # So that the nodes are stopped.
     with tempfile.TemporaryDirectory() as work, ExitStack() as processes:
-        cluster = processes.enter_context(closing(Cluster(Path(work), options.port)))
-        create_certificates(cluster.directory)
         drivers = [processes.enter_context(closing(Driver(name))) for name in options.drivers]
         for driver in drivers:
             driver.start(f"http://127.0.0.1:{options.port}")
-        results = run(scenarios, cluster, drivers, options.seed)
+        results = run_offline(scenarios, drivers)
+        if not options.fake:
+            cluster = Cluster(Path(work), options.port, options.server.absolute())
+            processes.callback(cluster.close)
+            create_certificates(cluster.directory)
+            results += run(scenarios, cluster, drivers, options.seed)
     log.info("%d passed, %d failed", results.count(True), results.count(False))
     return 0 if all(results) else 1
 

@@ -31,3 +31,17 @@
       expect: {ok: false}
     - send: {<<: *verify, headers: {webhook-id: a, webhook-timestamp: soon, webhook-signature: "v1,!"}}
       expect: {ok: false}
+
+- name: a body of ready JSON is delivered as it is
+  steps:
+    - http: PUT /v1/destinations/$name
+      body: {url: $receiver}
+    - send: {op: transaction, id: $name, compensations: [{url: $receiver, raw_body: *body}]}
+      expect: {body: $name}
+    - send: {op: throw}
+      expect: {error: {kind: body}}
+    - eventually:
+        http: GET /v1/compensations?transaction=$name
+        expect: {compensations: [{state: done}]}
+    - http: DELETE /v1/destinations/$name
+    - webhook: *body

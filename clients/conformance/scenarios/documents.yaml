@@ -1,4 +1,5 @@
 - name: a document is found, corrected and cancelled
+  offline: true
   numbers: 2
   steps:
     - send: &find {op: find_document, namespace: $name, ref: &ref "Müller & Co/7 +50%?#"}
@@ -20,6 +21,7 @@
       expect: {ok: [{id: "1"}]}
 
 - name: a ref is not interpreted as a path
+  offline: true
   numbers: 1
   steps:
     - send: {<<: *number, ref: a}
@@ -42,6 +44,7 @@
       expect: {date: "2026-01-05", corrects: "1", corrects_namespace: $name}
 
 - name: iteration returns each document once
+  offline: true
   numbers: 5
   steps:
     - send: {op: generate, namespace: $name, count: 5, idempotency_key: $name}

@@ -1,4 +1,5 @@
 - name: IDs and batches are distinct strings
+  offline: true
   steps:
     - new_ids: {op: generate, namespace: $name-range}
       count: 1
@@ -13,6 +14,7 @@
       expect: {ok: ["9007199254740993"]}
 
 - name: all attempts share one idempotency key
+  offline: true
   numbers: 2
   steps:
     - faults: [{do: drop_response, times: 2}]

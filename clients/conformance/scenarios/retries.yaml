@@ -114,3 +114,16 @@
       count: [0, 0]
     - connect: {urls: [$tls_url], ca_file: $ca_file}
     - *succeeds
+
+- name: a slow response within the deadline succeeds
+  numbers: 1
+  steps:
+    - *succeeds
+    # Only the first attempt can finish in time.
+    - faults: [{do: slow_response, seconds: 2.7}]
+    - connect: {deadline_ms: 4000}
+    - *succeeds
+    - connect: {urls: [$url], deadline_ms: 4000}
+    - *succeeds
+    - requests: /generate
+      count: [3, 9]

@@ -18,6 +18,7 @@
       expect: &ended {error: {kind: refused, code: transaction_ended}}
 
 - name: a failing body voids, and is skipped afterwards
+  offline: true
   steps:
     - *enter
     - &throw
@@ -146,3 +147,70 @@
       expect: {ok: {state: committed, ids: ["1", "2"]}}
     - http: GET /v1/transactions?state=open&namespace=$name
       expect: {transactions: []}
+
+- name: an interrupted order stays open, and is committed once
+  offline: true
+  numbers: 1
+  steps:
+    - *enter
+    - &interrupt
+      send: {op: interrupt}
+      expect: {error: {kind: interrupted}}
+    - &reported_open
+      send: {op: get_transaction, id: $name}
+      expect: {ok: {state: open}}
+    - *enter
+    - *commit
+    - *already_committed
+
+- name: an order can be run again after an error of the client in its body
+  numbers: 1
+  steps:
+    - http: PUT /v1/destinations/$name
+      body: {url: $receiver}
+    - faults: # The long Retry-After ends the call before its deadline.
+        - {do: replace_response, match: /compensations, times: 1, status: 502, body: Bad Gateway}
+        - do: respond
+          match: /compensations
+          status: 503
+          headers: {Retry-After: "600"}
+          body: {code: draining, outcome: refused, retryable: true}
+    - send: &refundable {<<: *order, compensations: [{url: $receiver, body: {order: 1}}]}
+      expect: *unknown
+    - send: *refundable
+      expect: {error: {kind: unavailable}}
+    - faults: [{do: respond, match: /compensations, times: 1, status: 401, body: {code: credentials_invalid, outcome: refused, retryable: false}}]
+    - send: *refundable
+      expect: {error: {kind: refused, code: credentials_invalid}}
+    - requests: /void
+      count: [0, 0]
+    - {send: *refundable, expect: {body: $name}}
+    - *commit
+    - http: DELETE /v1/destinations/$name
+
+- name: a failing second delivery does not void the shared attempt
+  level: 10
+  numbers: 1
+  steps:
+    - *reopen
+    - *enter
+    - *throw
+    - &other_worker_commits
+      http: POST /v1/transactions/$name/commit
+      expect: {state: committed}
+    - *already_committed
+
+- name: a failing first delivery does not void the shared attempt
+  level: 10
+  numbers: 1
+  steps: [*enter, *reopen, *throw, *other_worker_commits, *already_committed]
+
+- name: a shared attempt can be run again after its body failed
+  level: 10
+  offline: true
+  numbers: 1
+  steps: [*enter, *interrupt, *enter, *throw, *reported_open, *enter, *commit]
+
+- name: a body that fails after another worker's commit reports its own error
+  numbers: 1
+  steps: [*enter, *reopen, *other_worker_commits, *throw, *already_committed]
