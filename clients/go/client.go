@@ -36,6 +36,13 @@ type Config struct {
 	TLS *tls.Config
 	// Logger receives warnings. The default is [slog.Default].
 	Logger *slog.Logger
+	// Credentials returns the current API key or token, in place of APIKey. Every call invokes it, so
+	// it should cache, and must be safe for concurrent use. After a 401 it is invoked once more, and
+	// the request is repeated if the value differs. Its time counts towards Timeout.
+	Credentials func(context.Context) (string, error)
+	// WrapTransport wraps or replaces the client's transport, for example to trace each attempt.
+	// The result must stop when a request's context is done, and must not retry or follow redirects.
+	WrapTransport func(http.RoundTripper) http.RoundTripper
 }
 
 // A Client sends requests to a cluster. It is safe for concurrent use; create one and share it.
@@ -47,6 +54,9 @@ type Client struct {
 	timeout   time.Duration
 	transport *http.Transport // Unlike http.Client, it follows no redirects.
 	logger    *slog.Logger
+
+	credentials func(context.Context) (string, error) // Nil if apiKey applies.
+	wrapper     http.RoundTripper                     // Nil if requests go straight to transport.
 }
 
 // NewClient validates the configuration. Connections are opened on demand.
@@ -58,12 +68,21 @@ func NewClient(config Config) (*Client, error) {
 	if !isVisibleASCII(config.APIKey) {
 		return nil, errors.New("tidemark: APIKey must be visible ASCII; check for a trailing newline")
 	}
+	if config.APIKey != "" && config.Credentials != nil {
+		return nil, errors.New("tidemark: set either APIKey or Credentials, not both")
+	}
 	if config.Timeout < 0 {
 		return nil, fmt.Errorf("tidemark: Timeout must not be negative, but is %s", config.Timeout)
 	}
 	transport, err := newTransport(config)
 	if err != nil {
 		return nil, err
+	}
+	var wrapper http.RoundTripper
+	if config.WrapTransport != nil {
+		if wrapper = config.WrapTransport(transport); wrapper == nil {
+			return nil, errors.New("tidemark: WrapTransport returned nil")
+		}
 	}
 	rand.Shuffle(len(nodes), func(i, j int) { nodes[i], nodes[j] = nodes[j], nodes[i] })
 	return &Client{
@@ -73,12 +92,18 @@ func NewClient(config Config) (*Client, error) {
 		timeout:   cmp.Or(config.Timeout, 10*time.Second),
 		transport: transport,
 		logger:    cmp.Or(config.Logger, slog.Default()),
+
+		credentials: config.Credentials,
+		wrapper:     wrapper,
 	}, nil
 }
 
 // CloseIdleConnections closes the connections that no call is using. The client stays usable.
 func (c *Client) CloseIdleConnections() {
 	c.transport.CloseIdleConnections()
+	if wrapper, ok := c.wrapper.(interface{ CloseIdleConnections() }); ok {
+		wrapper.CloseIdleConnections()
+	}
 }
 
 func (c *Client) warn(ctx context.Context, warnings []string) {

@@ -1,8 +1,11 @@
 package tidemark
 
 import (
+	"context"
 	"encoding/pem"
+	"errors"
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -20,6 +23,8 @@ func TestInvalidConfigsAreRejectedWithoutQuotingSecrets(t *testing.T) {
 		{URLs: []string{"http://user:secret@node.invalid?x"}},
 		{URLs: []string{"http://user:secret@node.invalid"}},
 		{URLs: urls, APIKey: "secret\n"},
+		{URLs: urls, APIKey: "secret", Credentials: inTurn("secret")},
+		{URLs: urls, WrapTransport: func(http.RoundTripper) http.RoundTripper { return nil }},
 		{URLs: urls, Timeout: -1},
 		{URLs: urls, CAFile: "missing.pem"},
 		{URLs: urls, CAFile: "go.mod"},
@@ -52,4 +57,27 @@ func TestPrintingAClientDoesNotShowItsKey(t *testing.T) {
 	if text := fmt.Sprintf("%+v %#[1]v", client); strings.Contains(text, "tmk_") {
 		t.Errorf("printed %s", text)
 	}
+}
+
+type transportFunc func(*http.Request) (*http.Response, error)
+
+func (f transportFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+func TestAFailureOfAReplacedTransportLeavesTheOutcomeUnknown(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	client, _ := start(t, drop)
+	client.wrapper = transportFunc(func(*http.Request) (*http.Response, error) {
+		cancel()
+		return nil, errors.New("broken")
+	})
+	_, err := client.Generate(ctx, "orders")
+	wantFailure(t, err, ErrOutcomeUnknown, CodeNoAnswer)
+}
+
+func TestAPanicOfTheTransportReachesTheCaller(t *testing.T) {
+	client, _ := start(t, drop)
+	client.wrapper = transportFunc(func(*http.Request) (*http.Response, error) { panic("bug") })
+	defer func() { wantEqual[any](t, recover(), "bug") }()
+	_, _ = client.Generate(t.Context(), "orders")
 }

@@ -7,6 +7,10 @@ type Code string
 // CodeNoAnswer means that no node responded in time.
 const CodeNoAnswer Code = "no_answer"
 
+// CodeCredentialsUnavailable means that [Config.Credentials] failed or did not return in time.
+// The error wraps the cause, but doesn't print it, because it may contain a secret.
+const CodeCredentialsUnavailable Code = "credentials_unavailable"
+
 // The codes that nodes return to applications. docs/reference/errors.md describes them.
 const (
 	CodeArchiveUnavailable     Code = "archive_unavailable"

@@ -4,13 +4,18 @@ import (
 	"context"
 	"crypto/hmac"
 	"crypto/sha256"
+	"encoding"
 	"encoding/base64"
+	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
+	"reflect"
 	"strconv"
 	"strings"
 	"time"
+	"unicode/utf8"
 )
 
 const webhookTolerance = 5 * time.Minute
@@ -25,10 +30,15 @@ type compensationResponse struct {
 func (r compensationResponse) complete() bool { return r.ID != "" }
 
 // AddCompensation registers a webhook that the cluster calls if tx is voided or expires. Register it
-// before you perform the step that it undoes. A string body is sent verbatim, and any other as JSON.
+// before you perform the step that it undoes. A string or a []byte of UTF-8 is sent verbatim, and
+// any other body is encoded by [json.Marshal].
 //
 // It returns the ID that the webhook will carry. The same url and body get the same ID.
 func (c *Client) AddCompensation(ctx context.Context, tx Transaction, url string, body any) (string, error) {
+	body, err := webhookBody(body)
+	if err != nil {
+		return "", err
+	}
 	fields := struct {
 		URL     string `json:"url"`
 		Body    any    `json:"body,omitempty"`
@@ -39,6 +49,29 @@ func (c *Client) AddCompensation(ctx context.Context, tx Transaction, url string
 		return "", err
 	}
 	return resp.ID, nil
+}
+
+// webhookBody keeps encoding/json from turning bytes into Base64, or a reader into {}.
+func webhookBody(body any) (any, error) {
+	switch body.(type) {
+	case json.Marshaler, encoding.TextMarshaler:
+		return body, nil
+	case io.Reader:
+		if encoded, _ := json.Marshal(body); string(encoded) == "{}" {
+			return nil, refused(CodeRequestInvalid, "the body is a %T; pass its bytes", body)
+		}
+	}
+	value := reflect.Indirect(reflect.ValueOf(body))
+	switch {
+	case value.Kind() != reflect.Slice || value.Type().Elem() != reflect.TypeFor[byte]():
+		return body, nil
+	case value.Len() == 0:
+		return nil, nil
+	case !utf8.Valid(value.Bytes()):
+		return nil, refused(CodeRequestInvalid, "the body is not valid UTF-8")
+	default:
+		return string(value.Bytes()), nil
+	}
 }
 
 // VerifyWebhook checks a compensation's signature and timestamp, as Standard Webhooks specifies.

@@ -1,6 +1,8 @@
 package tidemark
 
 import (
+	"bytes"
+	"encoding/json"
 	"errors"
 	"net/http"
 	"testing"
@@ -47,4 +49,21 @@ func TestAnEmptySecretIsAConfigurationError(t *testing.T) {
 	if _, err := VerifyWebhook("", nil, nil); err == nil || errors.Is(err, ErrInvalidWebhook) {
 		t.Errorf("got error %v", err)
 	}
+}
+
+func TestBytesAreSentVerbatimOrRefused(t *testing.T) {
+	type payload []byte
+	raw := []byte("[1]")
+	client, cluster := start(t, ok(`{"id":"cp_1"}`))
+	for _, body := range []any{raw, &raw, payload(raw), json.RawMessage(raw), nil} {
+		_, err := client.AddCompensation(t.Context(), Transaction{ID: "a"}, "u", body)
+		wantError(t, err, nil)
+	}
+	for _, body := range []any{[]byte{0xff}, bytes.NewBuffer(raw)} {
+		_, err := client.AddCompensation(t.Context(), Transaction{ID: "a"}, "u", body)
+		wantFailure(t, err, ErrRefused, CodeRequestInvalid)
+	}
+	line := `POST /v1/transactions/a/compensations {"url":"u"`
+	verbatim := line + `,"body":"[1]"}`
+	cluster.wantRequests(t, verbatim, verbatim, verbatim, line+`,"body":[1]}`, line+"}")
 }

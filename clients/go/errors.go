@@ -44,7 +44,7 @@ func (e *Error) Error() string {
 // Is reports whether target is the error's kind.
 func (e *Error) Is(target error) bool { return target == e.Kind }
 
-// Unwrap returns the underlying network or context error, if any.
+// Unwrap returns the underlying network, context or credentials error, if any.
 func (e *Error) Unwrap() error { return e.cause }
 
 // CodeOf returns the code of the [Error] that err is or wraps, or "" if there is none.

@@ -2,6 +2,7 @@ package tidemark
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -27,6 +28,8 @@ type request struct {
 	body           any
 	idempotencyKey string
 	plain          bool // A request for IDs without a ref or a key.
+	unlessShared   bool // A void that spares an attempt which was opened more than once.
+	credential     string
 }
 
 // durable reports whether the request goes through the Raft log, and so is fastest on the leader.
@@ -72,14 +75,17 @@ func attempt[T response](ctx context.Context, c *Client, node string, req reques
 	// If a reused connection breaks, net/http may send the request again and report only the second
 	// result. So neither a dial error nor a refusal proves that nothing happened.
 	var connections atomic.Int32
+	var traced atomic.Bool
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
+		GetConn: func(string) { traced.Store(true) },
 		GotConn: func(httptrace.GotConnInfo) { connections.Add(1) },
 	})
 	start := time.Now()
 	resp, content, err := c.roundTrip(ctx, node, req, body)
 	if err != nil {
 		kind := ErrUnavailable
-		if connections.Load() > 0 {
+		// The application's transport may send a request without reporting a connection.
+		if connections.Load() > 0 || (c.wrapper != nil && !traced.Load()) {
 			kind = ErrOutcomeUnknown
 		}
 		return nil, noAnswer(kind, fmt.Errorf("%s: %w", node, err))
@@ -110,15 +116,21 @@ func (c *Client) roundTrip(ctx context.Context, node string, req request, body [
 	if body != nil {
 		httpReq.Header.Set("Content-Type", "application/json")
 	}
-	if *c.apiKey != "" {
-		httpReq.Header.Set("Authorization", "Bearer "+*c.apiKey)
+	if req.credential != "" {
+		httpReq.Header.Set("Authorization", "Bearer "+req.credential)
 	}
 	if req.idempotencyKey != "" {
 		httpReq.Header.Set("Idempotency-Key", req.idempotencyKey)
 	}
-	resp, err := c.transport.RoundTrip(httpReq)
+	if req.unlessShared {
+		httpReq.Header.Set("Tidemark-Void", "unless-shared")
+	}
+	resp, err := cmp.Or[http.RoundTripper](c.wrapper, c.transport).RoundTrip(httpReq)
 	if err != nil {
 		return nil, nil, err
+	}
+	if resp.Body == nil {
+		return resp, nil, nil // http.Client tolerates such transports too.
 	}
 	defer resp.Body.Close()
 	content, err := io.ReadAll(io.LimitReader(resp.Body, responseBytesMax))

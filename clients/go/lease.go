@@ -138,7 +138,9 @@ func (l *Lease) keepAlive(began time.Time, interval time.Duration) {
 		next = time.Now().Add(interval)
 		err := l.renew()
 		var failure *Error
-		if errors.As(err, &failure) && failure.retry != giveUp {
+		if CodeOf(err) == CodeCredentialsUnavailable {
+			next = time.Now().Add(min(pauseMax, interval/2)) // The call has not backed off.
+		} else if errors.As(err, &failure) && failure.retry != giveUp {
 			next = time.Now().Add(max(pauseMin, failure.RetryAfter))
 		} else if err != nil {
 			l.cancel(fmt.Errorf("%w: %w", ErrLeaseLost, err))

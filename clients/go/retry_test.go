@@ -2,6 +2,8 @@ package tidemark
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"net/http"
 	"testing"
 	"time"
@@ -96,4 +98,41 @@ func TestARefusalDoesNotHideARequestOnAReusedConnection(t *testing.T) {
 	wantError(t, err, nil)
 	_, err = client.GenerateWith(t.Context(), GenerateRequest{Namespace: "invoices", IdempotencyKey: "key"})
 	wantFailure(t, err, ErrOutcomeUnknown, CodeNoQuorum)
+}
+
+func TestASlowAttemptCanWinAfterOthersHaveStarted(t *testing.T) {
+	t.Parallel()
+	for _, nodes := range []int{1, 2} {
+		t.Run(fmt.Sprint(nodes, " nodes"), func(t *testing.T) {
+			t.Parallel()
+			timedOut := make(chan struct{})
+			first := func(w http.ResponseWriter, r *http.Request) {
+				select {
+				case <-timedOut:
+					ok(`{"id":"1"}`)(w, r)
+				case <-r.Context().Done():
+				}
+			}
+			beyondTheBound := func(w http.ResponseWriter, r *http.Request) {
+				stall(w, r)
+				close(timedOut)
+			}
+			client, _ := start(t, first, stall, beyondTheBound, stall)
+			client.nodes, client.timeout = client.nodes[:nodes], 4*time.Second
+			_, err := client.Generate(t.Context(), "orders")
+			wantError(t, err, nil)
+		})
+	}
+}
+
+func TestAFailureBesideASlowAttemptLeavesTheOutcomeUnknown(t *testing.T) {
+	t.Parallel()
+	for code, step := range map[Code]http.HandlerFunc{CodeNotAllowed: refusal(403, CodeNotAllowed), CodeNoQuorum: outage} {
+		client, _ := start(t, stall, step)
+		client.timeout = 2 * time.Second
+		_, err := client.Generate(t.Context(), "orders")
+		wantFailure(t, err, ErrOutcomeUnknown, code)
+		// Only a permanent failure ends the wait for the slow attempt.
+		wantEqual(t, errors.Is(err, context.DeadlineExceeded), code == CodeNoQuorum)
+	}
 }

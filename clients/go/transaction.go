@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
 	"time"
 )
 
@@ -94,13 +95,18 @@ func (t Transaction) IDs(namespace string) []string {
 	return ids
 }
 
-// Transact opens a transaction, runs body once, and commits. If body returns an error or panics, or
-// ctx is done by the time it returns, Transact voids the transaction and passes on that failure.
-// If the void fails too, that is logged, and the transaction expires.
+// Transact opens a transaction, runs body once, and commits. If body returns an error or panics,
+// Transact voids the transaction, which is final, and passes on that failure. A failed void is logged.
+//
+// In these cases the transaction stays open instead, until a retry commits it or it expires:
+//   - ctx is done by the time body ends, even if body succeeded.
+//   - The failure is or wraps an [Error], [ErrLeaseLost] or [context.Canceled].
+//   - The transaction was opened more than once, so another worker may be running body.
+//     Clusters below feature level 10 don't detect this.
 //
 // Transact skips body if the transaction has already ended. It returns a committed one without an
 // error, and refuses any other with [CodeTransactionEnded]. It does run body again for one that has
-// expired or is still open, so the steps in body must be idempotent.
+// expired or is still open, so the steps in body must be idempotent, even if they overlap.
 //
 // A failed commit is never followed by a void. After [ErrOutcomeUnknown], undo nothing, and repeat
 // the call with the same ID. Along with an error, Transact returns the status from the opening, if
@@ -114,19 +120,12 @@ func (c *Client) Transact(ctx context.Context, req TransactionRequest, body func
 		return tx, refused(CodeTransactionEnded, "transaction %s is %s", tx.ID, tx.State)
 	}
 
-	committing := false
-	defer func() {
-		if !committing {
-			c.abort(context.WithoutCancel(ctx), tx)
-		}
-	}()
-	if err := body(tx); err != nil {
+	if err := c.runBody(ctx, tx, body); err != nil {
 		return tx, err
 	}
 	if err := ctx.Err(); err != nil {
 		return tx, err
 	}
-	committing = true
 	committed, err := c.Commit(ctx, tx)
 	if err != nil {
 		return tx, err
@@ -134,9 +133,42 @@ func (c *Client) Transact(ctx context.Context, req TransactionRequest, body func
 	return committed, nil
 }
 
+// runBody voids tx if the application's own code fails.
+func (c *Client) runBody(ctx context.Context, tx Transaction, body func(Transaction) error) (err error) {
+	succeeded := false
+	defer func() {
+		panicked := recover()
+		if cause, ok := panicked.(error); ok {
+			err = cause
+		}
+		if !succeeded && !interrupted(ctx, err) {
+			c.abort(context.WithoutCancel(ctx), tx)
+		}
+		if panicked != nil {
+			panic(panicked)
+		}
+	}()
+	err = body(tx)
+	succeeded = err == nil
+	return err
+}
+
+// interrupted reports whether a cancellation or the client itself made a body fail.
+func interrupted(ctx context.Context, err error) bool {
+	// A socket that shares the deadline can time out before ctx does.
+	if deadline, ok := ctx.Deadline(); ok && !time.Now().Before(deadline) {
+		return true
+	}
+	var failure *Error
+	return ctx.Err() != nil || errors.Is(err, context.Canceled) ||
+		errors.Is(err, ErrLeaseLost) || errors.As(err, &failure)
+}
+
 func (c *Client) abort(ctx context.Context, tx Transaction) {
 	// The reason omits the body's error, which may contain personal data.
-	if _, err := c.Void(ctx, tx, "the application aborted the transaction"); err != nil {
+	req := endRequest(tx, "/void", "the application aborted the transaction")
+	req.unlessShared = true
+	if _, err := c.transactionCall(ctx, req); err != nil {
 		c.logger.WarnContext(ctx, "tidemark: voiding failed", "transaction", tx.ID, "error", err)
 	}
 }
@@ -159,18 +191,18 @@ func (c *Client) Begin(ctx context.Context, req TransactionRequest) (Transaction
 
 // Commit commits tx and assigns its IDs. It reads only tx.ID and tx.Attempt, and is safe to repeat.
 func (c *Client) Commit(ctx context.Context, tx Transaction) (Transaction, error) {
-	return c.end(ctx, tx, "/commit", "")
+	return c.transactionCall(ctx, endRequest(tx, "/commit", ""))
 }
 
 // Void aborts tx and starts its compensations. It reads only tx.ID and tx.Attempt, and is safe to
-// repeat.
+// repeat. It is final, even if another worker has opened tx too.
 func (c *Client) Void(ctx context.Context, tx Transaction, reason string) (Transaction, error) {
-	return c.end(ctx, tx, "/void", reason)
+	return c.transactionCall(ctx, endRequest(tx, "/void", reason))
 }
 
 // CancelTransaction cancels the documents of a committed transaction. It calls no compensation.
 func (c *Client) CancelTransaction(ctx context.Context, id, reason string) (Transaction, error) {
-	return c.end(ctx, Transaction{ID: id}, "/cancel", reason)
+	return c.transactionCall(ctx, endRequest(Transaction{ID: id}, "/cancel", reason))
 }
 
 // FindTransaction looks up a transaction.
@@ -182,12 +214,12 @@ func (c *Client) FindTransaction(ctx context.Context, id string) (tx Transaction
 	return tx, err == nil, err
 }
 
-func (c *Client) end(ctx context.Context, tx Transaction, action, reason string) (Transaction, error) {
+func endRequest(tx Transaction, action, reason string) request {
 	body := struct {
 		Attempt string `json:"attempt,omitempty"`
 		Reason  string `json:"reason,omitempty"`
 	}{tx.Attempt, reason}
-	return c.transactionCall(ctx, post(transactionPath(tx.ID)+action, body))
+	return post(transactionPath(tx.ID)+action, body)
 }
 
 type transactionResponse struct {

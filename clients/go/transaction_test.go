@@ -1,10 +1,12 @@
 package tidemark
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"testing"
 	"time"
 )
@@ -76,16 +78,50 @@ func TestTransactVoidsAfterAPanic(t *testing.T) {
 	_, _ = client.Transact(t.Context(), order, func(Transaction) error { panic("bug") })
 }
 
-func TestTransactVoidsAfterCancellation(t *testing.T) {
-	client, cluster := start(t, orderIs(TransactionOpen), orderIs(TransactionVoided))
-	ctx, cancel := context.WithCancel(t.Context())
-	defer cancel()
-	_, err := client.Transact(ctx, order, func(Transaction) error {
-		cancel()
-		return nil
-	})
-	wantError(t, err, context.Canceled)
-	cluster.wantRequests(t, openLine, voidLine)
+func TestADisconnectedCallerLeavesTheTransactionOpen(t *testing.T) {
+	for _, result := range []error{nil, errors.New("the query was aborted")} {
+		client, cluster := start(t, orderIs(TransactionOpen))
+		ctx, disconnect := context.WithCancel(t.Context())
+		defer disconnect()
+		handled := make(chan error, 1)
+		shop := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+			_, err := client.Transact(r.Context(), order, func(Transaction) error {
+				disconnect()
+				<-r.Context().Done()
+				return result
+			})
+			handled <- err
+		}))
+		defer shop.Close()
+		req, err := http.NewRequestWithContext(ctx, http.MethodPost, shop.URL, nil)
+		wantError(t, err, nil)
+		_, _ = shop.Client().Do(req)
+		wantError(t, <-handled, cmp.Or(result, context.Canceled))
+		cluster.wantRequests(t, openLine)
+	}
+}
+
+func TestErrorsThatAreNotTheApplicationsLeaveTheTransactionOpen(t *testing.T) {
+	for _, cause := range []error{&Error{Kind: ErrOutcomeUnknown}, &Error{Kind: ErrRefused}, ErrLeaseLost, context.Canceled} {
+		client, cluster := start(t, orderIs(TransactionOpen))
+		wrapped := fmt.Errorf("paying: %w", cause)
+		_, err := client.Transact(t.Context(), order, func(Transaction) error { return wrapped })
+		wantError(t, err, wrapped)
+		func() {
+			defer func() { wantEqual[any](t, recover(), wrapped) }()
+			_, _ = client.Transact(t.Context(), order, func(Transaction) error { panic(wrapped) })
+		}()
+		cluster.wantRequests(t, openLine, openLine)
+	}
+}
+
+func TestOnlyAnAutomaticVoidSparesASharedAttempt(t *testing.T) {
+	client, cluster := start(t, orderIs(TransactionOpen))
+	tx, _ := client.Transact(t.Context(), order, func(Transaction) error { return errors.New("declined") })
+	_, err := client.Void(t.Context(), tx, "")
+	wantError(t, err, nil)
+	wantEqual(t, cluster.requests()[1].header.Get("Tidemark-Void"), "unless-shared")
+	wantEqual(t, cluster.requests()[2].header.Get("Tidemark-Void"), "")
 }
 
 func TestAnUnknownCommitIsNeverVoided(t *testing.T) {
