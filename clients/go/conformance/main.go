@@ -15,9 +15,11 @@ import (
 	"slices"
 	"strconv"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"tidemark.invalid/tidemark"
+	"tidemark.invalid/tidemark/tidemarktest"
 )
 
 var errBody = errors.New("the body failed")
@@ -31,6 +33,8 @@ type command struct {
 	Namespace, Ref, Series, Date, Corrects string
 
 	URLs          []string
+	Tokens        []string
+	Fake          bool
 	Count         int
 	Workers       int
 	State         tidemark.DocumentState
@@ -48,8 +52,9 @@ type command struct {
 }
 
 type compensation struct {
-	URL  string
-	Body any
+	URL     string
+	Body    any
+	RawBody *string `json:"raw_body"`
 }
 
 func (c command) ttl() time.Duration { return time.Duration(c.TTLSeconds) * time.Second }
@@ -99,6 +104,8 @@ func kind(err error) string {
 		return "unavailable"
 	case errors.Is(err, tidemark.ErrOutcomeUnknown):
 		return "unknown"
+	case errors.Is(err, context.Canceled):
+		return "interrupted"
 	default:
 		return "driver"
 	}
@@ -165,12 +172,24 @@ func (d *driver) connect(cmd command) (err error) {
 	if d.client != nil {
 		d.client.CloseIdleConnections()
 	}
-	d.client, err = tidemark.NewClient(tidemark.Config{
+	if cmd.Fake {
+		d.client = tidemarktest.NewFake().Client()
+		return nil
+	}
+	config := tidemark.Config{
 		URLs:    cmd.URLs,
 		APIKey:  cmd.APIKey,
 		CAFile:  cmd.CAFile,
 		Timeout: time.Duration(cmd.DeadlineMillis) * time.Millisecond,
-	})
+	}
+	if len(cmd.Tokens) > 0 {
+		var calls atomic.Int64
+		config.APIKey = ""
+		config.Credentials = func(context.Context) (string, error) {
+			return cmd.Tokens[min(int(calls.Add(1)), len(cmd.Tokens))-1], nil
+		}
+	}
+	d.client, err = tidemark.NewClient(config)
 	return err
 }
 
@@ -210,14 +229,22 @@ func (d *driver) transact(ctx context.Context, cmd command) (tidemark.Transactio
 	for _, name := range slices.Sorted(maps.Keys(cmd.Reserve)) {
 		req.Reserve = append(req.Reserve, tidemark.Reservation{Namespace: name, Count: cmd.Reserve[name]})
 	}
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
 	return d.client.Transact(ctx, req, func(tx tidemark.Transaction) error {
 		for _, step := range cmd.Compensations {
+			if step.RawBody != nil {
+				step.Body = []byte(*step.RawBody)
+			}
 			if _, err := d.client.AddCompensation(ctx, tx, step.URL, step.Body); err != nil {
 				return err
 			}
 		}
 		write(object{"body": tx.ID})
-		if d.read().Op == "throw" {
+		switch d.read().Op {
+		case "interrupt":
+			cancel()
+		case "throw":
 			return errBody
 		}
 		return nil
