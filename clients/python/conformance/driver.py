@@ -7,10 +7,11 @@ import json
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
-from itertools import islice
+from itertools import chain, islice, repeat
 from typing import Any
 
 import tidemark_client as tidemark
+from tidemark_client.testing import AsyncFakeClient, FakeClient
 
 ASYNC = "--async" in sys.argv
 KINDS: dict[type[Exception], str] = {
@@ -23,6 +24,10 @@ Json = dict[str, Any]
 
 
 class BodyError(Exception):
+    pass
+
+
+class BodyInterrupted(Exception):
     pass
 
 
@@ -66,8 +71,13 @@ class Driver:
 
     async def connect(self, request: Json) -> None:
         await self.connection.aclose()
+        if request.get("fake"):
+            self.client = await enter(self.connection, AsyncFakeClient() if ASYNC else FakeClient())
+            return
         create = tidemark.AsyncClient if ASYNC else tidemark.Client
         options = pick(request, "urls", "api_key", "ca_file")
+        if tokens := request.get("tokens"):
+            options["api_key"] = chain(tokens, repeat(tokens[-1])).__next__
         client = create(deadline=request["deadline_ms"] / 1000, **options)
         self.client = await enter(self.connection, client)
 
@@ -104,10 +114,17 @@ class Driver:
             async with AsyncExitStack() as stack:
                 tx = await enter(stack, block)
                 for compensation in request.get("compensations", []):
-                    await resolve(tx.add_compensation(**compensation))
+                    raw = compensation.get("raw_body")
+                    body = compensation.get("body") if raw is None else raw.encode()
+                    await resolve(tx.add_compensation(compensation["url"], body))
                 write({"body": tx.id})
-                if (await read())["op"] == "throw":
+                op = (await read())["op"]
+                if op == "throw":
                     raise BodyError
+                if op == "interrupt":
+                    raise asyncio.CancelledError if ASYNC else KeyboardInterrupt
+        except (asyncio.CancelledError, KeyboardInterrupt) as interruption:
+            raise BodyInterrupted from interruption
         except tidemark.AlreadyCommitted as earlier:
             return transaction_json(earlier.transaction)
         return transaction_json(tx.transaction)
@@ -159,6 +176,8 @@ async def main() -> None:
         while request := await read():
             try:
                 write({"ok": await getattr(driver, request["op"])(request)})
+            except BodyInterrupted:
+                write({"error": {"kind": "interrupted"}})
             except BodyError:
                 write({"error": {"kind": "body"}})
             except tidemark.TidemarkError as error:

@@ -8,7 +8,7 @@ with Client(os.environ["TIDEMARK_ENDPOINTS"], os.getenv("TIDEMARK_API_KEY")) as 
 
     try:
         with client.transaction("order-8801", reserve={"invoices": 1}) as tx:
-            print("charge the card here")  # an exception voids the transaction
+            print("charge the card here")  # if this fails, the transaction is voided
         print(tx.ids[0])
     except AlreadyCommitted as earlier:  # the block was skipped
         print(earlier.transaction.ids[0])

@@ -58,7 +58,7 @@ class FakeNode(ThreadingHTTPServer):
             self.shutdown()
 
     def script(self, *replies):
-        """Sets the next replies. The last one repeats, and a dict has status 200."""
+        """Sets the replies. The last one repeats, a dict has status 200, a function is called."""
         with self._lock:
             self._script = deque(replies)
 
@@ -86,6 +86,8 @@ class _Handler(BaseHTTPRequestHandler):
         body = json.loads(self.rfile.read(int(self.headers.get("Content-Length", 0))) or "{}")
         request = Received(self.command, self.path, self.headers, body, self.client_address[1])
         reply = self.server.reply_to(request)
+        if callable(reply):
+            reply = reply()
         if reply is HANG:
             self.server.stopping.wait()
         if reply in (SLOW_HEADERS, SLOW_BODY):

@@ -23,12 +23,12 @@ def test_a_lost_response_is_retried(node):
 def test_a_silent_node_differs_from_a_dead_one(node, dead_url):
     node.script(HANG)
     with pytest.raises(OutcomeUnknownError):
-        run(node.url, lambda client: client.generate("orders"), deadline=6)
+        run(node.url, lambda client: client.generate("orders"), deadline=3)
     with pytest.raises(UnavailableError):
         run(dead_url, lambda client: client.generate("orders"), deadline=30)
 
 
-def test_cancelling_the_body_voids(node):
+def test_cancelling_the_body_leaves_the_transaction_open(node):
     async def scenario(client):
         async with client.transaction("order-1"):
             asyncio.current_task().cancel()
@@ -37,7 +37,7 @@ def test_cancelling_the_body_voids(node):
     node.script(transaction("open"), transaction("voided"))
     with pytest.raises(asyncio.CancelledError):
         run(node.url, scenario)
-    assert node.requests[-1].path == "/v1/transactions/order-1/void"
+    assert len(node.requests) == 1
 
 
 def test_tasks_get_distinct_prefetched_ids(node):
@@ -65,3 +65,18 @@ def test_a_burst_of_calls_shares_few_connections(node):
 
     assert len(set(run(node.url, scenario, deadline=60))) == 300
     assert len({request.port for request in node.requests}) <= 20
+
+
+@pytest.mark.parametrize("prefetch", [False, True])
+def test_a_cancellation_is_never_lost(node, prefetch):
+    async def scenario(client):
+        for ticks in range(40):
+            call = anext(client.prefetch("orders")) if prefetch else client.generate("orders")
+            task = asyncio.create_task(call)
+            for _ in range(ticks):
+                await asyncio.sleep(0)
+            if task.cancel():
+                with pytest.raises(asyncio.CancelledError):
+                    await task
+
+    run(node.url, scenario)

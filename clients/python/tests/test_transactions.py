@@ -5,6 +5,7 @@ import pytest
 
 from fakes import DROP, problem, transaction
 from tidemark_client import AlreadyCommitted, OutcomeUnknownError, RefusedError, Reservation
+from tidemark_client.testing import FakeClient
 
 
 def test_a_block_commits_its_attempt(node, client):
@@ -74,7 +75,9 @@ def test_a_committed_inner_block_does_not_pass_for_the_outer_one(node, client):
 def test_a_forked_child_that_exits_does_not_void(node, client):
     node.script(transaction("open"), transaction("committed"))
     with client.transaction("order-1") as tx:
-        child = multiprocessing.get_context("fork").Process(target=tx.__exit__, args=(SystemExit,))
+        child = multiprocessing.get_context("fork").Process(
+            target=tx.__exit__, args=(KeyError, KeyError())
+        )
         child.start()
         child.join(10)
         assert (child.exitcode, len(node.requests)) == (0, 1)
@@ -86,3 +89,36 @@ def test_a_malformed_id_or_key_opens_nothing(node, client):
     with pytest.raises(ValueError, match="idempotency_key"), client.transaction(idempotency_key=""):
         pytest.fail("the body ran")
     assert not node.requests
+
+
+def test_only_the_void_of_a_block_spares_a_shared_attempt(node, client):
+    node.script(transaction("open"))
+    with pytest.raises(KeyError), client.transaction("order-1") as tx:
+        raise KeyError
+    assert tx.state == "open"
+    client.void_transaction("order-1")
+    assert [each.headers["Tidemark-Void"] for each in node.requests[1:]] == ["unless-shared", None]
+
+
+@pytest.mark.parametrize("error", [KeyboardInterrupt(), SystemExit(), OutcomeUnknownError("x", "")])
+def test_an_interruption_or_an_error_of_the_client_does_not_void(error):
+    client = FakeClient()
+    with pytest.raises(type(error)), client.transaction("plain") as plain:
+        raise error
+    with pytest.raises(KeyError), client.transaction("wrapped") as wrapped:
+        raise KeyError from error
+    assert plain.state == wrapped.state == "open"
+
+
+def test_bytes_are_sent_as_text(node, client):
+    node.script(transaction("open"))
+    with client.transaction("order-1") as tx:
+        tx.add_compensation(node.url, b'{"order":1}')
+    assert node.requests[1].body["body"] == '{"order":1}'
+
+
+def test_an_id_of_none_and_ids_before_the_commit_warn():
+    with pytest.warns(RuntimeWarning, match="id is None"):
+        block = FakeClient().transaction(None, {"invoices": 1})
+    with block as tx, pytest.warns(RuntimeWarning, match="after the block"):
+        assert tx.ids == []

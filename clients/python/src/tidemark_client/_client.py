@@ -2,14 +2,15 @@
 
 import datetime as dt
 import functools
-from collections.abc import AsyncGenerator, Callable, Coroutine, Iterable, Iterator
+from collections.abc import AsyncGenerator, Awaitable, Callable, Coroutine, Iterable, Iterator
+from types import EllipsisType
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from ._cluster import Cluster
 from ._leases import AsyncLease, Lease
 from ._operations import Operations
 from ._prefetch import AsyncPrefetchedIds, PrefetchedIds
-from ._runtime import AsyncioRuntime, CaFile, ThreadRuntime, run_blocking
+from ._runtime import AsyncioRuntime, CaFile, ThreadRuntime, run_blocking, tls_context
 from ._transactions import AsyncTransactionBlock, Reserve, TransactionBlock, open_request
 
 P = ParamSpec("P")
@@ -50,7 +51,8 @@ class Client:
 
     Args:
         urls: the nodes, as a list or separated by commas. Proxy variables are ignored.
-        api_key: an API key or a token.
+        api_key: an API key or a token, or a function that returns one. The function runs on
+            another thread for each call, so it should cache, and once more after a 401.
         deadline: the seconds that one call may take, with all its retries.
         ca_file: a PEM file of CAs to trust instead of the system's.
     """
@@ -58,12 +60,12 @@ class Client:
     def __init__(
         self,
         urls: str | Iterable[str],
-        api_key: str | None = None,
+        api_key: str | Callable[[], str] | None = None,
         *,
         deadline: float = 10,
         ca_file: CaFile = None,
     ) -> None:
-        self._cluster = Cluster(ThreadRuntime(ca_file), urls, api_key, deadline)
+        self._cluster = Cluster(ThreadRuntime(tls_context(ca_file)), urls, api_key, deadline)
         self._operations = Operations(self._cluster)
 
     generate = _blocking(Operations.generate)
@@ -80,13 +82,16 @@ class Client:
 
     def transaction(
         self,
-        id: str | None = None,
+        id: str | EllipsisType | None = ...,
         reserve: Reserve = (),
         *,
         ttl: float | dt.timedelta | None = None,
         idempotency_key: str | None = None,
     ) -> TransactionBlock:
-        """Returns a `with` block that commits at its end, and voids on an exception.
+        """Returns a `with` block that commits at its end, and voids if your code fails.
+
+        The transaction stays open after an interruption or a `TidemarkError`, and if another
+        worker has opened it too.
 
         `reserve` maps namespaces to counts, or lists `Reservation`s. `ttl` is in seconds, and is
         15 minutes by default. Without an `id`, the cluster generates one.
@@ -136,22 +141,22 @@ class AsyncClient(Operations):
     def __init__(
         self,
         urls: str | Iterable[str],
-        api_key: str | None = None,
+        api_key: str | Callable[[], str | Awaitable[str]] | None = None,
         *,
         deadline: float = 10,
         ca_file: CaFile = None,
     ) -> None:
-        super().__init__(Cluster(AsyncioRuntime(ca_file), urls, api_key, deadline))
+        super().__init__(Cluster(AsyncioRuntime(tls_context(ca_file)), urls, api_key, deadline))
 
     def transaction(
         self,
-        id: str | None = None,
+        id: str | EllipsisType | None = ...,
         reserve: Reserve = (),
         *,
         ttl: float | dt.timedelta | None = None,
         idempotency_key: str | None = None,
     ) -> AsyncTransactionBlock:
-        """Like `Client.transaction`, for `async with`. Cancelling the body voids."""
+        """Like `Client.transaction`, for `async with`. A cancellation leaves it open."""
         return AsyncTransactionBlock(self._cluster, open_request(id, reserve, ttl, idempotency_key))
 
     def lease(

@@ -47,6 +47,7 @@ class ErrorCode(_OpenEnum):
 
     # Set by the client.
     CLIENT_CLOSED = "client_closed"
+    CREDENTIALS_UNAVAILABLE = "credentials_unavailable"
     NO_ANSWER = "no_answer"
 
     # Sent by the server.

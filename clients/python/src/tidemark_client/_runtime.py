@@ -7,18 +7,20 @@ blocks instead of suspending, so `run_blocking` can run them without an event lo
 import asyncio
 import contextlib
 import contextvars
+import inspect
 import os
 import ssl
 import threading
 import time
-from collections.abc import Coroutine
-from concurrent.futures import Future
+from collections.abc import Callable, Coroutine, Iterable
+from concurrent import futures
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar, cast
 
 import httpx
 
 from ._forks import PerProcess
+from ._interruptions import reraise_signal
 
 T = TypeVar("T")
 Job = Coroutine[Any, Any, None]
@@ -27,6 +29,9 @@ CaFile = str | os.PathLike[str] | None
 # Further requests wait outside httpx, whose pool stalls when hundreds queue in it.
 _REQUESTS_PER_NODE_MAX = 20
 _UNLIMITED = httpx.Limits(max_connections=None, max_keepalive_connections=None)
+# Bounds the threads that a hanging callback can occupy.
+_CALLBACKS_MAX = 20
+_CANCELLATIONS_MAX = 10
 _BUSY = "all connections to this node are busy"
 
 
@@ -35,6 +40,23 @@ class Response:
     status: int
     headers: httpx.Headers
     body: bytes
+
+
+class Work:
+    """A request or callback in the background. The future's result is its value or its error.
+
+    Errors are returned, so whatever is raised while the caller waits is meant for the caller.
+    """
+
+    future: "futures.Future[Any] | asyncio.Future[Any]"
+    # False while it waits for its turn. If it is false after `finish`, the work never runs.
+    started = False
+
+    def finish(self) -> Any:
+        """Returns the value or the error, and cancels the work if it has neither yet."""
+        if self.future.cancel() or self.future.cancelled():
+            return TimeoutError("no response in time")
+        return self.future.result()
 
 
 class Event(Protocol):
@@ -46,8 +68,14 @@ class Event(Protocol):
 
 
 class Runtime(Protocol):
-    async def send(self, request: httpx.Request, seconds: float) -> Response:
-        """Sends a request once. `seconds` limits the wait for its turn, and then the exchange."""
+    def send(self, request: httpx.Request, patience: float, seconds: float) -> Work:
+        """Starts a request. The caller fails over after `patience`, and stops after `seconds`."""
+
+    def invoke(self, callback: Callable[[], object], seconds: float) -> Work:
+        """Starts a callback of the application, for which the caller waits up to `seconds`."""
+
+    async def wait(self, works: Iterable[Work], seconds: float) -> None:
+        """Returns when one is done or the time is up. There must be at least one."""
 
     async def sleep(self, seconds: float) -> None:
         """Pauses the caller."""
@@ -74,17 +102,40 @@ def run_blocking(coroutine: Coroutine[Any, Any, T]) -> T:
     raise RuntimeError("a blocking call awaited something other than its runtime")
 
 
-def _tls_context(ca_file: CaFile) -> ssl.SSLContext:
+def tls_context(ca_file: CaFile) -> ssl.SSLContext:
     try:
         return ssl.create_default_context(cafile=ca_file)
     except OSError as error:
+        reraise_signal(error)
         raise ValueError(f"ca_file must be the path of a PEM file of CAs: {error}") from error
 
 
-def _set_timeout(request: httpx.Request, seconds: float) -> None:
+def _set_timeout(request: httpx.Request, patience: float, seconds: float) -> None:
     # TCP and TLS time out before the attempt does, which proves that nothing was sent.
-    timeout = httpx.Timeout(seconds, connect=seconds / 3)
+    timeout = httpx.Timeout(seconds, connect=patience / 3)
     request.extensions = {"timeout": timeout.as_dict()}
+
+
+def _run_on_thread(work: Work, job: Callable[[], object]) -> Work:
+    # httpx limits neither a DNS lookup nor the sum of its reads, so another thread blocks.
+    work.future = futures.Future()
+
+    def run() -> None:
+        try:
+            result = job()
+        except Exception as error:
+            reraise_signal(error)
+            result = error
+        with contextlib.suppress(futures.InvalidStateError):  # It was cancelled.
+            work.future.set_result(result)
+
+    context = contextvars.copy_context()  # Tracing libraries keep the current span there.
+    try:
+        threading.Thread(target=context.run, args=(run,), name="tidemark", daemon=True).start()
+    except RuntimeError as error:  # No thread can start, for example in an atexit handler.
+        reraise_signal(error)
+        run()
+    return work
 
 
 class _ThreadEvent:
@@ -99,52 +150,57 @@ class _ThreadEvent:
 
 
 class ThreadRuntime:
-    def __init__(self, ca_file: CaFile) -> None:
-        tls = _tls_context(ca_file)
+    def __init__(self, tls: ssl.SSLContext) -> None:
         # On a shared connection, a child could read the IDs that its parent requested.
         self._http = PerProcess(
             lambda: httpx.Client(verify=tls, limits=_UNLIMITED, trust_env=False)
         )
         self._slots: PerProcess[dict[bytes, threading.Semaphore]] = PerProcess(dict)
+        self._callbacks = PerProcess(lambda: threading.Semaphore(_CALLBACKS_MAX))
 
-    async def send(self, request: httpx.Request, seconds: float) -> Response:
+    def send(self, request: httpx.Request, patience: float, seconds: float) -> Work:
         node = request.url.netloc
         slots = self._slots.get().setdefault(node, threading.Semaphore(_REQUESTS_PER_NODE_MAX))
-        if not slots.acquire(timeout=seconds):
-            raise httpx.PoolTimeout(_BUSY)
-        try:
-            return self._exchange_on_thread(request, seconds)
-        finally:
-            slots.release()
+        caller = threading.get_ident()
+        work = Work()
 
-    def _exchange_on_thread(self, request: httpx.Request, seconds: float) -> Response:
-        # httpx limits neither a DNS lookup nor the sum of its reads, so another thread blocks.
-        response: Future[Response] = Future()
+        def exchange() -> Response:
+            if not slots.acquire(timeout=patience):
+                raise httpx.PoolTimeout(_BUSY)
+            work.future.add_done_callback(lambda _: slots.release())
+            work.started = True  # Before the check, because the caller cancels and then reads it.
+            if work.future.cancelled():
+                raise httpx.PoolTimeout(_BUSY)
+            # Without a thread of its own, an attempt must end before the next can start.
+            _set_timeout(
+                request, patience, patience if threading.get_ident() == caller else seconds
+            )
+            return self._exchange(request, work, time.monotonic() + seconds)
 
-        def exchange() -> None:
+        return _run_on_thread(work, exchange)
+
+    def invoke(self, callback: Callable[[], object], seconds: float) -> Work:
+        slots = self._callbacks.get()
+
+        def run() -> object:
+            if not slots.acquire(timeout=seconds):
+                raise TimeoutError("earlier calls of the callback haven't returned")
             try:
-                response.set_result(self._exchange(request, seconds))
-            except Exception as error:
-                response.set_exception(error)
+                return callback()
+            finally:
+                slots.release()
 
-        context = contextvars.copy_context()  # Tracing libraries keep the current span there.
-        thread = threading.Thread(
-            target=context.run, args=(exchange,), name="tidemark", daemon=True
-        )
-        try:
-            thread.start()
-        except RuntimeError:  # No thread can start, for example in an atexit handler.
-            return self._exchange(request, seconds)
-        thread.join(seconds)
-        return response.result(timeout=0)
+        return _run_on_thread(Work(), run)
 
-    def _exchange(self, request: httpx.Request, seconds: float) -> Response:
-        end = time.monotonic() + seconds
-        _set_timeout(request, seconds)
+    async def wait(self, works: Iterable[Work], seconds: float) -> None:
+        pending = [cast("futures.Future[Any]", work.future) for work in works]
+        futures.wait(pending, seconds, futures.FIRST_COMPLETED)
+
+    def _exchange(self, request: httpx.Request, work: Work, end: float) -> Response:
         with contextlib.closing(self._http.get().send(request, stream=True)) as response:
             body = bytearray()
             for chunk in response.iter_bytes():
-                if time.monotonic() > end:
+                if work.future.cancelled() or time.monotonic() > end:
                     raise TimeoutError("the response is too slow")
                 body += chunk
             return Response(response.status_code, response.headers, bytes(body))
@@ -173,33 +229,61 @@ class _AsyncioEvent:
         self._event.set()
 
     async def wait(self, seconds: float) -> bool:
-        with contextlib.suppress(asyncio.TimeoutError):
-            await asyncio.wait_for(self._event.wait(), seconds)
+        # Before Python 3.12, asyncio.wait_for can lose a cancellation.
+        waiter = asyncio.create_task(self._event.wait())
+        try:
+            await asyncio.wait([waiter], timeout=seconds)
+        finally:
+            waiter.cancel()
         return self._event.is_set()
 
 
 class AsyncioRuntime:
-    def __init__(self, ca_file: CaFile) -> None:
-        tls = _tls_context(ca_file)
+    def __init__(self, tls: ssl.SSLContext) -> None:
         self._http = PerProcess(
             lambda: httpx.AsyncClient(verify=tls, limits=_UNLIMITED, trust_env=False)
         )
-        self._tasks: PerProcess[set[asyncio.Task[None]]] = PerProcess(set)
+        self._tasks: PerProcess[set[asyncio.Task[Any]]] = PerProcess(set)
         self._slots: PerProcess[dict[bytes, asyncio.Semaphore]] = PerProcess(dict)
 
-    async def send(self, request: httpx.Request, seconds: float) -> Response:
-        _set_timeout(request, seconds)
+    def send(self, request: httpx.Request, patience: float, seconds: float) -> Work:
+        _set_timeout(request, patience, seconds)
         node = request.url.netloc
         slots = self._slots.get().setdefault(node, asyncio.Semaphore(_REQUESTS_PER_NODE_MAX))
-        try:
-            await asyncio.wait_for(slots.acquire(), seconds)
-        except asyncio.TimeoutError:
-            raise httpx.PoolTimeout(_BUSY) from None
-        try:
-            response = await asyncio.wait_for(self._http.get().send(request), seconds)
-        finally:
-            slots.release()
-        return Response(response.status_code, response.headers, response.content)
+        work = Work()
+
+        async def exchange() -> Response:
+            async with slots:
+                work.started = True
+                response = await self._http.get().send(request)
+            return Response(response.status_code, response.headers, response.content)
+
+        return self._run_as_task(work, exchange)
+
+    def invoke(self, callback: Callable[[], object], seconds: float) -> Work:
+        async def run() -> object:
+            if inspect.iscoroutinefunction(callback):
+                return await callback()
+            value = await asyncio.to_thread(callback)
+            return await value if inspect.isawaitable(value) else value
+
+        return self._run_as_task(Work(), run)
+
+    def _run_as_task(self, work: Work, job: Callable[[], Coroutine[Any, Any, object]]) -> Work:
+        # httpx can lose a cancellation, so it never runs in the caller's task.
+        async def run() -> object:
+            try:
+                return await job()
+            except Exception as error:
+                reraise_signal(error)
+                return error
+
+        work.future = self.spawn(run())
+        return work
+
+    async def wait(self, works: Iterable[Work], seconds: float) -> None:
+        pending = [cast("asyncio.Future[Any]", work.future) for work in works]
+        await asyncio.wait(pending, timeout=seconds, return_when=asyncio.FIRST_COMPLETED)
 
     async def sleep(self, seconds: float) -> None:
         await asyncio.sleep(seconds)
@@ -207,7 +291,7 @@ class AsyncioRuntime:
     def event(self) -> Event:
         return _AsyncioEvent()
 
-    def spawn(self, job: Job) -> asyncio.Task[None]:
+    def spawn(self, job: Coroutine[Any, Any, T]) -> asyncio.Task[T]:
         tasks = self._tasks.get()
         task = asyncio.create_task(job, name="tidemark")
         tasks.add(task)
@@ -218,8 +302,7 @@ class AsyncioRuntime:
         await asyncio.shield(self.spawn(job))
 
     async def close(self) -> None:
-        tasks = list(self._tasks.get())
-        for task in tasks:
-            task.cancel()
-        await asyncio.gather(*tasks, return_exceptions=True)
+        for _ in range(_CANCELLATIONS_MAX):  # httpx can lose one.
+            if tasks := [task for task in self._tasks.get() if task.cancel()]:
+                await asyncio.wait(tasks, timeout=0.1)
         await self._http.get().aclose()

@@ -4,7 +4,7 @@ import datetime as dt
 import json
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import quote, urlencode
 
@@ -14,7 +14,7 @@ from ._models import Document, Generated, Reserved, Transaction
 Json = Mapping[str, Any]
 
 # What a parser raises for a response of the wrong shape.
-MALFORMED = (AttributeError, LookupError, TypeError, ValueError)
+MALFORMED = (AttributeError, LookupError, OverflowError, RecursionError, TypeError, ValueError)
 
 
 @dataclass(frozen=True)
@@ -26,6 +26,7 @@ class Request:
     body: bytes | None = None
     idempotency_key: str | None = None
     plain: bool = False  # A request for IDs without a ref.
+    headers: Mapping[str, str] = field(default_factory=dict)
 
     @property
     def durable(self) -> bool:

@@ -1,0 +1,76 @@
+import asyncio
+import uuid
+
+import pytest
+
+from tidemark_client import AlreadyCommitted, RefusedError
+from tidemark_client.testing import AsyncFakeClient, FakeClient
+
+
+@pytest.fixture
+def fake():
+    with FakeClient() as fake:
+        yield fake
+
+
+def test_namespaces_count_and_keys_replay(fake):
+    assert fake.generate_batch("orders", 2) == ["1", "2"]
+    assert [fake.generate("orders", idempotency_key=key) for key in "aab"] == ["3", "3", "4"]
+    with pytest.raises(RefusedError, match="idempotency_key_reused"):
+        fake.generate_batch("orders", 2, idempotency_key="a")
+    assert next(fake.prefetch("other")) == "1"
+    assert uuid.UUID(fake.generate("default"))
+
+
+def test_documents_are_found_corrected_and_cancelled(fake):
+    ref = "ü/.. ?%61"
+    assert fake.find_document("invoices", ref) is None
+    assert fake.generate_for("invoices", ref) == fake.generate_for("invoices", ref) == "1"
+    fake.generate_for("invoices", "refund", corrects="1")
+    with pytest.raises(RefusedError, match="ref_conflict"):
+        fake.generate_for("invoices", "refund")
+    assert fake.cancel_document("invoices", ref=ref).corrected_by == ("2",)
+    assert fake.generate_with_state("invoices", ref).state == "cancelled"
+    assert [each.id for each in fake.documents("invoices", state="issued")] == ["2"]
+    with pytest.raises(NotImplementedError, match="periods"):
+        list(fake.documents("invoices", period="2026"))
+
+
+def test_a_void_is_final_and_makes_compensations_due(fake):
+    def pay():
+        with fake.transaction("order-1") as tx:
+            tx.add_compensation("https://shop.example/refund", {"order": 1})
+            raise KeyError
+
+    with pytest.raises(KeyError):
+        pay()
+    with pytest.raises(RefusedError, match="voided"):
+        pay()
+    assert [(each.body, each.due) for each in fake.compensations] == [({"order": 1}, True)]
+
+
+def test_a_second_worker_does_not_void_the_first(fake):
+    first, second, third = (fake.transaction("order-1", {"invoices": 1}) for _ in range(3))
+    with first, pytest.raises(KeyError), second:
+        raise KeyError
+    assert first.ids == ["1"]
+    with pytest.raises(AlreadyCommitted), third:
+        pytest.fail("the body ran")
+    fake.cancel_transaction("order-1")
+    assert [each.state for each in fake.documents("invoices")] == ["cancelled"]
+
+
+def test_a_lease_has_one_holder(fake):
+    with fake.lease("a") as first, pytest.raises(RefusedError, match="lease_held"), fake.lease("a"):
+        pytest.fail("the body ran")
+    with fake.lease("a") as second:
+        assert second.token > first.token
+
+
+def test_the_fake_works_with_asyncio():
+    async def main():
+        async with AsyncFakeClient() as fake, fake.transaction(reserve={"invoices": 2}) as tx:
+            assert await anext(fake.prefetch("orders")) == "1"
+        return tx.ids
+
+    assert asyncio.run(main()) == ["1", "2"]
