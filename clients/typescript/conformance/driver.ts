@@ -13,6 +13,7 @@ import {
   verifyWebhook,
   WebhookVerificationError,
 } from "tidemark-client";
+import { FakeClient } from "tidemark-client/testing";
 
 /** The fields of all operations. */
 interface Command {
@@ -21,6 +22,8 @@ interface Command {
   deadline_ms: number;
   api_key?: string;
   ca_file?: string;
+  fake?: boolean;
+  tokens?: string[];
   namespace: string;
   count?: number;
   idempotency_key?: string;
@@ -33,7 +36,7 @@ interface Command {
   id?: string;
   reserve?: Record<string, number>;
   ttl_s?: number;
-  compensations?: Compensation[];
+  compensations?: (Compensation & { raw_body?: string })[];
   reason: string;
   page_size: number;
   state?: DocumentState;
@@ -45,13 +48,15 @@ interface Command {
 
 const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 const bodyError = new Error("the scenario fails the body");
+const interruption = new Error("the scenario interrupts the block");
 const leases = new Map<string, Lease>();
 let client: Client;
 
 const operations: Record<string, (command: Command) => unknown> = {
-  connect({ urls, deadline_ms: deadlineMs, api_key: apiKey, ca_file: caFile }) {
+  connect({ urls, deadline_ms: deadlineMs, api_key: apiKey, ca_file: caFile, fake, tokens }) {
     const ca = caFile ? readFileSync(caFile) : undefined;
-    client = new Client(urls, { deadlineMs, apiKey, ca });
+    const access = tokens ? { credentials: inTurn(tokens) } : { apiKey };
+    client = fake ? new FakeClient() : new Client(urls, { deadlineMs, ca, ...access });
   },
   async generate({ namespace, count, idempotency_key: idempotencyKey }) {
     if (count === undefined) return [await client.generate(namespace, { idempotencyKey })];
@@ -72,10 +77,17 @@ const operations: Record<string, (command: Command) => unknown> = {
     return ids;
   },
   async transaction({ id, reserve, ttl_s: ttlSeconds, compensations = [] }) {
-    const committed = await client.transaction({ id, reserve, ttlSeconds }, async (tx) => {
-      for (const compensation of compensations) await tx.compensate(compensation);
+    const caller = new AbortController();
+    const options = { ...(id && { id }), reserve, ttlSeconds, signal: caller.signal };
+    const committed = await client.transaction(options, async (tx) => {
+      for (const { url, body, raw_body: raw } of compensations) {
+        await tx.compensate({ url, body: raw === undefined ? body : Buffer.from(raw) });
+      }
       write({ body: tx.id });
-      if ((await read())?.op !== "return") throw bodyError;
+      const op = (await read())?.op;
+      if (op === "interrupt") caller.abort(interruption);
+      caller.signal.throwIfAborted();
+      if (op !== "return") throw bodyError;
     });
     return summarize(committed);
   },
@@ -109,6 +121,11 @@ const operations: Record<string, (command: Command) => unknown> = {
   },
 };
 
+function inTurn(tokens: string[]): () => string {
+  let last = "";
+  return () => (last = tokens.shift() ?? last);
+}
+
 function summarize({ id, state, reserved }: Transaction): object {
   return { id, state, ids: reserved.flatMap((item) => item.ids ?? []) };
 }
@@ -129,6 +146,7 @@ async function execute(command: Command): Promise<object> {
     return { ok: (await operation(command)) ?? null };
   } catch (error) {
     if (error === bodyError) return { error: { kind: "body" } };
+    if (error === interruption) return { error: { kind: "interrupted" } };
     if (!(error instanceof TidemarkError)) throw error;
     return { error: { kind: error.kind, code: error.code, message: error.message } };
   }

@@ -82,7 +82,9 @@ export class Client {
   /**
    * Opens a transaction, runs the body, and returns the committed transaction.
    *
-   * - If the body throws, the transaction is voided and the body's error is rethrown.
+   * - If the body throws, its error is rethrown, and the transaction is voided for good.
+   * - It stays open instead after an abort or a `TidemarkError`, even as the `cause` of another
+   *   error, and if it was opened more than once. Run the block again, or let it expire.
    * - If it was committed earlier, it is returned, and the body doesn't run.
    * - If it was voided or cancelled, the body doesn't run, and the error is `transaction_ended`.
    * - If it is still open or has expired, the body runs again, so make its steps idempotent.
@@ -91,7 +93,7 @@ export class Client {
    * The deadline applies to each request, and not to the body.
    */
   transaction(options: TransactionOptions, body: TransactionBody): Promise<Transaction> {
-    return runBlock(this.transactions, options, body);
+    return runBlock(this.#cluster, this.transactions, options, body);
   }
 
   /** Returns the register of a namespace's documents. */

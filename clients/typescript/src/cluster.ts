@@ -1,14 +1,18 @@
 import { randomInt } from "node:crypto";
-import { setTimeout as sleep } from "node:timers/promises";
+import { Attempts, type Exchange } from "./attempts.js";
+import { type CredentialCallback, obtainCredential } from "./credentials.js";
 import { OutcomeUnknownError, RefusedError, UnavailableError } from "./errors.js";
-import { errorResponse, type Failure, moreInformative, noResponse } from "./failure.js";
+import { errorResponse, type Failure, noResponse } from "./failure.js";
 import { LeaderGuess } from "./leader.js";
 import { fetchTransport, privateCaTransport, type Transport } from "./transport.js";
-import { type JsonObject, parse } from "./wire.js";
+import { warn } from "./warnings.js";
+import { checkHeader, type JsonObject, parse } from "./wire.js";
 
 export interface ClientOptions {
   /** An API key or a token. */
   apiKey?: string | undefined;
+  /** Supplies a key or token that changes. Can't be combined with `apiKey`. */
+  credentials?: CredentialCallback | undefined;
   /** The time for one call, including its retries; 10 seconds by default. */
   deadlineMs?: number | undefined;
   /** PEM certificates to trust instead of Node's own. Can't be combined with `fetch`. */
@@ -32,6 +36,7 @@ export interface Call<T> {
   method: "GET" | "PUT" | "POST" | "DELETE";
   path: string;
   body?: object;
+  headers?: Record<string, string>;
   idempotencyKey?: string;
   /** Whether it is a request for IDs without a ref, which only a key makes durable. */
   plain?: boolean;
@@ -39,16 +44,11 @@ export interface Call<T> {
   read: (response: JsonObject) => T;
 }
 
-type Attempt<T> = (
-  node: string,
-  timeoutMs: number,
-) => Promise<{ value: T; leads: string } | Failure>;
-
 const PAUSE_MS_MIN = 50;
 const PAUSE_MS_MAX = 1_000;
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
-/** One attempt may use the remaining time divided by this number. */
+/** The next attempt starts after the remaining time divided by this number. */
 const ATTEMPT_TIME_DIVISOR = 3;
 
 /** A round with less time could time out needlessly, and turn "unavailable" into "unknown". */
@@ -59,19 +59,26 @@ export class Cluster {
   readonly deadlineMs: number;
   readonly #transport: Transport;
   readonly #leader: LeaderGuess;
-  readonly #headers: Record<string, string> = { accept: "application/json" };
+  readonly #apiKey: string | undefined;
+  readonly #credentials: CredentialCallback | undefined;
 
   /** In order of preference: shuffled to spread the load, with failed nodes moved to the end. */
   #nodes: string[] = [];
 
-  constructor(urls: readonly string[], { apiKey, deadlineMs = 10_000, ca, fetch }: ClientOptions) {
+  constructor(urls: readonly string[], options: ClientOptions) {
+    const { apiKey, credentials, deadlineMs = 10_000, ca, fetch } = options;
     if (urls.length === 0) throw new TypeError("the client needs at least one URL");
     if (ca !== undefined && fetch) throw new TypeError("ca can't be combined with fetch");
+    if (apiKey && credentials) throw new TypeError("apiKey can't be combined with credentials");
+    if (credentials && typeof credentials !== "function") {
+      throw new TypeError("credentials must be a function; pass a fixed key as apiKey");
+    }
     for (const node of new Set(urls.map(baseUrl))) {
       this.#nodes.splice(randomInt(this.#nodes.length + 1), 0, node);
     }
     this.#leader = new LeaderGuess(this.#nodes);
-    if (apiKey) this.#headers.authorization = `Bearer ${checkHeader("apiKey", apiKey.trim())}`;
+    if (apiKey) this.#apiKey = checkHeader("apiKey", apiKey.trim());
+    this.#credentials = credentials;
     this.deadlineMs = checkDeadline(deadlineMs);
     this.#transport = ca === undefined ? fetchTransport(fetch) : privateCaTransport(ca);
   }
@@ -82,77 +89,87 @@ export class Cluster {
     const durable = call.plain ? idempotencyKey !== undefined : call.method !== "GET";
     const end = performance.now() + checkDeadline(deadlineMs);
     const leftMs = () => end - performance.now();
-    const attempt = this.#prepare(call, signal);
-    let reported: Failure | undefined;
-    let outcomeUnknown = false;
-
-    const checkSignal = () => {
-      if (signal?.aborted && outcomeUnknown) {
-        const detail = "the call was aborted after it was sent";
-        const cause: unknown = signal.reason;
-        throw new OutcomeUnknownError({ code: "aborted", detail, cause, idempotencyKey });
+    const attempts = new Attempts(this.#prepare(call), this.#apiKey, signal);
+    const tryNodes = async (refresh: boolean): Promise<Failure | undefined> => {
+      if (this.#credentials && !signal?.aborted) {
+        const credential = await obtainCredential(this.#credentials, refresh, leftMs(), signal);
+        if (typeof credential !== "string") return credential;
+        attempts.useCredential(credential);
       }
-      signal?.throwIfAborted();
-    };
-    const toError = (failure: Failure) => {
-      const details = { ...failure, idempotencyKey };
-      if (outcomeUnknown) return new OutcomeUnknownError(details);
-      return failure.next === "fail" ? new RefusedError(details) : new UnavailableError(details);
+      await this.#retry(attempts, durable, leftMs);
+      return attempts.refusal ?? attempts.failure;
     };
 
-    for (let backoffMs = PAUSE_MS_MIN; ; backoffMs = Math.min(2 * backoffMs, PAUSE_MS_MAX)) {
-      checkSignal();
+    let failure = await tryNodes(false);
+    if (failure?.status === 401 && this.#credentials && !attempts.success) {
+      failure = await tryNodes(true);
+    }
+    await attempts.cancelRunning();
+
+    const { success, outcomeUnknown } = attempts;
+    if (success) {
+      if (durable) this.#leader.observe(success.node, success.leads, success.start);
+      for (const warning of success.warnings) warn(warning);
+      return success.value;
+    }
+    // Only an abort ends the attempts without any result.
+    if (!failure || signal?.aborted) {
+      const cause: unknown = signal?.reason;
+      if (!outcomeUnknown) throw cause;
+      const detail = "the call was aborted after it was sent";
+      throw new OutcomeUnknownError({ code: "aborted", detail, cause, idempotencyKey });
+    }
+    const details = { ...failure, idempotencyKey };
+    if (outcomeUnknown) throw new OutcomeUnknownError(details);
+    throw failure.next === "fail" ? new RefusedError(details) : new UnavailableError(details);
+  }
+
+  /** Runs rounds over the nodes until the call is decided or out of time. */
+  async #retry<T>(attempts: Attempts<T>, durable: boolean, leftMs: () => number): Promise<void> {
+    let backoffMs = PAUSE_MS_MIN;
+    while (!attempts.decided) {
       const round: Failure[] = [];
       const usual = this.#nodes;
       const guess = durable ? this.#leader.node : undefined;
       for (const node of guess ? new Set([guess, ...usual]) : usual) {
         const start = performance.now();
-        const result = await attempt(node, Math.max(1, leftMs() / ATTEMPT_TIME_DIVISOR));
-        if ("value" in result) {
-          if (durable) this.#leader.observe(node, result.leads, start);
-          return result.value;
-        }
-        outcomeUnknown ||= result.outcomeUnknown;
-        if (result.next === "fail") throw toError(result);
-        checkSignal();
-        reported = moreInformative(reported, result);
+        const failure = await attempts.run(node, leftMs() / ATTEMPT_TIME_DIVISOR);
+        if (!failure) return;
         this.#leader.observe(node, "", start);
         // Rate quotas are per node.
-        if (result.status === 429 && node === guess && node !== usual[0]) continue;
-        round.push(result);
-        if (result.next === "pause") break;
+        if (failure.status === 429 && node === guess && node !== usual[0]) continue;
+        round.push(failure);
+        if (failure.next === "pause") break;
         this.#nodes = [...this.#nodes.filter((other) => other !== node), node];
         if (leftMs() <= 0) break;
       }
       const pauseMs = pauseAfter(round, backoffMs);
-      if (reported && pauseMs + ROUND_MS_MIN >= leftMs()) throw toError(reported);
-      await sleep(pauseMs, undefined, { signal }).catch(checkSignal);
+      if (pauseMs + ROUND_MS_MIN >= leftMs()) return attempts.awaitRunning(leftMs());
+      await attempts.pause(pauseMs);
+      backoffMs = Math.min(2 * backoffMs, PAUSE_MS_MAX);
     }
   }
 
   /** Encodes the request once, so that all attempts send the same bytes. */
-  #prepare<T>(call: Call<T>, signal: AbortSignal | undefined): Attempt<T> {
+  #prepare<T>(call: Call<T>): Exchange<T> {
     const body = call.body && JSON.stringify(call.body);
-    const headers = { ...this.#headers };
-    if (body) headers["content-type"] = "application/json";
+    const common: Record<string, string> = { accept: "application/json", ...call.headers };
+    if (body) common["content-type"] = "application/json";
     if (call.idempotencyKey !== undefined) {
-      headers["idempotency-key"] = checkHeader("idempotencyKey", call.idempotencyKey);
+      common["idempotency-key"] = checkHeader("idempotencyKey", call.idempotencyKey);
     }
-    return async (node, timeoutMs) => {
-      const controller = new AbortController();
-      const abort = () => controller.abort();
-      const timer = setTimeout(abort, timeoutMs);
-      signal?.addEventListener("abort", abort);
+    return async (node, credential, signal) => {
+      const start = performance.now();
+      const headers = credential ? { ...common, authorization: `Bearer ${credential}` } : common;
       try {
-        const request = { method: call.method, headers, body, signal: controller.signal };
+        const request = { method: call.method, headers, body, signal };
         const response = await this.#transport(node + call.path, request);
         if (response.status >= 300) return errorResponse(response);
-        return { value: call.read(parse(response.body)), leads: response.leads };
+        const json = parse(response.body);
+        const warnings = Array.isArray(json.warnings) ? json.warnings.map(String) : [];
+        return { value: call.read(json), warnings, node, leads: response.leads, start };
       } catch (error) {
-        return noResponse(node, error, controller.signal.aborted);
-      } finally {
-        clearTimeout(timer);
-        signal?.removeEventListener("abort", abort);
+        return noResponse(node, error, signal.aborted);
       }
     };
   }
@@ -172,12 +189,6 @@ function baseUrl(text: string): string {
     throw new TypeError(`"${shown}" is not a node address such as http://10.0.0.1:8080`);
   }
   return url.origin + url.pathname.replace(/\/+$/, "");
-}
-
-/** The error of `fetch` for an invalid header would quote the secret. */
-function checkHeader(name: string, value: string): string {
-  if (/^[!-~]+$/.test(value)) return value;
-  throw new TypeError(`${name} must consist of visible ASCII characters`);
 }
 
 export function checkDeadline(deadlineMs: number): number {

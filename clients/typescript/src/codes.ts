@@ -80,8 +80,11 @@ export type ProblemCode =
   | "workers_exhausted"
   | "wrong_kind";
 
+type ClientCode = "no_answer" | "aborted" | "credentials_unavailable" | `http_${number}`;
+
 /**
  * A problem's code, or one of the client's own: `no_answer` if no node responded, `aborted` if the
- * caller stopped waiting, and `http_502` and the like for a response from a proxy.
+ * caller stopped waiting, `credentials_unavailable` if the callback failed, and `http_502` and the
+ * like for a response from a proxy.
  */
-export type ErrorCode = ProblemCode | "no_answer" | "aborted" | `http_${number}`;
+export type ErrorCode = ProblemCode | ClientCode;

@@ -54,6 +54,26 @@ export class OutcomeUnknownError extends TidemarkError {
   readonly kind = "unknown";
 }
 
+/** The reason with which the client aborts a signal. */
+export class Interruption extends Error {}
+
+/** Returns whether an error stems from an abort or from the client, however it was wrapped. */
+export function isAbortOrClientError(error: unknown): boolean {
+  // Iteration visits what is added meanwhile, and ends even if the causes form a cycle.
+  const chain = new Set([error]);
+  for (const link of chain) {
+    if (typeof link !== "object" || link === null) continue;
+    if (link instanceof TidemarkError || link instanceof Interruption) return true;
+    const { name, code, cause, errors } = link as Record<string, unknown>;
+    // Axios replaces the signal's reason with an error that has this code.
+    if (name === "AbortError" || code === "ERR_CANCELED") return true;
+    if (name === "TimeoutError" && link instanceof DOMException) return true;
+    chain.add(cause);
+    if (Array.isArray(errors)) for (const each of errors) chain.add(each);
+  }
+  return false;
+}
+
 export function hasCode(error: unknown, ...codes: ErrorCode[]): boolean {
   return error instanceof TidemarkError && codes.includes(error.code);
 }

@@ -1,6 +1,7 @@
 export { Client, type Generated, type GenerateOptions, type RefOptions } from "./client.js";
 export type { CallOptions, ClientOptions } from "./cluster.js";
 export type { ErrorCode, ProblemCode } from "./codes.js";
+export type { CredentialCallback, CredentialRequest } from "./credentials.js";
 export type {
   Document,
   DocumentFields,
@@ -24,4 +25,5 @@ export type {
   Transactions,
   TransactionState,
 } from "./transactions.js";
+export { type TransactionData, transactionData } from "./transactions.js";
 export { verifyWebhook, type WebhookHeaders, WebhookVerificationError } from "./webhook.js";

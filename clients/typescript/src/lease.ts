@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Call, type CallOptions, checkDeadline, type Cluster } from "./cluster.js";
-import { hasCode, RefusedError } from "./errors.js";
+import { hasCode, Interruption, RefusedError } from "./errors.js";
 import { Stopwatch } from "./stopwatch.js";
 import { asString, type JsonObject, query, segment } from "./wire.js";
 
@@ -61,7 +61,7 @@ export class Lease {
 
   /** Reads the clock, so it is right even after a blocked event loop. Once false, it stays so. */
   get held(): boolean {
-    if (this.#leftMs() <= 0) this.#ended.abort(new Error("the lease was not renewed in time"));
+    if (this.#leftMs() <= 0) this.#end("the lease was not renewed in time");
     return !this.signal.aborted;
   }
 
@@ -69,7 +69,7 @@ export class Lease {
   async release(options: CallOptions = {}): Promise<void> {
     const { signal, deadlineMs = this.#cluster.deadlineMs } = options;
     const end = performance.now() + checkDeadline(deadlineMs);
-    this.#ended.abort(new Error("the lease was released"));
+    this.#end("the lease was released");
     await this.#finishRenewal(deadlineMs / 3, signal);
     const path = this.#call.path + query({ token: this.token });
     const remaining = { signal, deadlineMs: Math.max(1, end - performance.now()) };
@@ -84,6 +84,10 @@ export class Lease {
     await this.#renewals;
     clearTimeout(timer);
     signal?.removeEventListener("abort", abandon);
+  }
+
+  #end(reason: string): void {
+    this.#ended.abort(new Interruption(reason));
   }
 
   #leftMs(): number {
@@ -113,7 +117,7 @@ export class Lease {
         deadlineMs,
         signal: this.#abandoned.signal,
       });
-      if (grant.token !== this.token) this.#ended.abort(new Error("the lease has a new token"));
+      if (grant.token !== this.token) this.#end("the lease has a new token");
       if (this.held) this.#grant = { ...grant, age };
     } catch (error) {
       // After any other error, the lease is still held until its time runs out.

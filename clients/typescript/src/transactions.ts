@@ -1,7 +1,9 @@
 import { randomUUID } from "node:crypto";
+import { isAnyArrayBuffer } from "node:util/types";
 import type { Call, CallOptions, Cluster } from "./cluster.js";
 import { type DocumentFields, type ReasonOptions, writeFields } from "./documents.js";
-import { RefusedError, TidemarkError, unlessMissing } from "./errors.js";
+import { isAbortOrClientError, RefusedError, TidemarkError, unlessMissing } from "./errors.js";
+import { warn, warnOnce } from "./warnings.js";
 import { asArray, asRecord, asString, type JsonObject, segment } from "./wire.js";
 
 /** `unknown` means that it was open in a restored backup. A newer server can send other states. */
@@ -55,14 +57,22 @@ export interface Transaction extends TransactionAttempt {
   reserved: ReservedIds[];
   /** What the request to open it probably did not intend. */
   warnings?: string[];
-  /** Returns its IDs in a namespace; empty until they are assigned. */
+  /** Returns its IDs in a namespace; empty until they are assigned, by default at the commit. */
   ids(namespace: string): string[];
+}
+
+export type TransactionData = Omit<Transaction, "ids">;
+
+/** Returns the fields without the methods, which `structuredClone` and `postMessage` reject. */
+export function transactionData(transaction: Transaction): TransactionData {
+  const fields = Object.entries(transaction).filter(([, value]) => typeof value !== "function");
+  return Object.fromEntries(fields) as TransactionData;
 }
 
 /** A webhook that undoes a step if the transaction is voided or expires. */
 export interface Compensation {
   url: string;
-  /** Any JSON value. A string is sent verbatim. */
+  /** Any JSON value. A string, or bytes in UTF-8, are sent verbatim. */
   body?: unknown;
 }
 
@@ -88,6 +98,12 @@ export class Transactions {
     // A bare ID would open a new transaction on every call, and charge an order twice.
     if (typeof options !== "object") throw new TypeError("pass the transaction's ID as { id }");
     const { id, reserve, ttlSeconds, ref, idempotencyKey = randomUUID() } = options;
+    if ("id" in options && id === undefined && options.idempotencyKey === undefined) {
+      warnOnce(
+        "the transaction's id is undefined, so every run opens a new transaction and takes new " +
+          "numbers; omit the property if you intend that",
+      );
+    }
     const ttl = ttlSeconds === undefined ? undefined : `${ttlSeconds}s`;
     const body = { reserve: reserve && writeReservations(reserve), ttl, ref };
     const call: Call<Transaction> =
@@ -111,7 +127,7 @@ export class Transactions {
     const call: Call<string> = {
       method: "POST",
       path: `${pathOf(id)}/compensations`,
-      body: { attempt, url, body },
+      body: { attempt, url, body: writeWebhookBody(body) },
       read: (response) => asString(response.id),
     };
     return this.#cluster.send(call, options);
@@ -122,7 +138,7 @@ export class Transactions {
     return this.#end(id, "commit", { attempt }, options);
   }
 
-  /** Rolls back, and starts the compensations. */
+  /** Rolls back for good, even under another worker, and starts the compensations. */
   void({ id, attempt }: TransactionAttempt, options?: ReasonOptions): Promise<Transaction> {
     return this.#end(id, "void", { attempt, reason: options?.reason }, options);
   }
@@ -139,6 +155,7 @@ export class Transactions {
 }
 
 export async function runBlock(
+  cluster: Cluster,
   transactions: Transactions,
   options: TransactionOptions,
   body: TransactionBody,
@@ -151,20 +168,16 @@ export async function runBlock(
     const detail = `transaction ${transaction.id} is ${transaction.state}`;
     throw new RefusedError({ code: "transaction_ended", detail, transaction });
   }
+  options.signal?.throwIfAborted();
   try {
     await body({
       ...transaction,
       compensate: (compensation) => transactions.compensate(transaction, compensation, options),
     });
-    options.signal?.throwIfAborted();
   } catch (error) {
-    // The error's message may hold personal data, and the signal may have been aborted.
-    await transactions
-      .void(transaction, { reason: "the application failed", deadlineMs: options.deadlineMs })
-      .catch((failure: unknown) => {
-        const warning = `transaction ${transaction.id} may stay open until it expires`;
-        process.emitWarning(`${warning}: ${String(failure)}`, "TidemarkWarning");
-      });
+    if (!options.signal?.aborted && !isAbortOrClientError(error)) {
+      await voidUnlessShared(cluster, transaction, options.deadlineMs);
+    }
     throw error;
   }
   try {
@@ -173,6 +186,43 @@ export async function runBlock(
     if (error instanceof TidemarkError) error.transaction = transaction;
     throw error;
   }
+}
+
+/** Never throws, so that the body's error reaches the caller. */
+async function voidUnlessShared(
+  cluster: Cluster,
+  { id, attempt }: TransactionAttempt,
+  deadlineMs: number | undefined,
+): Promise<void> {
+  const call: Call<Transaction> = {
+    method: "POST",
+    path: `${pathOf(id)}/void`,
+    headers: { "tidemark-void": "unless-shared" },
+    // The error's message may hold personal data.
+    body: { attempt, reason: "the application failed" },
+    read,
+  };
+  try {
+    const { state } = await cluster.send(call, { deadlineMs });
+    if (state === "open") warn(`transaction ${id} stays open, as another worker may be running it`);
+  } catch (error) {
+    if (error instanceof RefusedError && error.code === "transaction_ended") return;
+    warn(`transaction ${id} may stay open until it expires: ${String(error)}`);
+  }
+}
+
+/** JSON would turn bytes into `{}` or an object of indexes, unnoticed until a refund is due. */
+function writeWebhookBody(body: unknown): unknown {
+  if (isBytes(body)) return new TextDecoder("utf-8", { fatal: true }).decode(body);
+  JSON.stringify(body, (_name, value: unknown) => {
+    if (!isBytes(value) && !(value instanceof Blob)) return value;
+    throw new TypeError("a compensation's body can't hold a Blob or nested bytes; pass a string");
+  });
+  return body;
+}
+
+function isBytes(value: unknown): value is NodeJS.ArrayBufferView | ArrayBuffer {
+  return ArrayBuffer.isView(value) || isAnyArrayBuffer(value);
 }
 
 function pathOf(id: string): string {
@@ -193,8 +243,18 @@ function writeReservations(reserve: Record<string, number> | Reservation[]): obj
 function read(json: JsonObject): Transaction {
   const reserved = asArray(json.reserved).map((item) => asRecord<ReservedIds>(item, "namespace"));
   return {
-    ...asRecord<Omit<Transaction, "ids">>(json, "id", "state"),
-    ids: (namespace) =>
-      reserved.filter((item) => item.namespace === namespace).flatMap((item) => item.ids ?? []),
+    ...asRecord<TransactionData>(json, "id", "state"),
+    ids: (namespace) => {
+      const items = reserved.filter((item) => item.namespace === namespace);
+      if (items.length === 0) {
+        warnOnce("ids() is empty for a namespace that the transaction didn't reserve");
+      } else if (json.state === "open" && items.some((item) => !item.ids)) {
+        warnOnce(
+          "ids() was called before the commit, which assigns the IDs; call it on the committed " +
+            'transaction, or reserve with numberAt: "reserve"',
+        );
+      }
+      return items.flatMap((item) => item.ids ?? []);
+    },
   };
 }

@@ -54,3 +54,9 @@ export function query(parameters: Record<string, string | number | undefined>): 
   );
   return pairs.length === 0 ? "" : `?${pairs.join("&")}`;
 }
+
+/** The error of `fetch` for an invalid header would quote the secret. */
+export function checkHeader(name: string, value: string): string {
+  if (/^[!-~]+$/.test(value)) return value;
+  throw new TypeError(`${name} must consist of visible ASCII characters`);
+}

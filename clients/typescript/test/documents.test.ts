@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
 import { fakeCluster, json, problem } from "./fake-cluster.js";
 
@@ -35,4 +36,11 @@ test("a credit note names its invoice and reports its state", async (t) => {
   assert.equal((await client.generateWithState("credits", "r", invoice)).state, "cancelled");
   const body = { namespace: "credits", ref: "r", corrects: "B-1", corrects_namespace: "bills" };
   assert.deepEqual(requests[0]?.body, body);
+});
+
+test("the server's warnings are emitted", async (t) => {
+  const { client } = await fakeCluster(t, json({ id: "1", warnings: ["the date differs"] }));
+  const warning = once(process, "warning");
+  await client.generateFor("invoices", "a");
+  assert.equal(String(await warning), "TidemarkWarning: the date differs");
 });

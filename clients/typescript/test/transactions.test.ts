@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { test } from "node:test";
+import { transactionData } from "tidemark-client";
 import { drop, errorOf, fakeCluster, json, problem } from "./fake-cluster.js";
 
 const PATH = "/v1/transactions/order-1";
@@ -48,14 +49,87 @@ test("a failed body voids without revealing its message", async (t) => {
   await assert.rejects(client.transaction(order, decline), /declined/);
   assert.equal(lines()[1], `POST ${PATH}/void`);
   assert.deepEqual(requests[1]?.body, { attempt: "7", reason: "the application failed" });
+  assert.equal(requests[1]?.headers["tidemark-void"], "unless-shared");
+  await client.transactions.void({ id: "order-1", attempt: "7" });
+  assert.equal(requests[2]?.headers["tidemark-void"], undefined);
 });
 
-test("an aborted block still voids", async (t) => {
+test("an aborted block stays open, however its body ends", async (t) => {
+  for (const end of [succeed, decline]) {
+    const { client, lines } = await fakeCluster(t, inState("open"));
+    const caller = new AbortController();
+    const block = client.transaction({ ...order, signal: caller.signal }, () => {
+      caller.abort();
+      return end();
+    });
+    await assert.rejects(block, /aborted|declined/);
+    assert.deepEqual(lines(), [`PUT ${PATH}`]);
+  }
+});
+
+test("the client's errors and other aborts leave it open, also when wrapped", async (t) => {
+  const { client, lines } = await fakeCluster(
+    t,
+    drop,
+    problem(403, "not_allowed"),
+    inState("open"),
+  );
+  const unknown = await errorOf(client.generate("orders"));
+  const aborts = ["AbortError", "TimeoutError"].map((name) => new DOMException("stop", name));
+  for (const cause of [unknown, ...aborts]) {
+    for (const error of [cause, new Error("checkout", { cause }), new AggregateError([cause])]) {
+      const block = client.transaction(order, () => Promise.reject(error));
+      await assert.rejects(block, (thrown) => thrown === error);
+    }
+  }
+  assert.deepEqual(new Set(lines().slice(2)), new Set([`PUT ${PATH}`]));
+});
+
+test("an error that is its own cause voids", async (t) => {
   const { client, lines } = await fakeCluster(t, inState("open"), inState("voided"));
-  const caller = new AbortController();
-  const block = client.transaction({ ...order, signal: caller.signal }, () => caller.abort());
-  await assert.rejects(block, { name: "AbortError" });
+  const error = new Error("declined");
+  error.cause = error;
+  await assert.rejects(client.transaction(order, () => Promise.reject(error)));
   assert.equal(lines()[1], `POST ${PATH}/void`);
+});
+
+test("bytes in a compensation are sent as text, or rejected", async (t) => {
+  const { client, requests } = await fakeCluster(t, json({ id: "cp_1" }));
+  const send = (body: unknown) =>
+    client.transactions.compensate(
+      { id: "a", attempt: "7" },
+      { url: "https://shop.example", body },
+    );
+  const text = '{"name":"Müller"}';
+  const bytes = new TextEncoder().encode(text);
+  for (const body of [bytes, bytes.buffer, Buffer.from(text)]) await send(body);
+  for (const body of [{ bytes }, new Blob([text]), Uint8Array.of(255)]) {
+    await assert.rejects(send(body), TypeError);
+  }
+  assert.deepEqual(
+    requests.map(({ body }) => body.body),
+    [text, text, text],
+  );
+});
+
+test("an undefined ID and reading IDs too early warn once each", async (t) => {
+  const { mock } = t.mock.method(process, "emitWarning", succeed);
+  const { client } = await fakeCluster(t, inState("open"));
+  await client.transactions.open({});
+  assert.equal(mock.callCount(), 0);
+  for (let run = 0; run < 2; run++) {
+    await client.transaction({ id: undefined }, (tx) => assert.deepEqual(tx.ids("invoices"), []));
+  }
+  assert.equal(mock.callCount(), 2);
+  assert.match(String(mock.calls[0]?.arguments[0]), /id is undefined/);
+  assert.match(String(mock.calls[1]?.arguments[0]), /before the commit/);
+});
+
+test("a transaction can be spread, and its data can be cloned", async (t) => {
+  const { client } = await fakeCluster(t, inState("committed"));
+  const paid = await client.transaction(order, mustNotRun);
+  assert.deepEqual({ ...paid }.ids("invoices"), ["INV-1"]);
+  assert.deepEqual(structuredClone(transactionData(paid)).reserved, paid.reserved);
 });
 
 test("a failed void warns, and doesn't hide the body's error", async (t) => {

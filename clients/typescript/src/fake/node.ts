@@ -1,0 +1,106 @@
+import { randomUUID } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { type Body, Refusal, ttlMs, unsupported } from "./protocol.js";
+import { FakeRegister } from "./register.js";
+import { FakeTransactions } from "./transactions.js";
+
+/** Serves the client's requests from memory. Responses use camel case, which the client accepts. */
+export class FakeNode {
+  readonly #register = new FakeRegister();
+  readonly transactions = new FakeTransactions(this.#register);
+  readonly #results = new Map<string, { body: Body; result: unknown }>();
+  readonly #leases = new Map<string, { holder: string; token: string; end: number }>();
+  #lastToken = 0;
+
+  readonly fetch: typeof fetch = (url, { method = "GET", headers, body } = {}) => {
+    const fields = JSON.parse(typeof body === "string" ? body : "{}") as Body;
+    try {
+      return respond(
+        200,
+        this.#route(method, new URL(url as string), new Headers(headers), fields),
+      );
+    } catch (error) {
+      // If this threw, the client would retry until its deadline.
+      const refusal =
+        error instanceof Refusal ? error : unsupported(`this request: ${String(error)}`);
+      const { status, code, message: detail } = refusal;
+      return respond(status, { code, detail, outcome: "refused" });
+    }
+  };
+
+  #route(method: string, url: URL, headers: Headers, body: Body): object {
+    const path = url.pathname.split("/").slice(2).map(decodeURIComponent);
+    const [, name = "", , ref = ""] = path;
+    const pattern = path.map((part, i) =>
+      i === 1 || (i === 3 && path[2] === "refs") ? "*" : part,
+    );
+    const key = headers.get("idempotency-key");
+    const { transactions } = this;
+    const register = this.#register;
+    switch (`${method} ${pattern.join("/")}`) {
+      case "POST generate":
+        if (key === null) return register.generate(body, false);
+        return this.#once(`generate ${key}`, body, () => register.generate(body, true));
+      case "GET namespaces/*/refs/*":
+        return register.byRef(name, ref);
+      case "POST namespaces/*/refs/*/cancel":
+        return register.cancel(register.byRef(name, ref), body.reason);
+      case "GET namespaces/*/documents":
+        return register.list(name, url.searchParams);
+      case "POST namespaces/*/documents/cancel": {
+        const document = register.byId(name, body.id);
+        if (document.transaction) transactions.cancelOnlyDocument(document.transaction, body);
+        return register.cancel(document, body.reason);
+      }
+      case "POST transactions": {
+        const id = this.#once(`open ${key}`, body, () => `tx_${randomUUID()}`);
+        return transactions.open(id, body);
+      }
+      case "PUT transactions/*":
+        return transactions.open(name, body);
+      case "GET transactions/*":
+        return transactions.find(name);
+      case "POST transactions/*/commit":
+        return transactions.commit(name, body);
+      case "POST transactions/*/void":
+        return transactions.void(name, body, headers.get("tidemark-void") === "unless-shared");
+      case "POST transactions/*/cancel":
+        return transactions.cancel(name, body);
+      case "POST transactions/*/compensations":
+        return transactions.compensate(name, body);
+      case "PUT leases/*":
+        return this.#acquire(name, body);
+      case "DELETE leases/*":
+        if (this.#leases.get(name)?.token === url.searchParams.get("token")) {
+          this.#leases.delete(name);
+        }
+        return {};
+      default:
+        throw unsupported(`${method} ${url.pathname}`);
+    }
+  }
+
+  #once<T>(key: string, body: Body, execute: () => T): T {
+    const first = this.#results.get(key) ?? { body, result: execute() };
+    this.#results.set(key, first);
+    if (isDeepStrictEqual(first.body, body)) return first.result as T;
+    throw new Refusal(422, "idempotency_key_reused", "the key was used for another request");
+  }
+
+  #acquire(name: string, { holder, ttl }: Body): object {
+    const last = this.#leases.get(name);
+    const held = last && last.end > Date.now() ? last : undefined;
+    if (held && held.holder !== holder) {
+      throw new Refusal(409, "lease_held", `${held.holder} holds ${name}`);
+    }
+    const token = held?.token ?? String(++this.#lastToken);
+    this.#leases.set(name, { holder, token, end: Date.now() + ttlMs(ttl) });
+    return { token, ttlRemainingMillis: ttlMs(ttl) };
+  }
+}
+
+/** A real `Response` reads from a stream, which a test's fake timers can stop. */
+function respond(status: number, body: object): Promise<Response> {
+  const text = Promise.resolve(JSON.stringify(body));
+  return Promise.resolve({ status, headers: new Headers(), text: () => text } as Response);
+}
