@@ -56,6 +56,19 @@ final class TransactionsTest extends SharedServer {
     assertEquals("17", committed.json().path("reserved").path(0).path("ids").path(0).asText());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, voided", "2, open"})
+  void theVoidHeaderSparesOnlyASharedAttempt(int openings, String state) throws Exception {
+    for (int i = 0; i < openings; i++) {
+      ok(put("t1", ONE));
+    }
+    String path = "/v1/transactions/t1/void";
+    assertProblem(server.post(path, "", "Tidemark-Void", "unless_shared"), 422, "request_invalid");
+    assertEquals(
+        state, ok(server.post(path, "", "Tidemark-Void", "unless-shared")).path("state").asText());
+    assertEquals("voided", ok(server.post(path, "")).path("state").asText());
+  }
+
   @Test
   void aCommitAfterARestoreMustBeConfirmed() throws Exception {
     ok(put("t1", "{}"));

@@ -126,6 +126,7 @@ final class EnumEncoding {
           origin ->
               switch (origin) {
                 case OPENED -> "opened";
+                case SHARED -> "shared";
                 case EARLY_VOID -> "early_void";
                 case IMPORTED -> "imported";
               });

@@ -170,7 +170,8 @@ final class TransactionEncoding {
                 f.text(VoidTransaction::id),
                 f.text(VoidTransaction::reason),
                 f.optional(NUMBER, VoidTransaction::attempt, TransactionAttempts.NONE),
-                f.withPrevious(SCOPE, VoidTransaction::scope, IssueScope.UNSTATED)));
+                f.withPrevious(SCOPE, VoidTransaction::scope, IssueScope.UNSTATED),
+                f.optional(FLAG, VoidTransaction::unlessShared, false)));
     union.add(
         "tx_cancel",
         Cancel.class,

@@ -403,6 +403,14 @@ final class GoldenFilesTest {
                 Samples.ORDERS,
                 NamespaceRule.of(SequenceRule.DEFAULT.withMode(SequenceMode.GAPLESS)),
                 Precondition.none())));
+    goldens.add(
+        entry("entry-transaction-void-unless-shared", 10, TransactionSamples.VOID_UNLESS_SHARED));
+    goldens.add(
+        cbor(
+            "record-transactions-shared",
+            TransactionSamples.SHARED,
+            TransactionEncoding.TRANSACTIONS.encode(TransactionSamples.SHARED),
+            TransactionEncoding.TRANSACTIONS::decode));
     goldens.add(replies("reply-transaction-stands", TransactionSamples.outcomes()));
     goldens.add(
         replies(

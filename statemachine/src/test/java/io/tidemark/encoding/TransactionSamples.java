@@ -93,6 +93,20 @@ final class TransactionSamples {
           "",
           List.of(SCOPE, new IssueScope(List.of(new NamePattern("parcels")))));
 
+  static final TransactionRecord SHARED =
+      new TransactionRecord(
+          KEY.id(),
+          TransactionState.OPEN,
+          List.of(UNNUMBERED),
+          new Opening("", ATTEMPT, Origin.SHARED),
+          1_800_086_400_000L,
+          Ending.pending("key:cxwk7qccmf3984eq"),
+          "",
+          List.of());
+
+  static final Command VOID_UNLESS_SHARED =
+      new TransactionCommand.VoidTransaction(KEY.id(), "timed out", ATTEMPT, SCOPE, true);
+
   private TransactionSamples() {}
 
   /** The commands that name an attempt. */

@@ -6,16 +6,23 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
+import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.FeatureLevel;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Checks {@link Invariant#STALE_ATTEMPT_REFUSED}. */
+/** Checks {@link Invariant#STALE_ATTEMPT_REFUSED} and {@link Invariant#SHARED_ATTEMPT_SPARED}. */
 final class AttemptLedger {
 
   /** The attempts of each transaction id, in the order in which they were opened. */
   private final Map<String, List<Long>> attempts = new HashMap<>();
+
+  /** The ids whose current attempt was opened more than once, and has not been voided. */
+  private final Set<String> shared = new HashSet<>();
 
   /** Checks a command that was granted. */
   void decided(Command command, Outcome outcome) {
@@ -29,6 +36,27 @@ final class AttemptLedger {
       case CompensationCommand.Register register ->
           granted(command, register.transaction(), register.attempt());
       default -> {}
+    }
+  }
+
+  /** Tracks repeated openings, and checks the result of a void against them. */
+  void checkSharing(Command command, TransactionOutcome.TransactionStored stored, int level) {
+    String id = stored.transaction().id();
+    TransactionState state = stored.transaction().state();
+    if (command instanceof TransactionCommand.VoidTransaction voiding) {
+      boolean spared = voiding.unlessShared() && shared.contains(id);
+      if (spared == (state == TransactionState.VOIDED)) {
+        throw new InvariantViolation(
+            Invariant.SHARED_ATTEMPT_SPARED,
+            "%s left it %s, and the shared ones are %s".formatted(command, state, shared));
+      }
+    }
+    if (!stored.replayed()) {
+      shared.remove(id);
+    } else if (command instanceof TransactionCommand.Reserve
+        && state == TransactionState.OPEN
+        && level >= FeatureLevel.SHARED_ATTEMPTS) {
+      shared.add(id);
     }
   }
 

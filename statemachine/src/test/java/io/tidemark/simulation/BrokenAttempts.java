@@ -11,7 +11,7 @@ import io.tidemark.core.transaction.TransactionRecord.Origin;
 import io.tidemark.core.transaction.TransactionState;
 import java.util.List;
 
-/** A core that doesn't distinguish the attempts of a transaction. */
+/** Cores that each lack one rule about the attempts of a transaction. */
 final class BrokenAttempts {
 
   private BrokenAttempts() {}
@@ -25,19 +25,38 @@ final class BrokenAttempts {
             TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
             TransactionRecord row = tables.table(TransactionRecord.TABLE).get(key);
             if (row != null && row.state() == TransactionState.OPEN) {
-              tables.table(TransactionRecord.TABLE).put(key, openedAt(row, command.attempt()));
+              tables
+                  .table(TransactionRecord.TABLE)
+                  .put(key, opened(row, command.attempt(), row.opening().origin()));
             }
           }
         }
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  private static TransactionRecord openedAt(TransactionRecord row, long millis) {
+  /** Lets a failing worker void the attempt that another worker has joined. */
+  static final Decider FORGETS_SHARING =
+      (tables, position, entry) -> {
+        for (Envelope envelope : entry.envelopes()) {
+          if (envelope.command() instanceof TransactionCommand.VoidTransaction command) {
+            TransactionKey key = new TransactionKey(envelope.tenant(), command.id());
+            TransactionRecord row = tables.table(TransactionRecord.TABLE).get(key);
+            if (row != null && row.isShared() && !row.hasDocuments()) {
+              tables
+                  .table(TransactionRecord.TABLE)
+                  .put(key, opened(row, row.attempt(), Origin.OPENED));
+            }
+          }
+        }
+        return Decider.REAL.apply(tables, position, entry);
+      };
+
+  private static TransactionRecord opened(TransactionRecord row, long millis, Origin origin) {
     return new TransactionRecord(
         row.id(),
         row.state(),
         row.items(),
-        new Opening(row.opening().ref(), millis, Origin.impliedBy(row.items())),
+        new Opening(row.opening().ref(), millis, origin),
         row.endMillis(),
         new Ending(row.ending().millis(), row.ending().reason(), row.ending().by(), null),
         row.saga(),

@@ -66,7 +66,11 @@ final class DocumentWorkload {
     }
     int commands = chance.between(1, 4);
     for (int i = 0; i < commands; i++) {
-      propose(process, command(receipts));
+      Command command = command(receipts);
+      propose(process, command);
+      if (i == 1 && command instanceof TransactionCommand.Reserve) {
+        propose(process, command); // A queue delivers some orders twice.
+      }
     }
   }
 
@@ -99,7 +103,10 @@ final class DocumentWorkload {
               transaction,
               chance.percent(60) ? List.of(PLACE) : List.of(PLACE, PLACE),
               attempt(transaction, count));
-      case 14, 15 ->
+      case 14 ->
+          new TransactionCommand.VoidTransaction(
+              transaction, "the body failed", attempt(transaction, count), IssueScope.ALL, true);
+      case 15 ->
           new TransactionCommand.VoidTransaction(
               transaction,
               "of no use",

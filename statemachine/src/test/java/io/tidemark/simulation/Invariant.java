@@ -81,6 +81,10 @@ enum Invariant {
    * Each opening of a transaction has a new attempt, and a command for an earlier one is refused.
    */
   STALE_ATTEMPT_REFUSED,
+  /**
+   * A void leaves an attempt alone if, and only if, it is conditional and the attempt is shared.
+   */
+  SHARED_ATTEMPT_SPARED,
   /** Every value below the mark of a gapless line belongs to a document or to a recorded gap. */
   EVERY_VALUE_ACCOUNTED_FOR,
   /** A lease has one holder at a time, and its fencing tokens only increase. */

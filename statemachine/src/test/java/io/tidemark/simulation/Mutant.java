@@ -76,8 +76,13 @@ enum Mutant {
       BrokenCore.DELETES_IDEMPOTENCY_RECORDS_EARLY, Invariant.REQUEST_ANSWERED_ALIKE),
   /** See {@link BrokenCore#EXPIRES_BY_ONE_CLOCK}. */
   EXPIRED_BY_ONE_CLOCK(BrokenCore.EXPIRES_BY_ONE_CLOCK, Invariant.TRANSACTION_EXPIRES_IN_TIME),
-  /** See {@link BrokenAttempts#ACCEPTS_ANY_ATTEMPT}. */
-  STALE_ATTEMPT_ACCEPTED(BrokenAttempts.ACCEPTS_ANY_ATTEMPT, Invariant.STALE_ATTEMPT_REFUSED),
+  /** See {@link BrokenAttempts#ACCEPTS_ANY_ATTEMPT}. Compensation IDs depend on the attempt too. */
+  STALE_ATTEMPT_ACCEPTED(
+      BrokenAttempts.ACCEPTS_ANY_ATTEMPT,
+      Invariant.STALE_ATTEMPT_REFUSED,
+      Invariant.COMPENSATION_KEPT),
+  /** See {@link BrokenAttempts#FORGETS_SHARING}. */
+  SHARED_ATTEMPT_VOIDED(BrokenAttempts.FORGETS_SHARING, Invariant.SHARED_ATTEMPT_SPARED),
   /** See {@link BrokenCore#RECORDS_NO_GAP}. */
   GAP_NOT_EXPLAINED(BrokenCore.RECORDS_NO_GAP, Invariant.EVERY_VALUE_ACCOUNTED_FOR),
   /** See {@link BrokenRegister#FORGETS_CONTINUE}. */

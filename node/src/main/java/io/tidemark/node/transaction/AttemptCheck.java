@@ -52,6 +52,11 @@ final class AttemptCheck {
     return state.featureLevel() >= FeatureLevel.TRANSACTION_ATTEMPTS;
   }
 
+  /** Returns whether all members understand a void that spares a shared attempt. */
+  boolean canBeShared() {
+    return state.featureLevel() >= FeatureLevel.SHARED_ATTEMPTS;
+  }
+
   private Optional<TransactionRecord> stored(TransactionKey key) {
     return state.findLocal(TransactionRecord.TABLE, key);
   }

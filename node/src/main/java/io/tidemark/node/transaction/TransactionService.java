@@ -255,6 +255,17 @@ public final class TransactionService {
    */
   public TransactionStatus voidTransaction(
       RequestContext context, String id, String reason, long attempt) {
+    return proposeVoid(context, id, reason, attempt, false);
+  }
+
+  /** Like {@link #voidTransaction}, but from feature level 10 on it spares a shared attempt. */
+  public TransactionStatus voidUnlessShared(
+      RequestContext context, String id, String reason, long attempt) {
+    return proposeVoid(context, id, reason, attempt, true);
+  }
+
+  private TransactionStatus proposeVoid(
+      RequestContext context, String id, String reason, long attempt, boolean unlessShared) {
     IssueScope scope = ScopeCheck.scopeOf(context.caller());
     Optional<TransactionRecord> known = find(context, id);
     long now = state.replicatedMillis();
@@ -268,7 +279,10 @@ public final class TransactionService {
     }
     IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
     long checked = attempts.check(context, id, attempt);
-    return decided(context, new TransactionCommand.VoidTransaction(id, reason, checked, stated));
+    return decided(
+        context,
+        new TransactionCommand.VoidTransaction(
+            id, reason, checked, stated, unlessShared && attempts.canBeShared()));
   }
 
   /** Cancels a committed transaction, marking its documents as void. */

@@ -53,8 +53,16 @@ final class NamespaceGuardTest {
   private static final NamespaceName REFUNDS = new NamespaceName("refunds");
   private static final List<NamespaceName> BOTH = List.of(ORDERS, REFUNDS);
   private static final List<String> CHANGES =
-      List.of("reserve", "commit", "voidTransaction", "cancel", "register", "retry", "dismiss");
-  private static final int OPERATIONS = 10;
+      List.of(
+          "reserve",
+          "commit",
+          "voidUnlessShared",
+          "voidTransaction",
+          "cancel",
+          "register",
+          "retry",
+          "dismiss");
+  private static final int OPERATIONS = 11;
   private static final long ANY = TransactionAttempts.NONE;
   private static final RequestContext OWNER = RequestContext.ofNode();
   private static final Compensation CALL = new Compensation("https://shop.example/undo", "{}");
@@ -130,6 +138,8 @@ final class NamespaceGuardTest {
     Map<String, Runnable> operations = new LinkedHashMap<>();
     operations.put("reserve", () -> transactions.reserve(context, opening()));
     operations.put("commit", () -> transactions.commit(context, toCommit, false, ANY));
+    operations.put(
+        "voidUnlessShared", () -> transactions.voidUnlessShared(context, toVoid, "", ANY));
     operations.put("voidTransaction", () -> transactions.voidTransaction(context, toVoid, "", ANY));
     operations.put("cancel", () -> transactions.cancel(context, toCommit, ""));
     operations.put("register", () -> compensations.register(context, undecided, CALL, ANY));
@@ -182,7 +192,14 @@ final class NamespaceGuardTest {
     assertEquals(List.of("get", "getCompensation", "list"), allowed(caller(Role.READER, "*")));
     assertEquals(
         List.of(
-            "reserve", "commit", "voidTransaction", "cancel", "register", "get", "getCompensation"),
+            "reserve",
+            "commit",
+            "voidUnlessShared",
+            "voidTransaction",
+            "cancel",
+            "register",
+            "get",
+            "getCompensation"),
         allowed(caller(Role.ISSUER, "*")));
     assertEquals(OPERATIONS, allowed(caller(Role.ADMIN, "*")).size());
   }
@@ -194,7 +211,14 @@ final class NamespaceGuardTest {
     assertEquals(List.of(), executed);
     assertEquals(
         List.of(
-            "reserve", "commit", "voidTransaction", "cancel", "register", "get", "getCompensation"),
+            "reserve",
+            "commit",
+            "voidUnlessShared",
+            "voidTransaction",
+            "cancel",
+            "register",
+            "get",
+            "getCompensation"),
         allowed(caller(Role.ISSUER, "parcels")));
   }
 

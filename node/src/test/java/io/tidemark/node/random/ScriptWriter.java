@@ -156,6 +156,9 @@ final class ScriptWriter {
               dice, dice.pick(dice.pick(List.of(ISSUING, TRANSACTIONS, MARKS))).apply(dice)));
       add(ISSUING, 2);
     }
+    if (dice.percent(30)) {
+      deliveredTwice();
+    }
     return List.copyOf(steps);
   }
 
@@ -233,6 +236,19 @@ final class ScriptWriter {
     steps.add(TransactionSteps.commit(dice));
     add(dice.pick(SUBJECTS), dice.below(3));
     steps.add(TransactionSteps.cancel(dice));
+  }
+
+  /** Two workers open one order, and one of them fails. */
+  private void deliveredTwice() {
+    String id = dice.newTransaction();
+    Step open = TransactionSteps.open(dice, id, 35);
+    Step fail = TransactionSteps.voidUnlessShared(dice, id);
+    Step commit = TransactionSteps.commit(dice, id);
+    steps.add(open);
+    steps.add(dice.percent(25) ? new Step.Overtaken(open, fail) : open);
+    add(dice.pick(SUBJECTS), dice.below(3));
+    steps.add(fail);
+    steps.add(commit);
   }
 
   /** Documents of all origins are completed, corrected and cancelled. */

@@ -6,6 +6,9 @@ import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationTurn;
 import io.tidemark.core.transaction.TransactionAttempts;
+import io.tidemark.core.transaction.TransactionKey;
+import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
@@ -55,7 +58,7 @@ final class TransactionSteps {
     return open(dice, id, 0);
   }
 
-  private static Step open(Dice dice, String id, int earlyPercent) {
+  static Step open(Dice dice, String id, int earlyPercent) {
     TenantId tenant = dice.tenant();
     List<Wish> wishes = new ArrayList<>();
     for (int items = dice.pick(1, 1, 1, 1, 1, 2, 2, 0); items > 0; items--) {
@@ -94,8 +97,11 @@ final class TransactionSteps {
   }
 
   static Step commit(Dice dice) {
+    return commit(dice, dice.transaction());
+  }
+
+  static Step commit(Dice dice, String id) {
     TenantId tenant = dice.tenant();
-    String id = dice.transaction();
     boolean afterRestore = dice.percent(70);
     return client ->
         send(
@@ -125,6 +131,34 @@ final class TransactionSteps {
                     .node()
                     .transactions
                     .voidTransaction(context, id, "declined", TransactionAttempts.NONE));
+  }
+
+  /** Voids as a client's block does. It checks the row that it read, so it can't be overtaken. */
+  static Step voidUnlessShared(Dice dice, String id) {
+    TransactionKey key = new TransactionKey(dice.tenant(), id);
+    return client -> {
+      boolean shared =
+          client
+              .cluster()
+              .log()
+              .read(
+                  view -> {
+                    TransactionRecord row = view.table(TransactionRecord.TABLE).get(key);
+                    return row != null && row.isShared() && row.state() != TransactionState.VOIDED;
+                  });
+      Optional<TransactionStatus> status =
+          client.send(
+              key.tenant(),
+              "void %s unless shared".formatted(id),
+              context ->
+                  client
+                      .node()
+                      .transactions
+                      .voidUnlessShared(context, id, "failed", TransactionAttempts.NONE));
+      if (status.isPresent() && shared == (status.get().state() == TransactionState.VOIDED)) {
+        throw new AssertionError(shared ? "a shared attempt was voided" : "a void had no effect");
+      }
+    };
   }
 
   static Step cancel(Dice dice) {

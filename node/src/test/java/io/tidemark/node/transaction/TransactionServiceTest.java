@@ -330,4 +330,14 @@ final class TransactionServiceTest {
         Problem.Code.TRANSACTION_ENDED,
         code(() -> service.reserve(CONTEXT, opening(new Name.Given("a"), false))));
   }
+
+  @Test
+  void belowLevel10EveryVoidIsFinal() {
+    node.setFeatureLevel(FeatureLevel.SHARED_ATTEMPTS - 1);
+    reserve("a", false);
+    long attempt = reserve("a", false).attempt();
+    assertEquals(
+        TransactionState.VOIDED,
+        granted(() -> service.voidUnlessShared(CONTEXT, "a", "", attempt)).state());
+  }
 }

@@ -44,6 +44,22 @@ public final class TransactionAttempts {
         : Math.max(now, former.attempt() + 1);
   }
 
+  /**
+   * Records a repeated opening, and returns the row. A retry looks like a second worker. That errs
+   * on the safe side: if its only worker fails, the transaction expires instead of being voided.
+   */
+  static TransactionRecord share(
+      Transition transition, TransactionKey key, TransactionRecord known) {
+    if (transition.featureLevel() < FeatureLevel.SHARED_ATTEMPTS
+        || known.state() != TransactionState.OPEN
+        || known.isShared()) {
+      return known;
+    }
+    TransactionRecord shared = known.withOrigin(TransactionRecord.Origin.SHARED);
+    transition.put(TransactionRecord.TABLE, key, shared);
+    return shared;
+  }
+
   /** Returns the feature level of a command that names this attempt. */
   static int featureLevel(long attempt) {
     return attempt == NONE ? FeatureLevel.TRANSACTIONS : FeatureLevel.TRANSACTION_ATTEMPTS;

@@ -180,12 +180,23 @@ public sealed interface TransactionCommand extends Command {
    *
    * @param scope where the caller may issue. It can void only transactions within this scope, and
    *     that includes one that is opened later
+   * @param unlessShared whether to leave a {@linkplain TransactionRecord#isShared shared} attempt
+   *     as it is
    */
-  record VoidTransaction(String id, String reason, long attempt, IssueScope scope)
+  record VoidTransaction(
+      String id, String reason, long attempt, IssueScope scope, boolean unlessShared)
       implements TransactionCommand {
+
+    /** Voids a shared attempt too. */
+    public VoidTransaction(String id, String reason, long attempt, IssueScope scope) {
+      this(id, reason, attempt, scope, false);
+    }
 
     @Override
     public int featureLevel() {
+      if (unlessShared) {
+        return FeatureLevel.SHARED_ATTEMPTS;
+      }
       return scope.isStated()
           ? FeatureLevel.SCOPED_VOIDS
           : TransactionAttempts.featureLevel(attempt);

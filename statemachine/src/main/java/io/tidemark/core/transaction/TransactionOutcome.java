@@ -8,7 +8,7 @@ public sealed interface TransactionOutcome extends Outcome {
   /**
    * The current state of the transaction.
    *
-   * @param replayed whether the command changed nothing
+   * @param replayed whether the command changed nothing, except for marking the attempt as shared
    */
   record TransactionStored(TransactionRecord transaction, boolean replayed)
       implements TransactionOutcome {}

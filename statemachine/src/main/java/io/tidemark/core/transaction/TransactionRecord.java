@@ -55,6 +55,8 @@ public record TransactionRecord(
   /** How the row came about. */
   public enum Origin {
     OPENED,
+    /** It was opened again while it was open, so several workers may be running this attempt. */
+    SHARED,
     /** It was voided before it was opened. */
     EARLY_VOID,
     /** An import recorded it as committed or cancelled. */
@@ -165,6 +167,11 @@ public record TransactionRecord(
   /** Returns false if it was voided before it was opened. */
   public boolean wasOpened() {
     return opening.origin() != Origin.EARLY_VOID;
+  }
+
+  /** Returns whether this attempt was opened more than once. */
+  public boolean isShared() {
+    return opening.origin() == Origin.SHARED;
   }
 
   /** Identifies this opening of the transaction; see {@link TransactionAttempts}. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *       transaction leaves no gap. Early numbers are assigned when it opens, and a {@link
  *       GapRecord} explains them if it never commits.
  *   <li>An open transaction reserves capacity, so a commit never finds its sequence exhausted.
+ *   <li>A repeated opening shares the attempt. A worker that fails can then leave it to the others.
  * </ol>
  */
 public final class TransactionRules {
@@ -203,6 +204,10 @@ public final class TransactionRules {
     if (!known.isUndecided() && known.state() != TransactionState.EXPIRED) {
       return ended(known);
     }
+    if (command.unlessShared() && known.isShared()) {
+      // Even if it has expired: the other worker must be able to open it again.
+      return new TransactionOutcome.TransactionStored(known, true);
+    }
     TransactionEnds.release(
         transition, key, known, GapRecord.Cause.VOIDED, reason, envelope.principal());
     return end(transition, envelope, key, known, TransactionState.VOIDED, known.items(), reason);
@@ -261,7 +266,8 @@ public final class TransactionRules {
     List<Compensation> calls =
         CompensationRules.callsOf(transition.view(), key.tenant(), known.saga());
     return !known.isUndecided() || new HashSet<>(calls).containsAll(command.compensations())
-        ? new TransactionOutcome.TransactionStored(known, true)
+        ? new TransactionOutcome.TransactionStored(
+            TransactionAttempts.share(transition, key, known), true)
         : Rejected.of(
             RejectionReason.KEY_REUSED,
             "transaction %s exists already, with other compensations; add one to it instead"

@@ -174,6 +174,9 @@ public final class FeatureLevel {
   /** Enables the record of the locations at which voters may write the archive. */
   public static final int ARCHIVE_LOCATIONS = 10;
 
+  /** Enables marking an attempt that is opened repeatedly, and the void that spares it. */
+  public static final int SHARED_ATTEMPTS = 10;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 10;
 

@@ -218,4 +218,46 @@ final class TransactionAttemptsTest {
       assertTrue(granted(allowed).hasDocuments());
     }
   }
+
+  private static Command voidUnlessShared(long attempt) {
+    return new VoidTransaction("a", "", attempt, IssueScope.ALL, true);
+  }
+
+  @Test
+  void aSharedAttemptSurvivesAFailingWorker() {
+    TransactionRecord first = granted(open("invoices"));
+    TransactionRecord shared = granted(open("invoices"));
+    assertEquals(first.withOrigin(TransactionRecord.Origin.SHARED), shared);
+    Command failure = voidUnlessShared(first.attempt());
+    assertEquals(new TransactionStored(shared, true), node.propose(failure));
+    assertTrue(granted(new Commit("a", List.of(PLACE), first.attempt())).hasDocuments());
+    assertRejected(RejectionReason.TRANSACTION_ENDED, node.propose(failure));
+  }
+
+  @Test
+  void anExpiredSharedAttemptCanBeReopenedAndTheNextIsNotShared() {
+    granted(open("invoices"));
+    long first = granted(open("invoices")).attempt();
+    cluster.passMillis(TTL);
+    assertEquals(TransactionState.EXPIRED, granted(voidUnlessShared(first)).state());
+    long second = granted(open("invoices")).attempt();
+    assertEquals(TransactionState.VOIDED, granted(voidUnlessShared(second)).state());
+  }
+
+  @Test
+  void anOpeningThatRunsNoBodySharesNothing() {
+    long attempt = granted(open("invoices")).attempt();
+    assertRejected(RejectionReason.KEY_REUSED, node.propose(open("parcels")));
+    assertEquals(TransactionState.VOIDED, granted(voidUnlessShared(attempt)).state());
+    assertFalse(granted(open("invoices")).isShared());
+  }
+
+  @Test
+  void belowLevel10ARepeatedOpeningChangesNothing() {
+    cluster.changeFeatureLevel(FeatureLevel.SHARED_ATTEMPTS - 1);
+    TransactionRecord first = granted(open("invoices"));
+    assertEquals(first, granted(open("invoices")));
+    assertRejected(
+        RejectionReason.UNKNOWN_FEATURE, node.propose(voidUnlessShared(first.attempt())));
+  }
 }

@@ -46,6 +46,7 @@ import io.tidemark.node.transaction.TransactionService;
 import io.tidemark.node.transaction.TransactionStatus;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,9 @@ import org.jspecify.annotations.Nullable;
 @Controller(value = "/v1/transactions", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "Transactions")
 final class TransactionsResource {
+
+  private static final String VOID_HEADER = "Tidemark-Void";
+  private static final String UNLESS_SHARED = "unless-shared";
 
   private final Services services;
 
@@ -183,6 +187,11 @@ final class TransactionsResource {
   /** Void an open transaction. */
   @Post("/{id}/void")
   @RequiresPermission(Permission.ISSUE)
+  @Parameter(
+      name = VOID_HEADER,
+      in = ParameterIn.HEADER,
+      description = "`unless-shared` leaves an attempt that was opened more than once as it is",
+      schema = @Schema(implementation = String.class))
   @MayReplay
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
   HttpResponse<Transaction> voidTransaction(
@@ -190,8 +199,20 @@ final class TransactionsResource {
     String reason = Objects.requireNonNullElse(body.reason(), "");
     return respond(
         HttpStatus.OK,
-        transactions()
-            .voidTransaction(exchange.context(), validId(id), reason, body.attemptNumber()));
+        sparesSharedAttempt(exchange)
+            ? transactions()
+                .voidUnlessShared(exchange.context(), validId(id), reason, body.attemptNumber())
+            : transactions()
+                .voidTransaction(exchange.context(), validId(id), reason, body.attemptNumber()));
+  }
+
+  /** Refuses other values, because a misspelled condition would void the order for good. */
+  private static boolean sparesSharedAttempt(Exchange exchange) {
+    List<String> values = exchange.request().getHeaders().getAll(VOID_HEADER);
+    if (!values.stream().allMatch(UNLESS_SHARED::equals)) {
+      throw HttpProblems.invalid(VOID_HEADER, "must be " + UNLESS_SHARED + ", or be omitted");
+    }
+    return !values.isEmpty();
   }
 
   /** Cancel the document of a committed transaction. */

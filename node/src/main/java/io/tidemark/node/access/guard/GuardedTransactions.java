@@ -55,6 +55,12 @@ public final class GuardedTransactions {
     return transactions.voidTransaction(context, id, reason, attempt);
   }
 
+  public TransactionStatus voidUnlessShared(
+      RequestContext context, String id, String reason, long attempt) {
+    guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
+    return transactions.voidUnlessShared(context, id, reason, attempt);
+  }
+
   public TransactionStatus cancel(RequestContext context, String id, String reason) {
     guard.require(context.caller(), Permission.ISSUE, transactions.namespaces(context, id));
     return transactions.cancel(context, id, reason);
