@@ -59,7 +59,10 @@ def test_a_task_renews_a_lease(node):
     assert node.requests[-1].method == "DELETE"
 
 
-def test_a_burst_of_calls_shares_few_connections(node):
+def test_a_burst_of_calls_shares_few_connections(node, monkeypatch):
+    # On a busy machine, idle connections would expire during the burst and be replaced.
+    monkeypatch.setattr("tidemark_client._runtime._UNLIMITED.keepalive_expiry", None)
+
     def scenario(client):
         return asyncio.gather(*(client.generate("orders") for _ in range(300)))
 
