@@ -15,10 +15,7 @@ export class FakeNode {
   readonly fetch: typeof fetch = (url, { method = "GET", headers, body } = {}) => {
     const fields = JSON.parse(typeof body === "string" ? body : "{}") as Body;
     try {
-      return respond(
-        200,
-        this.#route(method, new URL(url as string), new Headers(headers), fields),
-      );
+      return respond(200, this.#route(method, new URL(url), new Headers(headers), fields));
     } catch (error) {
       // If this threw, the client would retry until its deadline.
       const refusal =
