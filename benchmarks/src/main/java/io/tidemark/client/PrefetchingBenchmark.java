@@ -42,7 +42,7 @@ public class PrefetchingBenchmark {
           PrefetchSettings.defaults(),
           PrefetchingBenchmark::respond,
           WAIT_MILLIS_MAX,
-          new Transport("", null));
+          Transport.http(Credentials.NONE, null));
   private final SegmentChainId chain = new SegmentChainId(new IdSegmentDistributor.Atomic());
 
   /** Responds like a node, but immediately, since a real node could not sustain this rate. */

@@ -122,8 +122,8 @@ public final class AsyncDocuments {
   }
 
   private CompletableFuture<Void> post(String action, Map<String, Object> body) {
-    return client
-        .send(ClientRequest.post(path + action, body), response -> response)
-        .thenAccept(response -> {});
+    CompletableFuture<JsonObject> sent =
+        client.send(ClientRequest.post(path + action, body), response -> response);
+    return Waiting.cancelling(sent, sent.thenAccept(response -> {}));
   }
 }

@@ -35,7 +35,7 @@ public final class AsyncTidemarkClient {
 
   /** Generates one ID from a namespace. */
   public CompletableFuture<String> generate(String namespace) {
-    return generate(IdRequest.of(namespace)).thenApply(ids -> ids.get(0));
+    return send(IdRequest.of(namespace).call(), response -> Generated.read(response).id());
   }
 
   /** Generates {@code count} IDs, up to 10,000, from a namespace. */
@@ -60,19 +60,21 @@ public final class AsyncTidemarkClient {
 
   /** Looks up the number bound to a document's ref; empty if there is none. */
   public CompletableFuture<Optional<String>> find(String namespace, String ref) {
-    return documents(namespace).find(ref).thenApply(found -> found.map(Document::id));
+    return Waiting.map(documents(namespace).find(ref), found -> found.map(Document::id));
   }
 
   static <T> CompletableFuture<Optional<T>> orNone(CompletableFuture<T> found, String code) {
-    return found
-        .thenApply(Optional::of)
-        .exceptionallyCompose(
-            failure -> {
-              TidemarkException problem = TidemarkException.in(failure);
-              return problem != null && problem.code().equals(code)
-                  ? CompletableFuture.completedFuture(Optional.empty())
-                  : CompletableFuture.failedFuture(failure);
-            });
+    CompletableFuture<Optional<T>> optional =
+        found
+            .thenApply(Optional::of)
+            .exceptionallyCompose(
+                failure -> {
+                  TidemarkException problem = TidemarkException.in(failure);
+                  return problem != null && problem.code().equals(code)
+                      ? CompletableFuture.completedFuture(Optional.empty())
+                      : CompletableFuture.failedFuture(failure);
+                });
+    return Waiting.cancelling(found, optional);
   }
 
   /** Decodes an ID. */
@@ -140,8 +142,19 @@ public final class AsyncTidemarkClient {
     return end(id, "/cancel", "", reason);
   }
 
+  /** Voids an attempt, but leaves it open if another worker may be running it too. */
+  CompletableFuture<Transaction> voidUnlessShared(Transaction opened, String reason) {
+    return send(
+        ending(opened.id(), "/void", opened.attempt(), reason).withUnlessShared(),
+        Transaction::read);
+  }
+
   private CompletableFuture<Transaction> end(
       String id, String action, String attempt, String reason) {
+    return send(ending(id, action, attempt, reason), Transaction::read);
+  }
+
+  private static ClientRequest ending(String id, String action, String attempt, String reason) {
     Map<String, Object> body = new LinkedHashMap<>();
     if (!attempt.isEmpty()) {
       body.put("attempt", attempt);
@@ -149,7 +162,7 @@ public final class AsyncTidemarkClient {
     if (!reason.isEmpty()) {
       body.put("reason", reason);
     }
-    return send(ClientRequest.post(Transaction.path(id, action), body), Transaction::read);
+    return ClientRequest.post(Transaction.path(id, action), body);
   }
 
   /** Registers a webhook that undoes a step; see {@link TidemarkClient#addCompensation}. */

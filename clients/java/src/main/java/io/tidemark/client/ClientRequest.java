@@ -11,12 +11,18 @@ import java.util.Map;
  * @param body empty if there is none
  * @param idempotencyKey lets nodes recognize a retry; empty if not needed
  * @param durable whether it goes through the Raft log, and so is fastest on the leader
+ * @param unlessShared for a void: whether it spares an attempt that was opened more than once
  */
 record ClientRequest(
-    String method, String path, String body, String idempotencyKey, boolean durable) {
+    String method,
+    String path,
+    String body,
+    String idempotencyKey,
+    boolean durable,
+    boolean unlessShared) {
 
   ClientRequest(String method, String path, String body, String idempotencyKey) {
-    this(method, path, body, idempotencyKey, !method.equals("GET"));
+    this(method, path, body, idempotencyKey, !method.equals("GET"), false);
   }
 
   static ClientRequest get(String path) {
@@ -28,11 +34,15 @@ record ClientRequest(
   }
 
   ClientRequest withIdempotencyKey(String key) {
-    return new ClientRequest(method, path, body, key, durable);
+    return new ClientRequest(method, path, body, key, durable, unlessShared);
   }
 
   ClientRequest withDurable(boolean value) {
-    return new ClientRequest(method, path, body, idempotencyKey, value);
+    return new ClientRequest(method, path, body, idempotencyKey, value, unlessShared);
+  }
+
+  ClientRequest withUnlessShared() {
+    return new ClientRequest(method, path, body, idempotencyKey, durable, true);
   }
 
   /** Encodes a path segment. */

@@ -1,6 +1,5 @@
 package io.tidemark.client;
 
-import java.net.http.HttpResponse;
 import java.util.Map;
 
 /** An error response, and whether and where to retry the request. */
@@ -18,9 +17,9 @@ record ErrorResponse(TidemarkException problem, RetryAdvice advice) {
     GIVE_UP
   }
 
-  static ErrorResponse of(HttpResponse<byte[]> response) {
-    int status = response.statusCode();
-    JsonObject json = json(response.body());
+  static ErrorResponse of(ClientResponse response) {
+    int status = response.status();
+    JsonObject json = json(response);
     String code = "http_" + status;
     String detail = "the response is not from a Tidemark node";
     String outcome = "";
@@ -56,21 +55,16 @@ record ErrorResponse(TidemarkException problem, RetryAdvice advice) {
     };
   }
 
-  private static JsonObject json(byte[] body) {
+  private static JsonObject json(ClientResponse response) {
     try {
-      return JsonObject.of(body);
+      return response.json();
     } catch (MalformedResponseException e) {
       return new JsonObject(Map.of());
     }
   }
 
   /** Returns the Retry-After header in seconds; 0 if it is absent or a date. */
-  private static long retryAfterSeconds(HttpResponse<?> response) {
-    return response
-        .headers()
-        .firstValue("Retry-After")
-        .filter(value -> value.matches("[0-9]{1,9}"))
-        .map(Long::parseLong)
-        .orElse(0L);
+  private static long retryAfterSeconds(ClientResponse response) {
+    return response.retryAfter().matches("[0-9]{1,9}") ? Long.parseLong(response.retryAfter()) : 0;
   }
 }

@@ -218,6 +218,13 @@ final class IdPrefetcher {
       pausing = true;
     }
     if (problem != null) {
+      if (problem.isPermanent() && lastProblem == null && waiting.isEmpty()) {
+        // Shows a wrong namespace at startup, before any caller needs an ID.
+        System.getLogger(IdPrefetcher.class.getPackageName())
+            .log(
+                System.Logger.Level.WARNING,
+                "can't prefetch IDs of " + namespace + ": " + explained(problem).detail());
+      }
       lastProblem = problem;
       if (problem.isPermanent()) {
         failWaiters(explained(problem));

@@ -14,7 +14,11 @@ record JsonObject(Map<String, Object> fields) {
 
   /** Parses a response body. */
   static JsonObject of(byte[] body) throws MalformedResponseException {
-    return of(Json.read(new String(body, StandardCharsets.UTF_8)));
+    return parse(new String(body, StandardCharsets.UTF_8));
+  }
+
+  static JsonObject parse(String body) throws MalformedResponseException {
+    return of(Json.read(body));
   }
 
   private static JsonObject of(Object value) throws MalformedResponseException {

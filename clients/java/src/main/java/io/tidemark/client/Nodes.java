@@ -67,11 +67,11 @@ final class Nodes {
   private void probe(Node node, long nextPauseMillis) {
     var unused =
         transport
-            .send(node, READINESS, PROBE_MILLIS_MAX)
+            .probe(node, READINESS, PROBE_MILLIS_MAX)
             .handle(
                 (response, failure) -> {
                   // A 4xx counts as up: it may come from a proxy that doesn't know the path.
-                  if (response != null && response.statusCode() < 500) {
+                  if (response != null && response.status() < 500) {
                     node.markUp();
                   } else {
                     probeAfter(nextPauseMillis, node);

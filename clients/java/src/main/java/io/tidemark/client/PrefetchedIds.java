@@ -31,8 +31,8 @@ public final class PrefetchedIds {
       PrefetchSettings settings,
       AsyncTidemarkClient client,
       Transport transport) {
-    // Use half the deadline, so that a fetch reports its error before waiting callers time out.
-    AsyncTidemarkClient fetcher = client.within(Math.max(1, client.millisMax() / 2));
+    // End a little early, so that a fetch reports its error before waiting callers time out.
+    AsyncTidemarkClient fetcher = client.within(client.millisMax() - client.millisMax() / 10);
     return start(
         namespace,
         settings,

@@ -2,9 +2,10 @@ package io.tidemark.client;
 
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,7 +17,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Retries one request across the nodes until it succeeds, fails permanently, or reaches its
- * deadline. Attempts are sequential, so only one thread at a time uses an instance.
+ * deadline.
+ *
+ * <ol>
+ *   <li>One step at a time drives the call: fetching credentials, an attempt, or a pause.
+ *   <li>A slow attempt keeps running beside later steps. It can end the call, but its failure
+ *       starts no further attempt, except with new credentials.
+ *   <li>The instance's lock guards all state. The caller's callbacks never run under it.
+ * </ol>
  */
 final class RetryingCall<T> {
   private static final long PAUSE_MILLIS_MIN = 50;
@@ -25,8 +33,19 @@ final class RetryingCall<T> {
   /** With less time, a round would only time out, and so make the outcome unknown. */
   private static final long ROUND_MILLIS_MIN = 50;
 
-  /** One attempt may use the remaining time divided by this number. */
+  /** An attempt is slow after the remaining time divided by this number. */
   private static final int ATTEMPT_TIME_DIVISOR = 3;
+
+  /** With this many in flight, the latest attempt is abandoned when it becomes slow. */
+  private static final int IN_FLIGHT_MAX = 3;
+
+  /** A request; it is {@code diverted} if it went to the presumed leader, not the usual node. */
+  private record Attempt(
+      int step,
+      Node node,
+      boolean diverted,
+      long startNanos,
+      CompletableFuture<ClientResponse> response) {}
 
   /** Parses a successful response. */
   interface Reader<T> {
@@ -41,12 +60,18 @@ final class RetryingCall<T> {
   private final CompletableFuture<T> result = new CompletableFuture<>();
 
   private final Set<Node> tried = new HashSet<>();
-  private long attemptStartNanos;
+  private final List<Attempt> inFlight = new ArrayList<>();
+  private int step;
+  private boolean ended;
+  private String credential = "";
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private @Nullable TidemarkException problem;
 
-  /** Whether this attempt went to the presumed leader instead of the usual node. */
-  private boolean diverted;
+  /** The step that fetched credentials again after a 401; 0 if none did. */
+  private int refreshStep;
+
+  /** Whether there is no time for another round, so that only slow attempts can still succeed. */
+  private boolean exhausted;
 
   /** Whether any attempt so far may have taken effect. A later rejection doesn't change that. */
   private boolean outcomeUnknown;
@@ -66,7 +91,8 @@ final class RetryingCall<T> {
   static <T> CompletableFuture<T> send(
       Transport transport, Nodes nodes, ClientRequest call, long millisMax, Reader<T> reader) {
     RetryingCall<T> retrying = new RetryingCall<>(transport, nodes, call, millisMax, reader);
-    retrying.attempt();
+    var unused = retrying.result.whenComplete((value, failure) -> retrying.end());
+    retrying.authenticate(null);
     return retrying.result;
   }
 
@@ -74,10 +100,51 @@ final class RetryingCall<T> {
     return TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
   }
 
-  private void attempt() {
-    if (result.isDone()) {
-      return; // The caller has cancelled.
+  /** Runs a step under the lock, unless the call has ended. */
+  private synchronized void guarded(Runnable action) {
+    try {
+      if (!ended) {
+        action.run();
+      }
+    } catch (RuntimeException | Error fault) {
+      abort(fault);
     }
+  }
+
+  /** Fetches credentials and makes an attempt, unless they are the ones just rejected. */
+  private synchronized void authenticate(@Nullable TidemarkException rejection) {
+    CompletableFuture<String> fetched = transport.credentials().get(Math.max(1, millisLeft()));
+    if (rejection == null && fetched.isDone() && !fetched.isCompletedExceptionally()) {
+      credential = fetched.join();
+      attempt(); // Throws to the caller if the request is invalid.
+      return;
+    }
+    var unused =
+        fetched.whenComplete(
+            (value, failure) -> guarded(() -> authenticated(value, failure, rejection)));
+  }
+
+  private void authenticated(
+      @Nullable String value, @Nullable Throwable failure, @Nullable TidemarkException rejection) {
+    if (value == null) {
+      // The provider's message may hold a secret.
+      TidemarkException why =
+          TidemarkException.unavailable(
+              TidemarkException.CREDENTIALS_UNAVAILABLE,
+              "the credential provider "
+                  + (failure instanceof TimeoutException ? "timed out" : "failed"));
+      why.initCause(failure);
+      fail(why);
+    } else if (rejection != null && value.equals(credential)) {
+      fail(rejection);
+    } else {
+      credential = value;
+      tried.clear();
+      attempt();
+    }
+  }
+
+  private void attempt() {
     if (nodes.isClosed()) {
       fail(TidemarkException.refused(TidemarkException.CLOSED, "the client was closed"));
       return;
@@ -90,82 +157,148 @@ final class RetryingCall<T> {
       return;
     }
     tried.add(node);
-    diverted = !node.equals(usual);
-    attemptStartNanos = System.nanoTime();
+    long left = Math.max(1, millisLeft());
+    long slowMillis = Math.max(1, left / ATTEMPT_TIME_DIVISOR);
+    boolean mayContinue = inFlight.size() + 1 < IN_FLIGHT_MAX;
+    CompletableFuture<ClientResponse> sent =
+        transport.send(node, call, credential, mayContinue ? left : slowMillis);
+    Attempt attempt = new Attempt(++step, node, !node.equals(usual), System.nanoTime(), sent);
+    inFlight.add(attempt);
+    if (mayContinue) {
+      failOverAfter(slowMillis, attempt);
+    }
+    var unused = sent.whenComplete((response, failure) -> completed(attempt, response, failure));
+  }
+
+  private void failOverAfter(long millis, Attempt attempt) {
     var unused =
-        transport
-            .send(node, call, Math.max(1, millisLeft() / ATTEMPT_TIME_DIVISOR))
-            .handle(
-                (response, failure) -> {
-                  handleResponse(node, response, failure);
-                  return node;
-                })
-            .exceptionally(
-                fault -> {
-                  result.completeExceptionally(fault);
-                  return node;
+        attempt
+            .response()
+            .handle((response, failure) -> false)
+            .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
+            .thenAccept(
+                slow -> {
+                  if (slow) {
+                    guarded(
+                        () ->
+                            leave(
+                                attempt,
+                                noResponse(attempt.node(), describe(new TimeoutException()))));
+                  }
                 });
   }
 
   /** Starts a new round over all nodes after a delay. */
   private void pause() {
+    int pauseStep = ++step;
     TidemarkException last = problem;
     long retryAfterMillis =
         last == null ? 0 : last.retryAfter().map(after -> after.toMillis()).orElse(0L);
     long jitterMillis = ThreadLocalRandom.current().nextLong(pauseMillis / 4);
     long millis = Math.max(pauseMillis, retryAfterMillis) + jitterMillis;
     if (last != null && millis + ROUND_MILLIS_MIN > millisLeft()) {
-      fail(last.asTemporary());
+      exhausted = true;
+      failIfExhausted();
       return;
     }
     pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
     tried.clear();
     problem = null;
-    transport.later(millis, this::attempt);
+    transport.later(
+        millis,
+        () ->
+            guarded(
+                () -> {
+                  if (step == pauseStep) {
+                    attempt();
+                  }
+                }));
   }
 
-  private void handleResponse(
-      Node node, @Nullable HttpResponse<byte[]> response, @Nullable Throwable failure) {
-    if (response == null) {
-      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-      outcomeUnknown |=
-          !(cause instanceof ConnectException
-              || cause instanceof HttpConnectTimeoutException
-              || cause instanceof SSLHandshakeException);
-      leave(node, noResponse(node, describe(cause)));
-      return;
+  private void failIfExhausted() {
+    if (exhausted && inFlight.isEmpty() && problem != null) {
+      fail(problem.asTemporary());
     }
-    int status = response.statusCode();
-    if (status >= 200 && status < 300) {
-      T value;
-      try {
-        value = reader.read(JsonObject.of(response.body()));
-      } catch (MalformedResponseException e) {
-        outcomeUnknown = true;
-        leave(node, noResponse(node, e.getMessage()));
-        return;
+  }
+
+  private void completed(
+      Attempt attempt, @Nullable ClientResponse response, @Nullable Throwable failure) {
+    try {
+      if (response == null) {
+        guarded(() -> unanswered(attempt, failure));
+      } else if (response.status() / 100 == 2) {
+        succeed(attempt, response.leads(), reader.read(response.json()));
+      } else {
+        guarded(() -> refused(attempt, ErrorResponse.of(response)));
       }
-      if (call.durable()) {
-        String leads = response.headers().firstValue(LeaderGuess.HEADER).orElse("");
-        nodes.leader().observe(node, leads, attemptStartNanos);
-      }
+    } catch (MalformedResponseException e) {
+      guarded(() -> unanswered(attempt, e));
+    } catch (RuntimeException | Error fault) {
+      abort(fault);
+    }
+  }
+
+  private void succeed(Attempt attempt, String leads, T value) {
+    end();
+    if (call.durable()) {
+      nodes.leader().observe(attempt.node(), leads, attempt.startNanos());
+    }
+    if (Thread.holdsLock(this)) {
+      transport.executor().execute(() -> result.complete(value));
+    } else {
       result.complete(value);
-      return;
     }
-    ErrorResponse refusal = ErrorResponse.of(response);
-    outcomeUnknown |= refusal.problem().isOutcomeUnknown();
+  }
+
+  private void unanswered(Attempt attempt, @Nullable Throwable failure) {
+    inFlight.remove(attempt);
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    outcomeUnknown |=
+        !(cause instanceof ConnectException
+            || cause instanceof HttpConnectTimeoutException
+            || cause instanceof SSLHandshakeException);
+    String why = cause instanceof MalformedResponseException ? cause.getMessage() : describe(cause);
+    leave(attempt, noResponse(attempt.node(), why));
+  }
+
+  private void refused(Attempt attempt, ErrorResponse refusal) {
+    inFlight.remove(attempt);
+    TidemarkException why = refusal.problem();
+    outcomeUnknown |= why.isOutcomeUnknown();
     switch (refusal.advice()) {
-      case ASK_ANOTHER -> leave(node, refusal.problem());
-      case ASK_LATER -> {
-        problem = refusal.problem();
-        nodes.leader().observe(node, "", attemptStartNanos);
-        if (diverted && status == 429) {
-          attempt(); // Rate quotas are per node.
+      case ASK_ANOTHER -> leave(attempt, why);
+      case ASK_LATER -> retryLater(attempt, why);
+      case GIVE_UP -> {
+        if (why.status() == 401) {
+          unauthorized(attempt, why);
         } else {
-          pause();
+          fail(why);
         }
       }
-      case GIVE_UP -> fail(refusal.problem());
+    }
+  }
+
+  private void retryLater(Attempt attempt, TidemarkException why) {
+    problem = why;
+    nodes.leader().observe(attempt.node(), "", attempt.startNanos());
+    if (attempt.step() != step) {
+      failIfExhausted();
+    } else if (attempt.diverted() && why.status() == 429) {
+      attempt(); // Rate quotas are per node.
+    } else {
+      pause();
+    }
+  }
+
+  private void unauthorized(Attempt attempt, TidemarkException why) {
+    if (refreshStep == 0) {
+      refreshStep = ++step;
+      exhausted = false;
+      authenticate(why);
+    } else if (attempt.step() < refreshStep) {
+      failIfExhausted(); // It carried the old credentials.
+    } else {
+      fail(why);
     }
   }
 
@@ -187,13 +320,17 @@ final class RetryingCall<T> {
   }
 
   /** Fails over to the next node. For reporting, an error response is preferred to no response. */
-  private void leave(Node node, TidemarkException why) {
-    nodes.markDown(node);
-    nodes.leader().observe(node, "", attemptStartNanos);
+  private void leave(Attempt attempt, TidemarkException why) {
     TidemarkException last = problem;
     if (last == null || last.status() == 0 || sooner(why, last)) {
       problem = why;
     }
+    if (attempt.step() != step) {
+      failIfExhausted();
+      return;
+    }
+    nodes.markDown(attempt.node());
+    nodes.leader().observe(attempt.node(), "", attempt.startNanos());
     attempt();
   }
 
@@ -203,9 +340,23 @@ final class RetryingCall<T> {
         && other.retryAfter().map(one.retryAfter().get()::compareTo).orElse(-1) < 0;
   }
 
-  /** Fails the result on a thread that the caller's callbacks may block. */
   private void fail(TidemarkException why) {
-    TidemarkException reported = outcomeUnknown ? why.withOutcomeUnknown() : why;
-    transport.executor().execute(() -> result.completeExceptionally(reported));
+    abort(outcomeUnknown || !inFlight.isEmpty() ? why.withOutcomeUnknown() : why);
+  }
+
+  /** Fails the result on a thread that the caller's callbacks may block. */
+  private void abort(Throwable why) {
+    end();
+    transport.executor().execute(() -> result.completeExceptionally(why));
+  }
+
+  /** Prevents further steps, and cancels the requests in flight. */
+  private synchronized void end() {
+    ended = true;
+    for (Attempt attempt : inFlight) {
+      if (!attempt.response().isDone()) {
+        attempt.response().cancel(true);
+      }
+    }
   }
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -52,7 +53,7 @@ public final class TidemarkClient implements AutoCloseable {
   /** Configures the addresses, credentials and deadline of a client. */
   public static final class Builder {
     private List<Node> nodes = List.of();
-    private String apiKey = "";
+    private Credentials credentials = Credentials.NONE;
     private @Nullable SSLContext tls;
     private Duration deadline = Duration.ofSeconds(10);
 
@@ -75,13 +76,13 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws IllegalArgumentException if it contains an invalid character, such as a line break
      */
     public Builder apiKey(String key) {
-      String stripped = key.strip(); // A key read from a file ends in a newline.
-      // The JDK would reject an invalid character later, with a message that quotes the key.
-      if (!stripped.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-        throw new IllegalArgumentException(
-            "the API key has a line break or another character that no key has; give the key only");
-      }
-      apiKey = stripped;
+      credentials = new Credentials.Fixed(key);
+      return this;
+    }
+
+    /** Sets a source of changing credentials, such as tokens. It replaces {@link #apiKey}. */
+    public Builder credentials(CredentialProvider provider) {
+      credentials = new Credentials.Provided(Objects.requireNonNull(provider));
       return this;
     }
 
@@ -101,7 +102,10 @@ public final class TidemarkClient implements AutoCloseable {
       if (nodes.isEmpty()) {
         throw new IllegalArgumentException("a client needs the address of a node: urls(...)");
       }
-      Transport transport = new Transport(apiKey, tls);
+      return build(Transport.http(credentials, tls));
+    }
+
+    TidemarkClient build(Transport transport) {
       Nodes known = new Nodes(nodes, transport);
       return new TidemarkClient(
           transport,
@@ -159,6 +163,7 @@ public final class TidemarkClient implements AutoCloseable {
    * number, from any client and after any failure.
    */
   public String generateFor(String namespace, String ref) {
+    Objects.requireNonNull(ref, "without a ref, every retry would take a new number");
     return generate(IdRequest.of(namespace).ref(ref)).get(0);
   }
 
@@ -189,6 +194,10 @@ public final class TidemarkClient implements AutoCloseable {
    * Opens a transaction, runs the body, and commits. If the body throws, this voids the transaction
    * and rethrows. A failed commit is never followed by a void, so you can repeat the call.
    *
+   * <p>The transaction stays open for a retry if the thread is interrupted, if the body's exception
+   * or one of its causes is an interruption, a cancellation or a {@link TidemarkException}, or if
+   * the same attempt was opened more than once, as by another worker.
+   *
    * <p>The body runs only if the transaction is open. One that is already committed is returned,
    * and any other fails with {@code transaction_ended}.
    *
@@ -196,35 +205,7 @@ public final class TidemarkClient implements AutoCloseable {
    */
   public <E extends Exception> Transaction inTransaction(
       TransactionRequest request, TransactionBody<E> body) throws E {
-    Transaction opened = reserve(request);
-    if (opened.state() == Transaction.State.COMMITTED) {
-      return opened;
-    }
-    if (opened.state() != Transaction.State.OPEN) {
-      throw TidemarkException.refused(
-          "transaction_ended", "transaction %s is %s".formatted(opened.id(), opened.state()));
-    }
-    try {
-      body.run(opened);
-    } catch (Exception | Error failure) {
-      voidAfter(failure, opened);
-      throw failure;
-    }
-    return commit(opened);
-  }
-
-  private void voidAfter(Throwable failure, Transaction opened) {
-    boolean interrupted = Thread.interrupted(); // The interrupt would also cancel the void.
-    try {
-      // The exception's message may hold personal data.
-      voidTransaction(opened, "the application failed");
-    } catch (RuntimeException e) {
-      failure.addSuppressed(e);
-    } finally {
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
-    }
+    return TransactionBlock.run(this, request, body);
   }
 
   /**

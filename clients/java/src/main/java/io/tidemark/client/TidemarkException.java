@@ -24,6 +24,9 @@ public final class TidemarkException extends RuntimeException {
   /** The code if the calling thread was interrupted. */
   public static final String INTERRUPTED = "interrupted";
 
+  /** The code if the {@link CredentialProvider} failed, or did not return in time. */
+  public static final String CREDENTIALS_UNAVAILABLE = "credentials_unavailable";
+
   /** What the caller may conclude from a failure. */
   public enum Kind {
     /** The call had no effect, and would fail again. */
@@ -94,7 +97,12 @@ public final class TidemarkException extends RuntimeException {
 
   /** Returns a copy that says that the request may have taken effect. */
   TidemarkException withOutcomeUnknown() {
-    return new TidemarkException(code, status, detail, retryAfterSeconds, true, temporary);
+    TidemarkException unknown =
+        new TidemarkException(code, status, detail, retryAfterSeconds, true, temporary);
+    if (getCause() != null) {
+      unknown.initCause(getCause());
+    }
+    return unknown;
   }
 
   /**

@@ -7,6 +7,6 @@ package io.tidemark.client;
  */
 @FunctionalInterface
 public interface TransactionBody<E extends Exception> {
-  /** Returns to commit the transaction, or throws to void it. */
+  /** Returns to commit the transaction, or throws to void it under the rules of that method. */
   void run(Transaction opened) throws E;
 }

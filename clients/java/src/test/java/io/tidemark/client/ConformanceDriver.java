@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -47,6 +48,8 @@ final class ConformanceDriver {
       return Map.of("ok", execute(request));
     } catch (BodyException e) {
       return Map.of("error", Map.of("kind", "body"));
+    } catch (InterruptedException e) {
+      return Map.of("error", Map.of("kind", "interrupted"));
     } catch (TidemarkException e) {
       String kind = word(e.kind()).replace("outcome_", "");
       return Map.of("error", Map.of("kind", kind, "code", e.code(), "detail", e.detail()));
@@ -100,6 +103,10 @@ final class ConformanceDriver {
     if (client != null) {
       client.close();
     }
+    if (request.flag("fake")) {
+      client = new FakeTidemark().client();
+      return Json.NULL;
+    }
     TidemarkClient.Builder builder =
         TidemarkClient.builder()
             .urls(request.texts("urls"))
@@ -107,6 +114,11 @@ final class ConformanceDriver {
             .deadline(Duration.ofMillis(request.number("deadline_ms")));
     if (!request.text("ca_file").isEmpty()) {
       builder.sslContext(trusting(Path.of(request.text("ca_file"))));
+    }
+    List<String> tokens = request.texts("tokens");
+    if (!tokens.isEmpty()) {
+      AtomicInteger calls = new AtomicInteger();
+      builder.credentials(() -> tokens.get(Math.min(calls.getAndIncrement(), tokens.size() - 1)));
     }
     client = builder.build();
     return Json.NULL;
@@ -172,10 +184,15 @@ final class ConformanceDriver {
 
   private void body(Transaction opened, List<JsonObject> compensations) throws Exception {
     for (JsonObject each : compensations) {
-      client().addCompensation(opened, each.text("url"), Json.write(members(each, "body")));
+      String body = each.optionalText("raw_body").orElse(Json.write(members(each, "body")));
+      client().addCompensation(opened, each.text("url"), body);
     }
     System.out.println(Json.write(Map.of("body", opened.id())));
-    if (JsonObject.of(input.readLine().getBytes(UTF_8)).text("op").equals("throw")) {
+    String op = JsonObject.parse(input.readLine()).text("op");
+    if (op.equals("interrupt")) {
+      throw new InterruptedException();
+    }
+    if (op.equals("throw")) {
       throw new BodyException();
     }
   }

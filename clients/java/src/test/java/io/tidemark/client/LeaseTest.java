@@ -13,7 +13,7 @@ final class LeaseTest {
   private static final Duration TTL = Duration.ofMinutes(10);
 
   private final FakeNode node = new FakeNode(new FakeCluster());
-  private final Transport transport = new Transport("", null);
+  private final Transport transport = Transport.http(Credentials.NONE, null);
   private final Nodes nodes = new Nodes(List.of(Node.at(node.url())), transport);
   private volatile Clocks.Moment now = new Clocks.Moment(0, 0);
 

@@ -3,7 +3,6 @@ package io.tidemark.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -12,7 +11,9 @@ import io.tidemark.client.FakeCluster.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +27,7 @@ final class TransactionOutcomeTest {
 
   private final Queue<Response> script = new ConcurrentLinkedQueue<>();
   private final List<String> bodies = new CopyOnWriteArrayList<>();
+  private final List<String> voidHeaders = new CopyOnWriteArrayList<>();
   private final HttpServer server;
   private final TidemarkClient client;
 
@@ -45,6 +47,7 @@ final class TransactionOutcomeTest {
   private void respond(HttpExchange exchange) throws IOException {
     try (exchange) {
       bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+      voidHeaders.add(Objects.toString(exchange.getRequestHeaders().getFirst("Tidemark-Void"), ""));
       Response next = script.remove();
       byte[] body = next.body().replace('\'', '"').getBytes(UTF_8);
       exchange.sendResponseHeaders(next.status(), body.length);
@@ -129,22 +132,18 @@ final class TransactionOutcomeTest {
   }
 
   @Test
-  void anInterruptedBodyIsVoidedAndTheThreadStaysInterrupted() {
-    script.add(transaction("'attempt':'17',"));
-    script.add(new Response(503, "{'code':'draining','outcome':'refused'}"));
-    script.add(new Response(200, "{'id':'a','state':'voided'}"));
+  void onlyTheVoidOfABlockSparesASharedAttempt() {
+    script.addAll(Collections.nCopies(3, transaction("'attempt':'17',")));
     TransactionRequest order = TransactionRequest.named("a");
     TransactionBody<IOException> body =
         opened -> {
-          Thread.currentThread().interrupt();
-          throw new IOException("interrupted");
+          throw new IOException("declined");
         };
 
-    IOException failure = assertThrows(IOException.class, () -> client.inTransaction(order, body));
+    assertThrows(IOException.class, () -> client.inTransaction(order, body));
+    client.voidTransaction("a", "");
 
-    assertTrue(Thread.interrupted());
-    assertEquals(List.of(), List.of(failure.getSuppressed()));
-    assertEquals(3, bodies.size());
+    assertEquals(List.of("", "unless-shared", ""), voidHeaders);
   }
 
   @Test

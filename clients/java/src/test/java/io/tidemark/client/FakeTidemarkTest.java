@@ -1,0 +1,79 @@
+package io.tidemark.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class FakeTidemarkTest {
+  private final FakeTidemark fake = new FakeTidemark();
+  private final TidemarkClient client = fake.client();
+  private final Documents invoices = client.documents("invoices");
+
+  private static String code(Runnable call) {
+    return assertThrows(TidemarkException.class, call::run).code();
+  }
+
+  @Test
+  void namespacesCountAndKeysReplay() {
+    IdRequest keyed = IdRequest.of("orders").count(2).once();
+
+    assertEquals(List.of("1", "2"), client.generate(keyed));
+    assertEquals(List.of("1", "2"), fake.client().generate(keyed));
+    assertEquals("idempotency_key_reused", code(() -> client.generate(keyed.count(3))));
+    assertEquals("3", client.orderedIds("orders").next());
+    assertEquals(7, UUID.fromString(client.ids("default").next()).version());
+    assertEquals("unsupported", code(() -> client.decode("1")));
+  }
+
+  @Test
+  void documentsAreCorrectedCancelledAndListed() {
+    String ref = "a/b +50%?";
+    assertEquals(Optional.empty(), invoices.find(ref));
+    assertEquals("1", client.generateFor("invoices", ref));
+    client.generate(IdRequest.of("invoices").ref("refund").corrects("1"));
+
+    assertEquals(List.of("2"), invoices.cancel(ref, "typo").correctedBy());
+    assertTrue(client.generateWithState(IdRequest.of("invoices").ref(ref)).cancelled());
+    List<String> listed = new ArrayList<>();
+    invoices
+        .list(DocumentFilter.all().newestFirst().pageSize(1))
+        .forEach(each -> listed.add(each.id()));
+    assertEquals(List.of("2", "1"), listed);
+  }
+
+  @Test
+  void aMissingRefTakesNoNumber() {
+    assertThrows(NullPointerException.class, () -> client.generateFor("invoices", null));
+    assertEquals("1", client.generate("invoices"));
+  }
+
+  @Test
+  void anExplicitVoidOfASharedAttemptIsFinal() {
+    TransactionRequest order = TransactionRequest.named("a").numbers("invoices", 1);
+    client.addCompensation(client.reserve(order), "https://shop.example/refund", "{}");
+    client.voidTransaction(client.reserve(order), "declined");
+
+    assertEquals("transaction_ended", code(() -> client.commit("a")));
+    assertEquals(
+        List.of(new FakeTidemark.Compensation("https://shop.example/refund", "{}")),
+        fake.compensations("a"));
+  }
+
+  @Test
+  void aLeaseHasOneHolder() {
+    Duration ttl = Duration.ofMinutes(1);
+    for (String token : List.of("1", "2")) {
+      try (Lease lease = client.lease("job", ttl)) {
+        assertEquals(token, lease.token());
+        assertEquals("lease_held", code(() -> client.lease("job", ttl)));
+      }
+    }
+  }
+}
