@@ -1,5 +1,7 @@
 package io.tidemark.spring;
 
+import io.tidemark.client.CredentialProvider;
+import io.tidemark.client.FakeTidemark;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.hibernate.InMemoryIds;
 import io.tidemark.hibernate.TidemarkId;
@@ -8,10 +10,12 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 
 /** Creates a client bean unless the application defines one, and uses it for entity IDs. */
@@ -24,14 +28,37 @@ public class TidemarkAutoConfiguration {
   TidemarkClient tidemarkClient(
       TidemarkProperties properties,
       TidemarkSslProperties ssl,
-      ObjectProvider<SslBundles> bundles) {
+      ObjectProvider<SslBundles> bundles,
+      ObjectProvider<CredentialProvider> credentials) {
     TidemarkClient.Builder builder =
         TidemarkClient.builder()
             .urls(properties.urls())
             .apiKey(properties.apiKey())
             .deadline(properties.deadline());
     ssl.sslContext(bundles::getObject).ifPresent(builder::sslContext);
+    credentials.ifAvailable(builder::credentials);
     return builder.build();
+  }
+
+  /** Keeps tests away from the cluster, even if the application defines its own client. */
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnProperty(name = "tidemark.test.fake", havingValue = "true")
+  static class InMemory {
+
+    @Bean
+    FakeTidemark fakeTidemark() {
+      System.getLogger(InMemory.class.getPackageName())
+          .log(
+              System.Logger.Level.WARNING,
+              "tidemark.test.fake is set: IDs come from memory, and repeat in every run");
+      return new FakeTidemark();
+    }
+
+    @Bean
+    @Primary
+    TidemarkClient fakeTidemarkClient(FakeTidemark fake) {
+      return fake.client();
+    }
   }
 
   /** Only applies if Hibernate and Spring's JPA support are on the classpath. */
