@@ -1,17 +1,11 @@
-import django
 import pytest
-from django.conf import settings
 from django.db import IntegrityError, connection, migrations, models, transaction
 from django.db.migrations.state import ProjectState
 from django.db.migrations.writer import MigrationWriter
 from django.test import override_settings
 
+from django_site import tables
 from tidemark_client.django import NumberField
-
-settings.configure(
-    DATABASES={"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": ":memory:"}},
-)
-django.setup()
 
 
 class Invoice(models.Model):
@@ -24,12 +18,8 @@ class Invoice(models.Model):
 
 @pytest.fixture(autouse=True)
 def _database(node):
-    with connection.schema_editor() as editor:
-        editor.create_model(Invoice)
-    with override_settings(TIDEMARK={"urls": node.url}):
+    with tables(Invoice), override_settings(TIDEMARK={"urls": node.url}):
         yield
-    with connection.schema_editor() as editor:
-        editor.delete_model(Invoice)
 
 
 def stored():
@@ -151,3 +141,24 @@ def test_a_migration_adds_the_field_to_a_table_with_rows(node):
     bills.get(key=8).save()
     assert dict(bills.values_list("key", "number")) == {7: None, 8: "1"}
     assert [request.body["date"] for request in node.requests] == ["2027-01-01"]
+
+
+def test_a_row_with_its_own_key_and_an_automatic_date_is_numbered(node):
+    class Ticket(models.Model):
+        order = models.IntegerField(primary_key=True)
+        created = models.DateTimeField(auto_now_add=True)
+        number = NumberField(namespace="tickets", ref="{order}", date_field="created")
+
+        class Meta:
+            app_label = "shop"
+
+    with tables(Ticket):
+        Ticket(order=7).save()
+        assert Ticket.objects.get().number == "1"
+    assert len(node.requests) == 1
+
+
+def test_existing_migrations_stay_current():
+    _, path, _, options = NumberField(namespace="invoices", ref="{order}").deconstruct()
+    assert path == "tidemark_client.django.NumberField"
+    assert set(options) == {"namespace", "ref", "max_length", "unique", "blank", "editable"}

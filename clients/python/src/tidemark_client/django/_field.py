@@ -1,24 +1,17 @@
-"""A Django model field that numbers each row once.
-
-The setting `TIDEMARK` holds the arguments of `Client`, such as `{"urls": [...], "api_key": ...}`.
-"""
+"""The model field."""
 
 import datetime as dt
-import functools
+from collections.abc import Iterable
 from string import Formatter
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from django.conf import settings
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
-from django.core.signals import setting_changed
 from django.db import models
 from django.utils import timezone
 
-from ._client import Client
-from ._enums import DocumentState
-
-__all__ = ["NumberField", "get_client"]
+from .._enums import DocumentState
+from ._settings import get_client
 
 if TYPE_CHECKING:
     _CharField: TypeAlias = models.CharField[str, str]
@@ -28,44 +21,30 @@ else:
 _DEFAULTS = {"max_length": 255, "unique": True, "blank": True, "editable": False}
 
 
-@functools.cache
-def get_client() -> Client:
-    """Returns the shared client that the setting `TIDEMARK` describes."""
-    arguments = getattr(settings, "TIDEMARK", None)
-    if not arguments:
-        raise ImproperlyConfigured('add the setting TIDEMARK = {"urls": [...], "api_key": ...}')
-    return Client(**arguments)
-
-
-def _reset_client(setting: str, **_: Any) -> None:
-    if setting == "TIDEMARK" and get_client.cache_info().currsize:
-        get_client().close()
-        get_client.cache_clear()
-
-
-setting_changed.connect(_reset_client)
-
-
 class NumberField(_CharField):
-    """Gets its number when `save` or `bulk_create` writes a row that has none.
+    """Gives each row one number, which is bound to its `ref`.
 
-        number = NumberField(namespace="invoices", ref="order-{order_id}")
+        number = NumberField(namespace="invoices", ref="invoice-{uuid}", after_commit=True)
 
-    The number is bound to `ref`, so a row that is saved again after a rollback or a crash gets
-    the same one. Build it from values that are unique and that a retry repeats: not from a random
-    default, or a key that the same database transaction generates. If you abandon a rolled-back
-    row, its number stays in the register; cancel it with `get_client().cancel_document`.
+    With `after_commit`, which is recommended, `save` stores NULL, and the row is numbered once its
+    transaction has committed. A rollback uses no number. Schedule `manage.py tidemark_sweep` for
+    the rows that a crash, an outage or a bulk operation leaves behind.
 
-    Each row costs one request. To add the field to a table that has rows, use `null=True`:
-    those rows are numbered when they are next saved. To copy a row, clear its number, as you would
-    any unique field.
+    Without it, `save` and `bulk_create` number any row that has no number, old ones too, before
+    they write it. After a rollback, only a retry with the same `ref` puts that number to use. So
+    don't build it from a random default, or a key that the same database transaction generates.
+    Cancel an abandoned number with `get_client().cancel_document`.
+
+    Each row costs one request. To copy a row, clear its number, as you would any unique field.
 
     Args:
         namespace: the namespace of the numbers.
-        ref: a format string over the model's fields.
+        ref: a format string over the model's fields. It must be unique, and never change.
         series: another such string, if the namespace's template has a series.
-        date_field: the field with the document date. A `DateTimeField` is read in `TIME_ZONE`.
-            If it has `auto_now_add`, declare it before this field.
+        date_field: the field with the document date. A `DateTimeField` is read in `TIME_ZONE`,
+            which must be the namespace's zone. If it has `auto_now_add`, declare it first.
+        after_commit: whether to number the row after the commit. It implies `null=True`.
+        when: a `Q` object that selects the rows to number. It needs `after_commit`.
     """
 
     def __init__(
@@ -75,31 +54,36 @@ class NumberField(_CharField):
         ref: str,
         series: str | None = None,
         date_field: str | None = None,
+        after_commit: bool = False,
+        when: models.Q | None = None,
         **kwargs: Any,
     ) -> None:
         self.namespace = namespace
         self.ref = ref
         self.series = series
         self.date_field = date_field
+        self.after_commit = after_commit
+        self.when = when
+        if when is not None and not (after_commit and isinstance(when, models.Q)):
+            raise ValueError("when must be a Q object, and needs after_commit=True")
         if not _placeholders(ref):
             raise ValueError(f'ref must name a field, as in "order-{{order_id}}", not {ref!r}')
-        options: dict[str, Any] = {**_DEFAULTS, **kwargs}
+        options: dict[str, Any] = {**_DEFAULTS, "null": after_commit, **kwargs}
         super().__init__(*args, **options)
 
     def deconstruct(self) -> Any:
         name, path, args, kwargs = super().deconstruct()
         # Django omits options that have its own defaults, which differ from this field's.
-        for option in (*_DEFAULTS, "namespace", "ref", "series", "date_field"):
+        for option in (*_DEFAULTS, "namespace", "ref", "series", "date_field", "when"):
             if (value := getattr(self, option)) is not None:
                 kwargs[option] = value
+        if self.after_commit:
+            kwargs.update(after_commit=True, null=self.null)
         return name, path, args, kwargs
 
     def check(self, **kwargs: Any) -> list[checks.CheckMessage]:
         messages = list(super().check(**kwargs))
-        names = _placeholders(self.ref) + _placeholders(self.series or "")
-        if self.date_field:
-            names.append(self.date_field)
-        for name in names:
+        for name in self._source_names():
             try:
                 self._source(name)
             except ImproperlyConfigured as error:
@@ -108,6 +92,11 @@ class NumberField(_CharField):
 
     def pre_save(self, model_instance: models.Model, add: bool) -> Any:
         number = getattr(model_instance, self.attname)
+        if not number and not add and (self.after_commit or self._awaits_insert(model_instance)):
+            # The row may have been numbered since this instance was loaded.
+            return models.F(self.attname)
+        if self.after_commit:
+            return number or None
         memo = f"_tidemark_{self.attname}"
         bound_ref, bound_number = getattr(model_instance, memo, (None, None))
         # A rollback leaves the number on the instance, which may then be inserted with another ref.
@@ -117,12 +106,18 @@ class NumberField(_CharField):
         # Django may call this twice for one insert. After an earlier one, the number may be
         # cancelled.
         if not number or ref != bound_ref or not model_instance._state.adding:
-            number = self._generate(ref, model_instance)
+            number = self.request_number(model_instance)
             setattr(model_instance, self.attname, number)
             setattr(model_instance, memo, (ref, number))
         return number
 
-    def _generate(self, ref: str, row: models.Model) -> str:
+    def ref_fields(self) -> "list[models.Field[Any, Any]]":
+        """Returns the fields that `ref` names."""
+        return [self._source(name) for name in _placeholders(self.ref)]
+
+    def request_number(self, row: models.Model) -> str:
+        """Requests the number of the row's ref, without storing it."""
+        ref = self._format(self.ref, row)
         generated = get_client().generate_with_state(
             self.namespace,
             ref,
@@ -132,6 +127,17 @@ class NumberField(_CharField):
         if generated.state is DocumentState.CANCELLED:
             raise ValueError(f"{generated.id} of {ref} is cancelled; a replacement needs a new ref")
         return generated.id
+
+    def _awaits_insert(self, row: models.Model) -> bool:
+        # If a new row has a key, Django first tries an UPDATE, for which auto_now_add sets nothing.
+        return bool(row._state.adding) and any(
+            getattr(source, "auto_now_add", False) and getattr(row, source.attname) is None
+            for source in map(self._source, self._source_names())
+        )
+
+    def _source_names(self) -> list[str]:
+        names = _placeholders(self.ref) + _placeholders(self.series or "")
+        return [*names, self.date_field] if self.date_field else names
 
     def _format(self, template: str, row: models.Model) -> str:
         values = {name: self._value(name, row) for name in _placeholders(template)}
@@ -146,12 +152,20 @@ class NumberField(_CharField):
         return source.to_python(value)
 
     def _source(self, name: str) -> "models.Field[Any, Any]":
-        for field in self.model._meta.fields:
+        if name == "pk":
+            name = self.model._meta.pk.name
+        for field in self.model._meta.concrete_fields:
             if name in (field.name, field.attname) and field is not self:
-                if isinstance(field, models.AutoField):
+                if isinstance(field, models.AutoField) and not self.after_commit:
                     raise ImproperlyConfigured(f"{name} has no value until the row is inserted")
                 return field
         raise ImproperlyConfigured(f"{self.model.__name__} has no other field named {name!r}")
+
+
+def number_fields(classes: Iterable[type[models.Model]]) -> list[NumberField]:
+    """Returns each field once, even if proxies or subclasses inherit it."""
+    fields = (field for model in classes for field in model._meta.local_fields)
+    return [field for field in fields if isinstance(field, NumberField)]
 
 
 def _day(value: dt.date) -> dt.date:
