@@ -7,7 +7,16 @@ import threading
 import pytest
 
 from fakes import DROP, HANG, problem, wait_until
-from tidemark_client import AsyncClient, Client, OutcomeUnknownError, RefusedError, UnavailableError
+from tidemark_client import (
+    AsyncClient,
+    Client,
+    ErrorCode,
+    OutcomeUnknownError,
+    RefusedError,
+    UnavailableError,
+)
+from tidemark_client._failures import Failure, call_error
+from tidemark_client._wire import Request
 from tidemark_client.testing import FakeClient
 
 EXPIRED = problem(401, "credentials_invalid")
@@ -55,6 +64,12 @@ def test_a_refusal_beside_a_running_attempt_leaves_the_outcome_unknown(generate,
     node.script(HANG, problem(403, "not_allowed"))
     with pytest.raises(OutcomeUnknownError, match="not_allowed"):
         generate(node.url, deadline=3)
+
+
+def test_a_later_failure_does_not_hide_the_final_refusal():
+    failures = [Failure(ErrorCode.LEASE_HELD, "", "never"), Failure(ErrorCode("no_quorum"), "")]
+    error = call_error(Request("PUT", "/"), failures)
+    assert (type(error), error.code) == (RefusedError, ErrorCode.LEASE_HELD)
 
 
 def test_an_expired_token_is_replaced(generate, node):

@@ -77,14 +77,16 @@ def error_response(response: Response) -> Failure:
 
 
 def call_error(request: wire.Request, failures: list[Failure]) -> TidemarkError:
+    # An overlapping attempt can fail after the final refusal.
+    final = [failure for failure in failures if failure.retry == "never"]
     kind: type[TidemarkError] = UnavailableError
     if any(failure.outcome_unknown for failure in failures):
         kind = OutcomeUnknownError
-    elif any(failure.retry == "never" for failure in failures):
+    elif final:
         kind = RefusedError
     # Without any response, report the first attempt: the last had little time left.
     specific = [failure for failure in failures if failure.code is not ErrorCode.NO_ANSWER]
-    cause = specific[-1] if specific else failures[0]
+    cause = (final or specific or failures[:1])[-1]
     return kind(
         cause.code,
         cause.detail,
