@@ -2,10 +2,14 @@ import pytest
 from django.db import IntegrityError, connection, migrations, models, transaction
 from django.db.migrations.state import ProjectState
 from django.db.migrations.writer import MigrationWriter
+from django.forms import modelform_factory
 from django.test import override_settings
 
 from django_site import tables
+from fakes import problem
+from tidemark_client import RefusedError
 from tidemark_client.django import NumberField
+from tidemark_client.testing import FakeClient
 
 
 class Invoice(models.Model):
@@ -16,9 +20,18 @@ class Invoice(models.Model):
         app_label = "shop"
 
 
+class OldInvoice(models.Model):
+    order = models.IntegerField(primary_key=True)
+    paid = models.BooleanField(default=False)
+    number = NumberField(namespace="invoices", ref="old-{order}", null=True)
+
+    class Meta:
+        app_label = "shop"
+
+
 @pytest.fixture(autouse=True)
 def _database(node):
-    with tables(Invoice), override_settings(TIDEMARK={"urls": node.url}):
+    with tables(Invoice, OldInvoice), override_settings(TIDEMARK={"urls": node.url}):
         yield
 
 
@@ -162,3 +175,44 @@ def test_existing_migrations_stay_current():
     _, path, _, options = NumberField(namespace="invoices", ref="{order}").deconstruct()
     assert path == "tidemark_client.django.NumberField"
     assert set(options) == {"namespace", "ref", "max_length", "unique", "blank", "editable"}
+
+
+def test_an_old_row_of_a_closed_period_is_saved_without_a_number(node, caplog):
+    OldInvoice(order=7).save_base(raw=True)
+    row = OldInvoice.objects.get()
+    row.paid = True
+    node.script(problem(403, "not_allowed"), problem(409, "period_not_open"))
+    with pytest.raises(RefusedError, match="not_allowed"):
+        row.save()
+    row.save()
+    assert list(OldInvoice.objects.values_list("paid", "number")) == [(True, None)]
+    assert "stays empty" in caplog.text
+
+
+def test_a_closed_period_refuses_new_rows_and_new_numbers(node):
+    cleared = OldInvoice.objects.create(order=7)
+    cleared.number = None
+    node.script(problem(409, "period_not_open"))
+    for row in (cleared, OldInvoice(order=8), Invoice(order=9)):
+        with pytest.raises(RefusedError, match="period_not_open"):
+            row.save()
+
+
+def test_fixtures_without_numbers_store_null_or_get_a_warning(node, caplog):
+    for order in (7, 8):
+        OldInvoice(order=order, number="").save_base(raw=True)
+    assert OldInvoice.objects.filter(number=None).count() == 2
+    Invoice(order=7).save_base(raw=True)
+    assert caplog.text.count("use null=True") == 1
+    assert not node.requests
+
+
+def test_a_form_rejects_a_second_invoice_if_the_ref_is_unique():
+    Invoice.objects.create(order=7)
+    assert modelform_factory(Invoice, fields="__all__")({"order": 7}).has_error("order", "unique")
+
+
+def test_a_patched_get_client_keeps_the_field_from_the_cluster(node, monkeypatch):
+    monkeypatch.setattr("tidemark_client.django.get_client", FakeClient)
+    assert Invoice.objects.create(order=7).number == "1"
+    assert not node.requests

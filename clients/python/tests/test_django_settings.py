@@ -28,6 +28,14 @@ def in_tests():
     utils.teardown_test_environment()
 
 
+def test_clearing_the_cache_replaces_the_client_without_closing_it():
+    with get_client() as first:
+        get_client.cache_clear()
+        assert get_client.cache_info().currsize == 0
+        assert get_client() is not first
+        assert first.generate_for("invoices", "a")
+
+
 def test_each_override_of_the_setting_starts_a_new_fake(node, in_tests):
     for _ in range(2):
         with override_settings(TIDEMARK_FAKE_IN_TESTS=True):

@@ -6,11 +6,11 @@ With `TIDEMARK_FAKE_IN_TESTS = True`, tests get an in-memory fake instead.
 
 from django.core import checks
 from django.core.signals import setting_changed
-from django.db.models.signals import post_save
+from django.db.models.signals import post_save, pre_save
 
 from ._after_commit import number_after_commit
 from ._checks import check_models
-from ._field import NumberField
+from ._field import NumberField, prepare_fixture
 from ._settings import get_client, reset_clients
 
 __all__ = ["NumberField", "get_client"]
@@ -22,4 +22,5 @@ NumberField.__module__ = __name__
 checks.register(check_models, checks.Tags.models)
 setting_changed.connect(reset_clients)
 # For all senders, because proxies and subclasses send the signal under their own class.
+pre_save.connect(prepare_fixture)
 post_save.connect(number_after_commit)

@@ -1,16 +1,13 @@
 """Numbers rows that are already committed, so that a rollback can't lose a number."""
 
 import functools
-import logging
 from typing import Any
 
 from django import db
 from django.db import models, transaction
 
 from .._errors import TidemarkError
-from ._field import NumberField
-
-_log = logging.getLogger("tidemark_client.django")
+from ._field import NumberField, log
 
 # Not Exception, which would include the time limits that task queues raise from signal handlers.
 ROW_ERRORS = (TidemarkError, db.Error, ValueError)
@@ -60,7 +57,7 @@ def _committed(field: NumberField, instance: models.Model, pk: Any, using: str) 
         number = number_row(field, pk, using, wait=True)
     except ROW_ERRORS as error:
         # An exception would make the caller repeat a checkout that is committed.
-        _log.warning("%s of row %s is left for tidemark_sweep: %s", field, pk, error)
+        log.warning("%s of row %s is left for tidemark_sweep: %s", field, pk, error)
         return
     # The instance may have been saved again as a copy.
     if _key(field, instance) == pk:

@@ -1,6 +1,7 @@
 """The model field."""
 
 import datetime as dt
+import logging
 from collections.abc import Iterable
 from string import Formatter
 from typing import TYPE_CHECKING, Any, TypeAlias
@@ -10,13 +11,15 @@ from django.core.exceptions import ImproperlyConfigured
 from django.db import models
 from django.utils import timezone
 
-from .._enums import DocumentState
-from ._settings import get_client
+from .._enums import DocumentState, ErrorCode
+from .._errors import RefusedError
 
 if TYPE_CHECKING:
     _CharField: TypeAlias = models.CharField[str, str]
 else:
     _CharField = models.CharField
+
+log = logging.getLogger("tidemark_client.django")
 
 _DEFAULTS = {"max_length": 255, "unique": True, "blank": True, "editable": False}
 
@@ -33,7 +36,8 @@ class NumberField(_CharField):
     Without it, `save` and `bulk_create` number any row that has no number, old ones too, before
     they write it. After a rollback, only a retry with the same `ref` puts that number to use. So
     don't build it from a random default, or a key that the same database transaction generates.
-    Cancel an abandoned number with `get_client().cancel_document`.
+    Cancel an abandoned number with `get_client().cancel_document`. An old row whose period isn't
+    open is saved without a number.
 
     Each row costs one request. To copy a row, clear its number, as you would any unique field.
 
@@ -106,7 +110,14 @@ class NumberField(_CharField):
         # Django may call this twice for one insert. After an earlier one, the number may be
         # cancelled.
         if not number or ref != bound_ref or not model_instance._state.adding:
-            number = self.request_number(model_instance)
+            try:
+                number = self.request_number(model_instance)
+            except RefusedError as error:
+                closed = error.code is ErrorCode.PERIOD_NOT_OPEN
+                if add or not closed or not self._stored_unnumbered(model_instance):
+                    raise
+                log.warning("%s of row %s stays empty: %s", self, model_instance.pk, error)
+                return models.F(self.attname)
             setattr(model_instance, self.attname, number)
             setattr(model_instance, memo, (ref, number))
         return number
@@ -117,6 +128,8 @@ class NumberField(_CharField):
 
     def request_number(self, row: models.Model) -> str:
         """Requests the number of the row's ref, without storing it."""
+        from . import get_client  # Applications' tests patch this name.
+
         ref = self._format(self.ref, row)
         generated = get_client().generate_with_state(
             self.namespace,
@@ -127,6 +140,10 @@ class NumberField(_CharField):
         if generated.state is DocumentState.CANCELLED:
             raise ValueError(f"{generated.id} of {ref} is cancelled; a replacement needs a new ref")
         return generated.id
+
+    def _stored_unnumbered(self, row: models.Model) -> bool:
+        stored = type(row)._base_manager.using(row._state.db).filter(pk=row.pk)
+        return any(not number for number in stored.values_list(self.attname, flat=True))
 
     def _awaits_insert(self, row: models.Model) -> bool:
         # If a new row has a key, Django first tries an UPDATE, for which auto_now_add sets nothing.
@@ -166,6 +183,19 @@ def number_fields(classes: Iterable[type[models.Model]]) -> list[NumberField]:
     """Returns each field once, even if proxies or subclasses inherit it."""
     fields = (field for model in classes for field in model._meta.local_fields)
     return [field for field in fields if isinstance(field, NumberField)]
+
+
+def prepare_fixture(instance: models.Model, raw: bool, **_: Any) -> None:
+    """Stores a missing number as NULL if it can. Fixtures skip the field's `pre_save`."""
+    if not raw:
+        return
+    for field in number_fields([instance._meta.concrete_model]):
+        if getattr(instance, field.attname):
+            continue
+        if field.null:
+            setattr(instance, field.attname, None)
+        else:
+            log.warning("%s is empty in a fixture; add the number, or use null=True", field)
 
 
 def _day(value: dt.date) -> dt.date:

@@ -11,20 +11,36 @@ from django.core.exceptions import ImproperlyConfigured
 from .._client import Client
 
 
-def get_client() -> Client:
-    """Returns the shared client that the setting `TIDEMARK` describes, or the tests' fake."""
-    if _in_tests():
-        fake = getattr(settings, "TIDEMARK_FAKE_IN_TESTS", None)
-        if fake:
-            return _fake_client()
-        if fake is None:
-            warnings.warn(
-                "these tests issue permanent numbers in the configured Tidemark cluster; set"
-                " TIDEMARK_FAKE_IN_TESTS = True to use a fake, or False if that is intended",
-                RuntimeWarning,
-                stacklevel=2,
-            )
-    return _real_client()
+class _GetClient:
+    """Returns the shared client that the setting `TIDEMARK` describes, or the tests' fake.
+
+    Applications also call the methods of `functools.cache` on it.
+    """
+
+    def __call__(self) -> Client:
+        if _in_tests():
+            fake = getattr(settings, "TIDEMARK_FAKE_IN_TESTS", None)
+            if fake:
+                return _fake_client()
+            if fake is None:
+                warnings.warn(
+                    "these tests issue permanent numbers in the configured Tidemark cluster; set"
+                    " TIDEMARK_FAKE_IN_TESTS = True to use a fake, or False if that is intended",
+                    RuntimeWarning,
+                    stacklevel=2,
+                )
+        return _real_client()
+
+    def cache_clear(self) -> None:
+        """Makes the next call create a client. The previous one stays open."""
+        _real_client.cache_clear()
+        _fake_client.cache_clear()
+
+    def cache_info(self) -> "functools._CacheInfo":
+        return _real_client.cache_info()
+
+
+get_client = _GetClient()
 
 
 def reset_clients(setting: str, **_: Any) -> None:
