@@ -44,6 +44,7 @@ final class DocumentedNamesTest {
           "NameOfTest",
           "NameOfIT",
           "DataJpaTest",
+          "SpringBootTest",
           "GeneratedValue",
           "EventSource",
           "--key-id",
