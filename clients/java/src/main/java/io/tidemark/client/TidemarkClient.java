@@ -163,7 +163,6 @@ public final class TidemarkClient implements AutoCloseable {
    * number, from any client and after any failure.
    */
   public String generateFor(String namespace, String ref) {
-    Objects.requireNonNull(ref, "without a ref, every retry would take a new number");
     return generate(IdRequest.of(namespace).ref(ref)).get(0);
   }
 

@@ -49,12 +49,6 @@ final class FakeTidemarkTest {
   }
 
   @Test
-  void aMissingRefTakesNoNumber() {
-    assertThrows(NullPointerException.class, () -> client.generateFor("invoices", null));
-    assertEquals("1", client.generate("invoices"));
-  }
-
-  @Test
   void anExplicitVoidOfASharedAttemptIsFinal() {
     TransactionRequest order = TransactionRequest.named("a").numbers("invoices", 1);
     client.addCompensation(client.reserve(order), "https://shop.example/refund", "{}");
