@@ -125,6 +125,7 @@ final class ClockReportsTest {
         EnumSet.complementOf(
             EnumSet.of(
                 RejectionReason.CLOCK_OUT_OF_BOUNDS,
+                RejectionReason.TIME_HELD,
                 RejectionReason.NO_WORKER_FREE,
                 RejectionReason.RULE_INVALID,
                 RejectionReason.LEASE_HELD))) {
