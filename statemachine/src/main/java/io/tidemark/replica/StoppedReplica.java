@@ -59,7 +59,7 @@ public final class StoppedReplica {
 
   /**
    * @param current Ratis' directory {@code current}
-   * @param warnings is told why entries are left out
+   * @param warnings receives the reasons why entries are left out
    * @throws IOException if the replica's state can't be trusted
    */
   public StoppedReplica(ReplicaDirectory directory, Path current, Consumer<String> warnings)
