@@ -177,6 +177,12 @@ public final class FeatureLevel {
   /** Enables marking an attempt that is opened repeatedly, and the void that spares it. */
   public static final int SHARED_ATTEMPTS = 10;
 
+  /** Enables closing a namespace's books up to a date. */
+  public static final int CLOSED_BOOKS = 10;
+
+  /** Enables committing a dated transaction of a gapless sequence after its period has ended. */
+  public static final int LATE_COMMITS = 10;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 10;
 
