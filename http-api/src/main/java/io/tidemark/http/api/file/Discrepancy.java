@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the document's ID
  * @param row its first row in the file; null if it is only in the register
  * @param ref as in the register, or as in the file if it is only there
+ * @param transaction as in the register, or as in the file if it is only there
  * @param date as in the register, or as in the file if it is only there
  * @param state as in the register, or as in the file if it is only there
  * @param differences empty unless both have the document
@@ -19,6 +20,7 @@ public record Discrepancy(
     String id,
     @Nullable Integer row,
     @Nullable String ref,
+    @Nullable String transaction,
     @Nullable String date,
     @Schema(oneOf = DocumentService.State.class) @Nullable String state,
     List<FieldDifference> differences) {

@@ -188,6 +188,7 @@ final class Comparison implements Closeable {
         id,
         row,
         emptyToNull(fields.ref()),
+        emptyToNull(fields.transaction()),
         emptyToNull(day(fields.date())),
         emptyToNull(fields.state()),
         differences);

@@ -28,6 +28,7 @@ final class Discrepancies implements Closeable {
           out.writeInt(Objects.requireNonNullElse(item.row(), 0));
           out.writeUTF(item.id());
           out.writeUTF(Objects.toString(item.ref(), ""));
+          out.writeUTF(Objects.toString(item.transaction(), ""));
           out.writeUTF(Objects.toString(item.date(), ""));
           out.writeUTF(Objects.toString(item.state(), ""));
         }
@@ -43,6 +44,7 @@ final class Discrepancies implements Closeable {
           return new Discrepancy(
               in.readUTF(),
               row == 0 ? null : row,
+              emptyToNull(in.readUTF()),
               emptyToNull(in.readUTF()),
               emptyToNull(in.readUTF()),
               emptyToNull(in.readUTF()),
