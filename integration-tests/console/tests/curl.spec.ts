@@ -27,7 +27,7 @@ test("a view's commands return its data", async ({ page }) => {
   const [namespace, documents, gaps] = (await runCommands(page)).map((output) => JSON.parse(output));
   expect(namespace.name).toBe('invoices');
   expect(documents.documents).toMatchObject([{ ref: 'order-8031' }, { ref: 'order-8168' }, { ref: 'order-9004' }]);
-  expect(gaps.gaps[0].reason).toBe('Goods returned within 14 days');
+  expect(gaps.gaps[0].reason).toBe('A test order, never sent');
 
   await visit(page, '/namespaces/orders?tenant=outlet');
   expect(await runCommands(page)).toEqual([

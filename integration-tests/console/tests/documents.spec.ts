@@ -82,7 +82,7 @@ test('each gap is listed with its reason, the unexplained ones first', async ({ 
   const year = await invoiceYear();
   await open(page, '/documents/invoices');
   await expect(rows(page, 'Gaps').first()).toContainText('Unexplained');
-  await expect(rows(page, 'Gaps', `INV-${year}-000031`)).toContainText('Goods returned within 14 days');
+  await expect(rows(page, 'Gaps', `INV-${year}-000031`)).toContainText('A test order, never sent');
   await expect(rows(page, 'Gaps', `INV-${year}-000113 to INV-${year}-000114`)).toContainText('Unexplained');
   await page.getByRole('button', { name: /^Show all \d+ gaps/ }).click();
   await expect(rows(page, 'Gaps', 'order-9020')).toContainText('Card declined');

@@ -68,7 +68,7 @@ test('support learns from one card why a number is cancelled, missing or unknown
   await expect(found).toContainText(`INV-${year}-000235`);
 
   await search(page, 'invoice 31');
-  await expect(fact(found, 'Reason')).toHaveText('Goods returned within 14 days');
+  await expect(fact(found, 'Reason')).toHaveText('A test order, never sent');
   await screenshot(page, 'search-cancelled');
   await page.getByText('other match').click();
   await expect(card(page, `INV-${year - 1}-000031`)).toBeVisible();

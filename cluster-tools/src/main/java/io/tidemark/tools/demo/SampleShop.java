@@ -102,6 +102,9 @@ final class SampleShop {
 
   /** Imports a year of the shop's previous system, up to a day. Its export lacks three numbers. */
   private void importInvoices(LocalDate last, int firstOrder, int count) throws IOException {
+    if (root.canGet("/v1/namespaces/invoices/refs/" + Checkout.ref(firstOrder + 1))) {
+      return; // An interrupted fill imported them, perhaps on another day and so with other dates.
+    }
     List<Map<String, String>> rows =
         IntStream.rangeClosed(1, count)
             .filter(number -> number != 57 && number != 113 && number != 114)
@@ -122,10 +125,12 @@ final class SampleShop {
       checkout.invoice(order);
       checkout.receipt(order + 500);
     }
-    checkout.cancelInvoice(8_031, "Goods returned within 14 days");
-    checkout.cancelInvoice(8_168, "Wrong VAT rate; invoiced again");
+    // Only invoices that should never have existed are cancelled. Returns get credit notes.
+    checkout.cancelInvoice(8_031, "A test order, never sent");
+    checkout.cancelInvoice(8_168, "Entered twice, never sent");
     checkout.cancelInvoice(9_004, "The customer ordered twice by mistake");
     checkout.creditNote(9_007);
+    checkout.creditNote(8_205);
 
     failOrder(checkout, 9_020, "Card declined", "payment", "stock");
     for (long order = 9_021; order <= 9_026; order++) {
