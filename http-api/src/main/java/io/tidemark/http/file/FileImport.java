@@ -62,9 +62,8 @@ public final class FileImport {
     FileFindings findings = plan.check(content, limits);
     if (!findings.hasProblems()
         || (plan.onlyJumps() && listener.confirmsJumps(findings.problems()))) {
-      int cancelled = (int) plan.rows().stream().filter(DocumentRow::isCancelled).count();
       return (dryRun ? plan.totals() : write(plan.rows(), options))
-          .report(dryRun, cancelled, findings);
+          .report(dryRun, plan.preview(), findings);
     }
     plan.discardRows();
     Advice advice =
@@ -85,7 +84,8 @@ public final class FileImport {
         findings.skipped(),
         findings.warnings(),
         advice.options(),
-        findings.layout());
+        findings.layout(),
+        plan.preview());
   }
 
   private ImportTotals write(List<DocumentRow> rows, FileOptions options)

@@ -1,5 +1,7 @@
 package io.tidemark.http.file;
 
+import io.tidemark.http.api.file.ImportPreview;
+import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.ImportResult.ImportedLine;
@@ -67,6 +69,7 @@ final class ImportPlan {
   /** The rows that repeat a number with other fields, as the payment of an invoice does. */
   private final Set<DocumentRow> contradicting = new HashSet<>();
 
+  private ImportPreview preview = ImportPreview.EMPTY;
   private boolean onlyJumps;
 
   private record Checked(DocumentRow row, ImportResult.ImportedId place) {}
@@ -88,6 +91,7 @@ final class ImportPlan {
       IdFormat ids = IdFormat.of(namespace);
       DocumentFile file = DocumentFile.of(table, options, ids, limits, findings);
       List<DocumentRow> rows = ImportedRefs.check(merged(file, ids), file, options, findings);
+      preview = Previews.of(rows);
       int done = 0;
       for (ImportBatch batch : ImportBatch.split(rows)) {
         checkBatch(batch);
@@ -118,6 +122,10 @@ final class ImportPlan {
     contradicting.clear();
   }
 
+  ImportPreview preview() {
+    return preview;
+  }
+
   ImportTotals totals() {
     return totals;
   }
@@ -143,6 +151,7 @@ final class ImportPlan {
                   }
                   contradicting.add(later);
                   findings.problem(
+                      RowProblem.Kind.REPEATED_NUMBER,
                       later.row(),
                       later.id(),
                       "has the same number as %s in row %d, but another %s; correct or remove one"
@@ -232,6 +241,7 @@ final class ImportPlan {
         DocumentRow before = checked.get(i - 1).row();
         DocumentRow row = checked.get(i).row();
         findings.problem(
+            RowProblem.Kind.REPEATED_NUMBER,
             row.row(),
             row.id(),
             "has the same number as %s in row %d; correct or remove one"
@@ -283,6 +293,7 @@ final class ImportPlan {
         findings.warn("the %d numbers before %s are not in the file", skipped, row.id());
       } else if (skipped > jumpMax) {
         findings.problem(
+            RowProblem.Kind.JUMP,
             row.row(),
             row.id(),
             "would skip %d numbers for good, and %s; leave it out with --where, or pass --allow-jump if it is right"

@@ -1,6 +1,7 @@
 package io.tidemark.http.file;
 
 import io.tidemark.http.api.file.FileImportReport;
+import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.ImportResult.ImportedLine;
 import io.tidemark.http.file.document.FileFindings;
@@ -45,7 +46,7 @@ final class ImportTotals {
     return lines.get(name);
   }
 
-  FileImportReport report(boolean dryRun, int cancelled, FileFindings findings) {
+  FileImportReport report(boolean dryRun, ImportPreview preview, FileFindings findings) {
     if (updatable > 0) {
       findings.warn("--update would fill in what %d of the recorded documents lack", updatable);
     }
@@ -56,11 +57,12 @@ final class ImportTotals {
         List.of(),
         updated,
         updatable,
-        cancelled,
+        preview.cancelled(),
         List.copyOf(lines.values()),
         findings.skipped(),
         findings.warnings(),
         List.of(),
-        findings.layout());
+        findings.layout(),
+        preview);
   }
 }

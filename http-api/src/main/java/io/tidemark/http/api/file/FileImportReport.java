@@ -18,6 +18,7 @@ import java.util.List;
  * @param warnings what the user should check
  * @param suggestedOptions together they solve all problems; empty if the file must be corrected
  * @param file how the file was read
+ * @param preview what was read from it
  */
 public record FileImportReport(
     int imported,
@@ -31,4 +32,5 @@ public record FileImportReport(
     List<SkippedRows> skipped,
     List<String> warnings,
     List<SuggestedOption> suggestedOptions,
-    FileLayout file) {}
+    FileLayout file,
+    ImportPreview preview) {}

@@ -49,7 +49,13 @@ public final class FileFindings {
 
   /** Records a problem that only a change of the file can solve. */
   public void problem(int row, String id, String detail) {
+    problem(RowProblem.Kind.INVALID_ROW, row, id, detail);
+  }
+
+  /** Records a problem that has a code of its own. */
+  public void problem(RowProblem.Kind code, int row, String id, String detail) {
     add(
+        code,
         VALUE.matcher(shortened(detail, TEXT_LENGTH_MAX)).replaceAll(""),
         VARIANTS_MAX,
         row,
@@ -59,17 +65,24 @@ public final class FileFindings {
 
   /** Records a problem that an option solves. All with the same option count as one. */
   public void problem(int row, String id, String detail, SuggestedOption remedy) {
-    add(remedy.name() + "=" + Cells.folded(remedy.value()), 1, row, id, detail);
+    add(
+        RowProblem.Kind.NEEDS_OPTION,
+        remedy.name() + "=" + Cells.folded(remedy.value()),
+        1,
+        row,
+        id,
+        detail);
     suggest(remedy);
   }
 
   /** Records a problem of the whole file. */
   public void problem(UnreadableFileException refusal) {
-    problem(0, "", String.valueOf(refusal.getMessage()));
+    problem(RowProblem.Kind.UNREADABLE_FILE, 0, "", String.valueOf(refusal.getMessage()));
     refusal.remedy().forEach(this::suggest);
   }
 
-  private void add(String kind, int examplesMax, int row, String id, String detail) {
+  private void add(
+      RowProblem.Kind code, String kind, int examplesMax, int row, String id, String detail) {
     boolean hasRoom = problems.size() < ENTRIES_MAX || problems.containsKey(kind);
     Occurrences same = problems.computeIfAbsent(hasRoom ? kind : "", _ -> new Occurrences());
     same.add(row);
@@ -78,6 +91,7 @@ public final class FileFindings {
           new RowProblem(
               row,
               shortened(id, Template.ID_LENGTH_MAX),
+              ApiNames.of(code),
               shortened(detail, TEXT_LENGTH_MAX),
               1,
               List.of(row)));
@@ -135,7 +149,12 @@ public final class FileFindings {
         ? same.examples.stream()
         : Stream.of(
             new RowProblem(
-                first.row(), first.id(), first.detail(), same.count, List.copyOf(same.rows)));
+                first.row(),
+                first.id(),
+                first.code(),
+                first.detail(),
+                same.count,
+                List.copyOf(same.rows)));
   }
 
   public List<SkippedRows> skipped() {

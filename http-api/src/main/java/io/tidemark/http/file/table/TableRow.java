@@ -1,6 +1,7 @@
 package io.tidemark.http.file.table;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -8,10 +9,20 @@ import java.util.regex.Pattern;
  *
  * @param number the line of the file on which it begins, or its number in the worksheet, from 1
  * @param cells exactly as in the file
+ * @param struck the positions of the cells whose whole text is struck through; never an empty cell
  */
-public record TableRow(int number, List<String> cells) {
+public record TableRow(int number, List<String> cells, Set<Integer> struck) {
 
   private static final Pattern RULE = Pattern.compile("[-=_+|*~:.\\s\\u2014\\u2500-\\u257f]*");
+
+  /** Creates a row without formatting. */
+  public TableRow(int number, List<String> cells) {
+    this(number, cells, Set.of());
+  }
+
+  public boolean isStruck(int position) {
+    return struck.contains(position);
+  }
 
   /** Returns a cell without its padding; empty if the row has no such cell. */
   public String text(int position) {
