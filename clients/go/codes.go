@@ -15,6 +15,7 @@ const CodeCredentialsUnavailable Code = "credentials_unavailable"
 const (
 	CodeArchiveUnavailable     Code = "archive_unavailable"
 	CodeBodyTooLarge           Code = "body_too_large"
+	CodeBooksClosed            Code = "books_closed"
 	CodeClockOutOfBounds       Code = "clock_out_of_bounds"
 	CodeCompensationConflict   Code = "compensation_conflict"
 	CodeCredentialsInvalid     Code = "credentials_invalid"

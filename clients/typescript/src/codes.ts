@@ -4,6 +4,7 @@ export type ProblemCode =
   | "archive_unavailable"
   | "backup_failed"
   | "body_too_large"
+  | "books_closed"
   | "clock_out_of_bounds"
   | "compensation_conflict"
   | "compensation_not_found"

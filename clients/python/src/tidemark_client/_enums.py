@@ -55,6 +55,7 @@ class ErrorCode(_OpenEnum):
     ARCHIVE_UNAVAILABLE = "archive_unavailable"
     BACKUP_FAILED = "backup_failed"
     BODY_TOO_LARGE = "body_too_large"
+    BOOKS_CLOSED = "books_closed"
     CLOCK_OUT_OF_BOUNDS = "clock_out_of_bounds"
     COMPENSATION_CONFLICT = "compensation_conflict"
     COMPENSATION_NOT_FOUND = "compensation_not_found"

@@ -14,7 +14,7 @@ final class TextFields {
       """
       attempt algorithms date early expires_in format ids_per_day ids_per_second late max networks
       overlap period range_size_max range_size_min retention start step to token ttl workers
-      step_limit year_starts zone configuration_index If-Match If-None-Match Tidemark-Void
+      closed_through step_limit year_starts zone configuration_index If-Match If-None-Match Tidemark-Void
       kind mode number_at order permission preset rendering reset role series_counter state
       namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant}
       AddRequest.name ReplaceRequest.by raft_address members/{name}

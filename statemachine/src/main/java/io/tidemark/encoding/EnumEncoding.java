@@ -239,6 +239,7 @@ final class EnumEncoding {
                 case CLOCK_OUT_OF_BOUNDS -> "clock_out_of_bounds";
                 case NO_WORKER_FREE -> "no_worker_free";
                 case TIME_HELD -> "time_held";
+                case BOOKS_CLOSED -> "books_closed";
                 case NOT_OWNER -> "not_owner";
                 case STATE_FULL -> "state_full";
                 case INCARNATIONS_EXHAUSTED -> "incarnations_exhausted";

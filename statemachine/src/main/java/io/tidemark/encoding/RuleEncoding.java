@@ -7,6 +7,7 @@ import static io.tidemark.encoding.Codec.inline;
 import static io.tidemark.encoding.Codec.sortedMap;
 import static io.tidemark.encoding.ValueEncoding.WORKER_RANGE;
 
+import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Form.Fixed;
 import io.tidemark.core.namespace.Form.Prefixed;
@@ -59,6 +60,9 @@ final class RuleEncoding {
   private static final Codec<SortedMap<String, String>> LABELS = sortedMap(TEXT, TEXT);
   private static final Codec<Form> FORM = forms().items().inTuple();
 
+  private static final Codec<Closing> CLOSING =
+      inline(f -> new Closing(f.text(Closing::through), f.number(Closing::endMillis)));
+
   static final Codec<NamespaceRule> RULE = array(RuleEncoding::rule);
 
   private RuleEncoding() {}
@@ -71,7 +75,8 @@ final class RuleEncoding {
         f.text(NamespaceRule::description),
         f.field(LABELS, NamespaceRule::labels),
         f.optional(FORM, NamespaceRule::form, Form.standardOf(kind)),
-        f.optional(NUMBER, NamespaceRule::retentionMillis, 0L));
+        f.optional(NUMBER, NamespaceRule::retentionMillis, 0L),
+        f.optional(CLOSING, NamespaceRule::closing, Closing.NONE));
   }
 
   private static SequenceRule sequence(Fields<SequenceRule> f) {

@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
       NamespaceDeleteCommand.class,
       NamespaceRaiseCommand.class,
       NamespaceContinueCommand.class,
+      NamespaceCloseCommand.class,
       NamespaceResumeCommand.class,
       NamespacePreviewCommand.class,
       NamespaceSeriesCommand.class,

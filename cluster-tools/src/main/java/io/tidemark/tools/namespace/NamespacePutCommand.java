@@ -28,6 +28,7 @@ import picocli.CommandLine.Spec;
       "  description     Free text, up to 256 characters",
       "  labels          A JSON object with up to 32 string values",
       "  retention       How long documents are kept, such as 3650d (for ever)",
+      "  closed_through  The last day of the closed books (unchanged if omitted)",
       "  rendering       For uuid7 and uuid4: canonical (default), no_dashes,",
       "                  upper_case, base58 or urn",
       "  prefix          Required for typeid: up to 63 characters of a-z and _",

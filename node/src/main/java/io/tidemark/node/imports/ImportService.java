@@ -203,7 +203,8 @@ public final class ImportService {
     List<FieldFault> faults =
         findings.faults().isEmpty() ? contradictions(rows, batch.places()) : findings.faults();
     if (!faults.isEmpty()) {
-      throw refused(Problem.Code.IMPORT_CONFLICT, faults);
+      throw refused(
+          findings.closed() ? Problem.Code.BOOKS_CLOSED : Problem.Code.IMPORT_CONFLICT, faults);
     }
     List<ImportRow> distinct = rows.stream().distinct().toList();
     ImportCheck.Findings once =

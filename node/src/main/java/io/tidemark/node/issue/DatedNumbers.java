@@ -5,6 +5,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
@@ -82,6 +83,10 @@ public final class DatedNumbers {
     SequenceRule rule = namespace.rule().sequence();
     if (rule == null) {
       return Result.failure(notASequence(namespace, series));
+    }
+    if (date != null && namespace.rule().closing().covers(date.day())) {
+      // A date in the current period would be served from memory, unseen by the state machine.
+      return Result.failure(Problem.of(ClosedBooks.rejection(namespace)));
     }
     if (date != null && rule.periods().reset() == Reset.HOURLY && date.hour().isEmpty()) {
       return Result.failure(

@@ -63,6 +63,7 @@ public final class NamespaceService {
   private final InstantSource wall;
   private final SequenceForecast outlook;
   private final ConditionalChanges changes;
+  private final ClosingCheck closings;
 
   public NamespaceService(
       ClientCommands commands,
@@ -79,11 +80,12 @@ public final class NamespaceService {
     this.limits = limits;
     this.wall = wall;
     this.outlook = new SequenceForecast(printing, wall);
+    this.closings = new ClosingCheck(state, scans);
     this.changes = new ConditionalChanges(state.ungated());
   }
 
   /**
-   * Creates or changes a namespace.
+   * Creates or changes a namespace. A rule that closes nothing keeps the stored closing.
    *
    * @param neverIssued whether the caller asserts that the cluster from which this one was restored
    *     never issued IDs under this name, so that a sequence can begin at its start value
@@ -103,12 +105,14 @@ public final class NamespaceService {
       throw tooOld(name);
     }
     commands.requireReady();
+    NamespaceRule zoned = ClosingCheck.inZone(rule);
+    closings.require(context.caller(), name, zoned, wall.millis());
     return changes.apply(
         context,
         name,
         precondition,
         guard -> {
-          var command = new NamespaceCommand.PutNamespace(name, rule, guard, asserted);
+          var command = new NamespaceCommand.PutNamespace(name, zoned, guard, asserted);
           var put = commands.untilDecided(context, command, NamespaceOutcome.NamespacePut.class);
           List<String> warnings =
               state.ungated().readLocal(view -> warnings(view, context, name, rule));
@@ -191,6 +195,11 @@ public final class NamespaceService {
       boolean neverIssued,
       @Nullable String series,
       @Nullable DocumentDate date) {
+    if (rule.isPresent() && rule.get().closing().hasDate()) {
+      SequenceForecast.requireKnownZone(name, rule.get());
+      requireSupported(name, rule.get());
+      closings.require(context.caller(), name, ClosingCheck.inZone(rule.get()), wall.millis());
+    }
     TenantId tenant = context.tenant();
     return state.read(
         view -> {

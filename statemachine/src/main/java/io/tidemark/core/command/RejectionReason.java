@@ -89,5 +89,7 @@ public enum RejectionReason {
   /** The numbers were not skipped, or their reason can't be replaced. */
   NOT_A_GAP,
   /** A majority of the clocks is beyond the step limit of replicated time. */
-  TIME_HELD
+  TIME_HELD,
+  /** The document or period is not after the date through which the books are closed. */
+  BOOKS_CLOSED
 }

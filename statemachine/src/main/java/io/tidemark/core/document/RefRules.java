@@ -8,6 +8,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.LineRules;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.Transition;
@@ -169,6 +170,11 @@ final class RefRules {
       return Rejected.of(
           RejectionReason.REF_NOT_FOUND,
           "no document of namespace %s has that ref".formatted(namespace.name()));
+    }
+    if (!known.isCancelled()
+        && ClosedBooks.covers(
+            namespace.rule(), known.label(), known.details(), known.boundMillis())) {
+      return ClosedBooks.rejection(namespace);
     }
     RefRecord cancelled =
         RefRecords.cancel(transition, namespace, key, command.reason(), envelope.principal());

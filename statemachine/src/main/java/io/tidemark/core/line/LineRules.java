@@ -5,6 +5,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.fault.BrokenInvariantException;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.SequenceMode;
@@ -207,9 +208,15 @@ public final class LineRules {
     if (refusal == null) {
       refusal = DetailRules.seriesRefusal(namespace, command.details().series());
     }
-    return refusal != null
+    if (refusal == null) {
+      refusal = DetailRules.dateRefusal(rule, command.label(), command.details(), needsDate);
+    }
+    // A node that is still in a past period by mistake learns that from the period's own rules.
+    boolean dated = command.late() || !command.details().documentDate().isEmpty();
+    return refusal != null || !dated
         ? refusal
-        : DetailRules.dateRefusal(rule, command.label(), command.details(), needsDate);
+        : ClosedBooks.refusal(
+            namespace, command.label(), command.details(), transition.replicatedTimeMillis());
   }
 
   /** Stores a higher mark. Every command that moves a mark goes through this method. */

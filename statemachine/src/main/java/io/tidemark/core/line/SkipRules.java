@@ -4,8 +4,10 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
@@ -84,6 +86,11 @@ public final class SkipRules {
     }
     LineKey key = Lines.open(transition, namespace, series, command.label());
     LineRecord stored = LineRules.stored(transition, key, namespace);
+    if (ClosedBooks.coversPeriod(namespace.rule(), command.label())
+        && !RestoreHistory.isHeld(transition.view(), namespace)
+        && (stored == null || !isRepeated(envelope, command, rule, stored))) {
+      return ClosedBooks.rejection(namespace);
+    }
     refusal = outOfBounds(transition, namespace, rule, command, stored);
     if (refusal != null) {
       return refusal;
@@ -94,12 +101,7 @@ public final class SkipRules {
     }
     long from = line.highWaterMark();
     long to = rule.alignUp(command.to());
-    boolean isRetry =
-        line.raiseNonce() == envelope.nonce()
-            && line.raiseIncarnation().equals(envelope.incarnation());
-    if (command.cause() == GapRecord.Cause.RAISED
-        ? isRetry
-        : to == from || (isRetry && to < from)) {
+    if (isRepeated(envelope, command, rule, line)) {
       if (stored == null && transition.featureLevel() >= FeatureLevel.CONSISTENT_RULES) {
         // Only the rule's start covers the skipped values, so it must not change any more.
         LineRules.begin(transition, key, line, namespace);
@@ -152,6 +154,19 @@ public final class SkipRules {
         namespace);
     NamespaceRules.markReserved(transition, namespace);
     return new LineOutcome.HighWaterMarkRaised(from, to);
+  }
+
+  /** Returns whether the command has already had its effect. */
+  private static boolean isRepeated(
+      Envelope envelope, LineCommand.SkipValues command, SequenceRule rule, LineRecord line) {
+    long from = line.highWaterMark();
+    long to = rule.alignUp(Math.clamp(command.to(), 0, SequenceRule.VALUE_MAX));
+    boolean isRetry =
+        line.raiseNonce() == envelope.nonce()
+            && line.raiseIncarnation().equals(envelope.incarnation());
+    return command.cause() == GapRecord.Cause.RAISED
+        ? isRetry
+        : to == from || (isRetry && to < from);
   }
 
   /** Returns a rejection if the period isn't open or the line has no such mark, or null. */

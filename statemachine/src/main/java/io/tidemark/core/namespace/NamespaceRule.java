@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param labels arbitrary key-value pairs
  * @param form the format options of the kind; frozen
  * @param retentionMillis how long documents are kept; 0 for ever
+ * @param closing the date up to which documents can no longer be added or changed
  */
 public record NamespaceRule(
     Kind kind,
@@ -31,7 +32,8 @@ public record NamespaceRule(
     String description,
     SortedMap<String, String> labels,
     Form form,
-    long retentionMillis) {
+    long retentionMillis,
+    Closing closing) {
 
   /** The longest retention short of for ever: a thousand years. */
   public static final long RETENTION_MILLIS_MAX = 365_250 * 86_400_000L;
@@ -61,6 +63,17 @@ public record NamespaceRule(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
   }
 
+  /** Creates a rule that closes nothing. */
+  public NamespaceRule(
+      Kind kind,
+      @Nullable SequenceRule sequence,
+      String description,
+      SortedMap<String, String> labels,
+      Form form,
+      long retentionMillis) {
+    this(kind, sequence, description, labels, form, retentionMillis, Closing.NONE);
+  }
+
   /** Creates a rule for a kind that has no number line. */
   public static NamespaceRule of(Kind kind) {
     return of(kind, Form.standardOf(kind));
@@ -75,6 +88,16 @@ public record NamespaceRule(
   /** Creates a rule with a custom form, for a kind that has no number line. */
   public static NamespaceRule of(Kind kind, Form form) {
     return new NamespaceRule(kind, null, "", Collections.emptySortedMap(), form, 0);
+  }
+
+  /** Returns a copy with another closing. */
+  public NamespaceRule withClosing(Closing other) {
+    return new NamespaceRule(kind, sequence, description, labels, form, retentionMillis, other);
+  }
+
+  /** Returns the time zone of its documents' dates. */
+  public String zone() {
+    return sequence == null ? SequenceRule.ZONE_DEFAULT : sequence.periods().zone();
   }
 
   /** Returns whether a document of this age is past the retention. */
@@ -102,6 +125,9 @@ public record NamespaceRule(
       faults.add(
           new FieldFault(
               "retention", "is longer than 1000 years; leave it out to keep documents for ever"));
+    }
+    if (!closing.isValid()) {
+      faults.add(new FieldFault("closed_through", "is not a date that ends at the stated time"));
     }
     if (description.length() > TEXT_LENGTH_MAX) {
       faults.add(
@@ -160,6 +186,9 @@ public record NamespaceRule(
    * Returns the lowest feature level that supports this rule. Older versions could not decode it.
    */
   public int featureLevel() {
+    if (!closing.equals(Closing.NONE)) {
+      return Math.max(FeatureLevel.CLOSED_BOOKS, withClosing(Closing.NONE).featureLevel());
+    }
     if (retentionMillis != 0) {
       return Math.max(FeatureLevel.RETENTION, sequence == null ? 1 : sequence.featureLevel());
     }

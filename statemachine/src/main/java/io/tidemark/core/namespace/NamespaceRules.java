@@ -113,13 +113,19 @@ public final class NamespaceRules {
               .formatted(conflict.field(), command.namespace(), conflict.detail()),
           List.of(conflict));
     }
+    Rejected closed =
+        ClosedBooks.refusalOfRule(stored, command.rule(), transition.replicatedTimeMillis());
+    if (closed != null) {
+      return closed;
+    }
+    NamespaceRule rule = ClosedBooks.merged(stored, command.rule());
     boolean known = stored != null && stored.pastUse().neverIssued();
     boolean declaredNeverIssued =
         command.neverIssued() && sequence != null && transition.cluster().floor().exact();
     if (declaredNeverIssued && !known && stored != null && stored.pastUse().reserved()) {
       return used(command.namespace());
     }
-    if (live != null && live.rule().equals(command.rule()) && (known || !declaredNeverIssued)) {
+    if (live != null && live.rule().equals(rule) && (known || !declaredNeverIssued)) {
       return new NamespaceOutcome.NamespacePut(live, false);
     }
     if (stored == null && transition.isNearlyFull()) {
@@ -147,12 +153,13 @@ public final class NamespaceRules {
             command.namespace(),
             stored == null ? transition.takeNamespaceNumber() : stored.number(),
             stored == null ? 1 : stored.generation() + 1,
-            command.rule(),
+            rule,
             new PastUse(reserved, closedMillis, known || declaredNeverIssued, formerTemplates),
             /* deleted= */ false,
             ProposalId.of(envelope),
             now);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
+    ClosedBooks.recordChange(transition, envelope, ClosedBooks.closingOf(stored), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
   }
 

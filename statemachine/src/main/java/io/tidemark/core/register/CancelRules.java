@@ -14,6 +14,7 @@ import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
@@ -69,6 +70,10 @@ final class CancelRules {
       String reason) {
     if (known.cancelled()) {
       return new RegisterOutcome.Amended(true);
+    }
+    if (ClosedBooks.covers(
+        namespace.rule(), known.label(), known.details(), known.issuedMillis())) {
+      return ClosedBooks.rejection(namespace);
     }
     if (known.key() == null
         && Register.transaction(transition.view(), namespace.tenant(), known.transaction())

@@ -9,11 +9,13 @@ import io.tidemark.core.document.RefRecords;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.ImportedTransactions;
+import io.tidemark.core.transaction.TransactionAmendments;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -32,8 +34,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ImportCheck {
 
-  /** The result of a dry run. The counts are as in {@link RegisterOutcome.Imported}. */
-  public record Findings(List<FieldFault> faults, int unchanged, int updated, int updatable) {}
+  /**
+   * The result of a dry run. The counts are as in {@link RegisterOutcome.Imported}.
+   *
+   * @param closed whether a row would change closed books
+   */
+  public record Findings(
+      List<FieldFault> faults, boolean closed, int unchanged, int updated, int updatable) {}
 
   private final View view;
   private final NamespaceRecord namespace;
@@ -82,16 +89,21 @@ public final class ImportCheck {
             view, namespace, command, cluster.replicatedTimeMillis(), cluster.featureLevel());
     List<FieldFault> faults = new ArrayList<>();
     List<Verdict.Known> recorded = new ArrayList<>();
+    boolean closed = false;
     for (int i = 0; i < command.rows().size(); i++) {
       switch (check.verdict(command.rows().get(i))) {
         case Verdict.Conflict conflict -> faults.add(conflict.at(i));
+        case Verdict.Closed(Verdict.Conflict conflict) -> {
+          faults.add(conflict.at(i));
+          closed = true;
+        }
         case Verdict.Known known -> recorded.add(known);
         case Verdict.New _, Verdict.Settles _ -> {}
       }
     }
     int updated = (int) recorded.stream().filter(Verdict.Known::changes).count();
     int updatable = (int) recorded.stream().filter(Verdict.Known::updatable).count();
-    return new Findings(faults, recorded.size() - updated, updated, updatable);
+    return new Findings(faults, closed, recorded.size() - updated, updated, updatable);
   }
 
   Verdict verdict(ImportRow row) {
@@ -115,7 +127,45 @@ public final class ImportCheck {
           "reason",
           "has more than %d characters".formatted(IdempotentCommand.CancelRef.REASON_LENGTH_MAX));
     }
-    return number.isFree(view, namespace) ? ofFree(row) : ofTaken(row);
+    Verdict verdict = number.isFree(view, namespace) ? ofFree(row) : ofTaken(row);
+    Rejected closed = closed(number, verdict);
+    // What the lost cluster issued or cancelled must be recorded, whatever its date.
+    if (closed == null || RestoreHistory.isHeld(view, namespace)) {
+      return verdict;
+    }
+    String lead =
+        verdict instanceof Verdict.New && number.details().isDateUnknown()
+            ? "has no date, and "
+            : "is refused: ";
+    return new Verdict.Closed(new Verdict.Conflict("id", lead + closed.detail()));
+  }
+
+  /** Returns a rejection if carrying out the verdict would change closed books, or null. */
+  private @Nullable Rejected closed(ForeignValue number, Verdict verdict) {
+    return switch (verdict) {
+      case Verdict.New _, Verdict.Settles _ ->
+          ClosedBooks.refusal(namespace, number.label(), number.details(), nowMillis);
+      case Verdict.Known known -> known.changes() ? closed(known.document(), known.taken()) : null;
+      case Verdict.Conflict _, Verdict.Closed _ -> null;
+    };
+  }
+
+  private @Nullable Rejected closed(Document known, Amendment taken) {
+    if (known.key() == null && (taken.cancels() || !taken.reason().isEmpty())) {
+      return TransactionAmendments.closed(
+          view,
+          namespace.tenant(),
+          Register.transaction(view, namespace.tenant(), known.transaction()));
+    }
+    Rejected closed =
+        ClosedBooks.refusal(namespace, known.label(), known.details(), known.issuedMillis());
+    return closed != null || taken.date().isEmpty()
+        ? closed
+        : ClosedBooks.refusal(
+            namespace,
+            known.label(),
+            known.details().withStatedDate(taken.date()),
+            known.issuedMillis());
   }
 
   /** Returns why a document can't get this ref or this link, or null. */

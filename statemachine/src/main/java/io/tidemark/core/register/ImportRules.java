@@ -53,6 +53,9 @@ final class ImportRules {
 
   private int updatable;
 
+  /** The first row that would change closed books. */
+  private @Nullable FieldFault closed;
+
   ImportRules(Transition transition, Envelope envelope, RegisterCommand.Import command) {
     this.transition = transition;
     this.envelope = envelope;
@@ -74,6 +77,12 @@ final class ImportRules {
     }
     if (refusal != null) {
       return refusal;
+    }
+    if (closed != null) {
+      return new Rejected(
+          RejectionReason.BOOKS_CLOSED,
+          "nothing was imported: %s %s".formatted(closed.field(), closed.detail()),
+          faults);
     }
     if (!faults.isEmpty()) {
       return new Rejected(
@@ -106,6 +115,11 @@ final class ImportRules {
     return switch (check.verdict(row)) {
       case Verdict.Conflict conflict -> {
         faults.add(conflict.at(index));
+        yield null;
+      }
+      case Verdict.Closed(Verdict.Conflict conflict) -> {
+        faults.add(conflict.at(index));
+        closed = Objects.requireNonNullElse(closed, faults.getLast());
         yield null;
       }
       case Verdict.Known known -> update(row, known);

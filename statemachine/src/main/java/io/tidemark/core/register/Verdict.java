@@ -24,6 +24,9 @@ sealed interface Verdict {
   /** It has an early number of a transaction that was open in a backup, which is committed. */
   record Settles(TransactionRecord transaction) implements Verdict {}
 
+  /** It would change closed books. */
+  record Closed(Conflict conflict) implements Verdict {}
+
   /** It contradicts the state in one of its fields. */
   record Conflict(String field, String detail) implements Verdict {
     FieldFault at(int row) {

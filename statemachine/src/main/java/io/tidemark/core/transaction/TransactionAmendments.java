@@ -1,21 +1,62 @@
 package io.tidemark.core.transaction;
 
 import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.document.Corrections;
 import io.tidemark.core.document.DocumentLink;
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefRecord;
+import io.tidemark.core.document.RefRecords;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.ClosedBooks;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Changes a transaction that has documents, on behalf of a command on the register. */
 public final class TransactionAmendments {
 
   private TransactionAmendments() {}
+
+  /** Returns a rejection if one of the transaction's documents is in closed books, or null. */
+  public static @Nullable Rejected closed(View view, TenantId tenant, TransactionRecord known) {
+    for (TransactionItem item : known.items()) {
+      NamespaceRecord namespace =
+          view.table(NamespaceRecord.TABLE).get(new NamespaceKey(tenant, item.namespace()));
+      if (namespace != null
+          && namespace.rule().closing().hasDate()
+          && item.isAssigned()
+          && isClosed(view, namespace, known, item)) {
+        return ClosedBooks.rejection(namespace);
+      }
+    }
+    return null;
+  }
+
+  private static boolean isClosed(
+      View view, NamespaceRecord namespace, TransactionRecord known, TransactionItem item) {
+    TransactionItem.Numbers numbers = item.numbers();
+    RefKey key =
+        item.isNumbered()
+            ? RefRecords.keyOfValue(
+                view, namespace, item.line(namespace.tenant()), numbers.range().first())
+            : null;
+    if (key == null) {
+      return ClosedBooks.covers(
+          namespace.rule(), numbers.label(), numbers.details(), known.committed().millis());
+    }
+    // An imported document has its own record, to which an update may have added the date.
+    RefRecord own = RefRecords.stored(view, key);
+    return ClosedBooks.covers(namespace.rule(), own.label(), own.details(), own.boundMillis());
+  }
 
   /** Cancels a committed transaction, and records the event. */
   public static void cancel(

@@ -67,7 +67,9 @@ public final class TransactionRules {
               ? EarlyVoids.decide(transition, envelope, key, known, c)
               : voidTransaction(transition, envelope, key, known, c);
       case TransactionCommand.Cancel ignored ->
-          known == null ? unknown(key) : cancel(transition, envelope, key, known, command.reason());
+          known == null
+              ? unknown(key)
+              : cancelUnlessClosed(transition, envelope, key, known, command.reason());
     };
   }
 
@@ -211,6 +213,19 @@ public final class TransactionRules {
     TransactionEnds.release(
         transition, key, known, GapRecord.Cause.VOIDED, reason, envelope.principal());
     return end(transition, envelope, key, known, TransactionState.VOIDED, known.items(), reason);
+  }
+
+  private static Outcome cancelUnlessClosed(
+      Transition transition,
+      Envelope envelope,
+      TransactionKey key,
+      TransactionRecord known,
+      String reason) {
+    Rejected closed =
+        known.state() == TransactionState.COMMITTED
+            ? TransactionAmendments.closed(transition.view(), key.tenant(), known)
+            : null;
+    return closed != null ? closed : cancel(transition, envelope, key, known, reason);
   }
 
   static Outcome cancel(

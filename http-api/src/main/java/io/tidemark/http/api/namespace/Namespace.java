@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers the worker numbers that snowflakes may use, if they are restricted
  * @param exhaustedAt when the namespace runs out of IDs
  * @param retention how long documents are kept, if not for ever
+ * @param closedThrough the date up to which the books are closed, if any
  * @param description free-form text
  * @param labels free-form key-value labels
  * @param frozen whether the settings that could cause duplicates have become immutable
@@ -64,6 +65,7 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Nullable String workers,
     @JsonInclude(NON_NULL) @Nullable Instant exhaustedAt,
     @JsonInclude(NON_NULL) @Nullable String retention,
+    @JsonInclude(NON_NULL) @Nullable String closedThrough,
     String description,
     Map<String, String> labels,
     Boolean frozen,
@@ -228,6 +230,7 @@ public record Namespace(
             : null,
         exhaustion.isPresent() ? Instant.ofEpochMilli(exhaustion.getAsLong()) : null,
         duration(rule.retentionMillis()),
+        rule.closing().hasDate() ? rule.closing().through() : null,
         rule.description(),
         rule.labels(),
         stored.isFrozen(),

@@ -3,6 +3,7 @@ package io.tidemark.http.api.namespace;
 import static java.util.Objects.requireNonNullElse;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -50,6 +51,12 @@ import org.jspecify.annotations.Nullable;
  * @param allowedSeries the only series that get new numbers; null or empty allows any
  * @param maxLength the most characters that a new ID may have; null for no limit
  * @param retention how long documents are kept, such as 3650d; null keeps them for ever
+ * @param closedThrough a past date, such as 2026-12-31, up to which documents can't be added or
+ *     changed. PUT keeps the stored date if this is omitted or null. To reopen, send an earlier
+ *     date, or PATCH it to null. Before closing, get the unexplained numbers from the gap report
+ *     with {@code to}, and send this field to {@code preview}, alone or in a rule: like the change
+ *     itself, it fails with {@code transactions_open} and names the transactions that must end
+ *     first
  * @param rendering the text format of {@code uuid7} and {@code uuid4}
  * @param prefix the prefix; required for {@code typeid}
  * @param layout the bit layout of {@code snowflake} and {@code snowflake53}
@@ -79,6 +86,7 @@ public record RuleRequest(
     @Nullable List<String> allowedSeries,
     @Schema(type = "integer") @Nullable Object maxLength,
     @Schema(type = "string") @Nullable Object retention,
+    @Nullable String closedThrough,
     @Schema(oneOf = UuidRendering.class) @Nullable String rendering,
     @Nullable String prefix,
     @Nullable Layout layout,
@@ -100,7 +108,16 @@ public record RuleRequest(
         requireNonNullElse(description, ""),
         labels == null ? new TreeMap<>() : new TreeMap<>(labels),
         form(Form.standardOf(ofKind), errors),
-        millis("retention", retention, "keeps documents for ever", errors));
+        millis("retention", retention, "keeps documents for ever", errors),
+        closing(errors));
+  }
+
+  private Closing closing(FieldErrors errors) {
+    Optional<Closing> parsed = Optional.ofNullable(closedThrough).flatMap(Closing::parse);
+    if (closedThrough != null && parsed.isEmpty()) {
+      errors.addError("closed_through", "must be a past date from 1971 on, such as 2025-12-31");
+    }
+    return parsed.orElse(Closing.NONE);
   }
 
   private Form form(Form defaults, FieldErrors errors) {

@@ -146,7 +146,8 @@ final class DocumentsResource {
     Code.DOCUMENT_NOT_FOUND,
     Code.ID_INVALID,
     Code.PART_OF_TRANSACTION,
-    Code.UNKNOWN_FEATURE
+    Code.UNKNOWN_FEATURE,
+    Code.BOOKS_CLOSED
   })
   ListedDocument cancelDocumentById(
       Exchange exchange, @PathVariable String name, @Body CancelRequest body) {

@@ -43,7 +43,8 @@ final class ImportResource {
     Code.UNKNOWN_FEATURE,
     Code.LIMIT_REACHED,
     Code.STATE_FULL,
-    Code.DISK_FULL
+    Code.DISK_FULL,
+    Code.BOOKS_CLOSED
   })
   ImportResult importDocuments(
       Exchange exchange, @PathVariable String name, @Body ImportRequest body) {

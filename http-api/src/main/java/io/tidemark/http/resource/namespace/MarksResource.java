@@ -83,7 +83,8 @@ final class MarksResource {
     Code.WRONG_KIND,
     Code.SERIES_INVALID,
     Code.UNKNOWN_FEATURE,
-    Code.IDEMPOTENCY_KEY_REUSED
+    Code.IDEMPOTENCY_KEY_REUSED,
+    Code.BOOKS_CLOSED
   })
   HttpResponse<RaisedMark> raiseMark(
       Exchange exchange, @PathVariable String name, @Body RaiseRequest body) {
@@ -126,7 +127,8 @@ final class MarksResource {
     Code.WRONG_KIND,
     Code.RULE_INVALID,
     Code.SERIES_INVALID,
-    Code.UNKNOWN_FEATURE
+    Code.UNKNOWN_FEATURE,
+    Code.BOOKS_CLOSED
   })
   ContinuedLine continueAfter(
       Exchange exchange, @PathVariable String name, @Body ContinueRequest body) {

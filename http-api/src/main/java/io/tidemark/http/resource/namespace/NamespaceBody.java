@@ -1,5 +1,6 @@
 package io.tidemark.http.resource.namespace;
 
+import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -61,7 +62,11 @@ record NamespaceBody(NamespaceRule rule, boolean neverIssued) {
           "is %s and can't be changed by itself, because each kind has its own fields; PUT the whole rule"
               .formatted(kind));
     }
-    return RuleParser.parse(name, merged);
+    NamespaceBody body = RuleParser.parse(name, merged);
+    boolean reopens = stored.rule().closing().hasDate() && !body.rule().closing().hasDate();
+    return reopens
+        ? new NamespaceBody(body.rule().withClosing(Closing.REOPEN), body.neverIssued())
+        : body;
   }
 
   private static JsonFields merged(NamespaceRecord stored, JsonFields requested, byte[] patch) {

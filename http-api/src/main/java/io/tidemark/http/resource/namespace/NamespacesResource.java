@@ -115,7 +115,10 @@ final class NamespacesResource {
     return withEtag(HttpStatus.OK, Namespace.of(listed));
   }
 
-  /** Create or replace a namespace's rule. Omitted fields take their defaults. */
+  /**
+   * Create or replace a namespace's rule. Omitted fields take their defaults, except {@code
+   * closed_through}, which is kept.
+   */
   @Put("/{name}")
   @RequiresPermission(Permission.MANAGE)
   @Parameter(name = "If-Match", in = ParameterIn.HEADER, description = IF_MATCH)
@@ -130,6 +133,7 @@ final class NamespacesResource {
   @MayCreate
   @Errors({
     Code.RULE_FROZEN,
+    Code.BOOKS_CLOSED,
     Code.TRANSACTIONS_OPEN,
     Code.PRECONDITION_FAILED,
     Code.RULE_INVALID,
@@ -168,6 +172,7 @@ final class NamespacesResource {
   @Errors({
     Code.NAMESPACE_NOT_FOUND,
     Code.RULE_FROZEN,
+    Code.BOOKS_CLOSED,
     Code.TRANSACTIONS_OPEN,
     Code.PRECONDITION_FAILED,
     Code.RULE_INVALID
@@ -201,7 +206,8 @@ final class NamespacesResource {
   }
 
   /**
-   * Preview upcoming IDs. Uses the rule in the body, or the namespace's rule if there is no body.
+   * Preview upcoming IDs. Uses the rule in the body, or the namespace's rule if there is no body. A
+   * body with only {@code closed_through} checks whether the books can be closed.
    *
    * @param series the series to preview, by default an example; also accepted in the body
    * @param date the document date, such as 2026-11-30, by default today; also accepted in the body
@@ -209,7 +215,13 @@ final class NamespacesResource {
   @Post("/{name}/preview")
   @RequiresPermission(Permission.READ)
   @RequestBody(content = @Content(schema = @Schema(implementation = RuleRequest.class)))
-  @Errors({Code.NAMESPACE_NOT_FOUND, Code.RULE_INVALID, Code.SERIES_INVALID})
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.RULE_INVALID,
+    Code.SERIES_INVALID,
+    Code.TRANSACTIONS_OPEN,
+    Code.BOOKS_CLOSED
+  })
   Preview previewIds(
       Exchange exchange,
       @PathVariable String name,
@@ -225,7 +237,7 @@ final class NamespacesResource {
       throw HttpProblems.invalid("date", "must be a date such as 2026-11-30 or 2026-11-30T15");
     }
     Optional<NamespaceBody> parsed =
-        fields.isEmpty() ? Optional.empty() : Optional.of(RuleParser.parse(namespace, fields));
+        fields.isEmpty() ? Optional.empty() : Optional.of(previewed(exchange, namespace, fields));
     boolean neverIssued = parsed.map(NamespaceBody::neverIssued).orElse(false);
     NamespaceService.Preview preview =
         namespaces()
@@ -237,6 +249,18 @@ final class NamespacesResource {
                 chosenSeries,
                 chosenDate);
     return new Preview(name, preview.period().orElse(null), preview.examples(), preview.warnings());
+  }
+
+  private NamespaceBody previewed(Exchange exchange, NamespaceName name, JsonFields fields) {
+    Optional<String> through = fields.text("closed_through");
+    boolean alone = fields.isEmpty();
+    through.ifPresent(day -> fields.addText("closed_through", day));
+    NamespaceBody body = RuleParser.parse(name, fields);
+    if (!alone) {
+      return body;
+    }
+    Listed stored = namespaces().get(exchange.context(), name, Consistency.LINEARIZABLE);
+    return new NamespaceBody(stored.namespace().rule().withClosing(body.rule().closing()), false);
   }
 
   /** Consumes a field that may be given in the query or in the body. */

@@ -66,7 +66,13 @@ final class RefsResource {
       name = "ref",
       in = ParameterIn.PATH,
       description = "the document's reference, which may have slashes")
-  @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND, Code.REF_AMBIGUOUS, Code.UNKNOWN_FEATURE})
+  @Errors({
+    Code.NAMESPACE_NOT_FOUND,
+    Code.REF_NOT_FOUND,
+    Code.REF_AMBIGUOUS,
+    Code.UNKNOWN_FEATURE,
+    Code.BOOKS_CLOSED
+  })
   Document cancelDocument(
       Exchange exchange,
       @PathVariable String name,

@@ -108,6 +108,7 @@ final class TransactionsResource {
     Code.DOCUMENT_NOT_FOUND,
     Code.TRANSACTION_ENDED,
     Code.NAMESPACE_HELD,
+    Code.BOOKS_CLOSED,
     Code.PERIOD_NOT_OPEN,
     Code.DATE_OUT_OF_ORDER,
     Code.UNKNOWN_FEATURE,
@@ -137,6 +138,7 @@ final class TransactionsResource {
     Code.DOCUMENT_NOT_FOUND,
     Code.TRANSACTION_ENDED,
     Code.NAMESPACE_HELD,
+    Code.BOOKS_CLOSED,
     Code.PERIOD_NOT_OPEN,
     Code.DATE_OUT_OF_ORDER,
     Code.UNKNOWN_FEATURE,
@@ -172,6 +174,7 @@ final class TransactionsResource {
     Code.TRANSACTION_ENDED,
     Code.TRANSACTION_FORGOTTEN,
     Code.NAMESPACE_HELD,
+    Code.BOOKS_CLOSED,
     Code.PERIOD_NOT_OPEN,
     Code.DATE_OUT_OF_ORDER,
     Code.NOT_REPEATABLE
@@ -219,7 +222,12 @@ final class TransactionsResource {
   @Post("/{id}/cancel")
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
-  @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
+  @Errors({
+    Code.TRANSACTION_NOT_FOUND,
+    Code.TRANSACTION_ENDED,
+    Code.TRANSACTION_FORGOTTEN,
+    Code.BOOKS_CLOSED
+  })
   HttpResponse<Transaction> cancelTransaction(
       Exchange exchange, @PathVariable String id, @Body Reason body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");

@@ -66,8 +66,10 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
         !rule.resets()
             ? PeriodSpan.ENDLESS
             : calendar.get().spanOf(rule.recurrence().periodOf(date.day(), date.hour().orElse(0)));
+    // The state machine refuses a closed date, unless the request is a retry.
+    boolean sent = kept || namespace.rule().closing().covers(date.day());
     return Result.of(
-        new Placement(span, new DocumentDetails(series, kept ? date.toString() : ""), true));
+        new Placement(span, new DocumentDetails(series, sent ? date.toString() : ""), true));
   }
 
   private static Problem tooFarAhead(NamespaceName name, DocumentDate date) {

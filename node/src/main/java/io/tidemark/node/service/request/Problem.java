@@ -105,6 +105,7 @@ public record Problem(
       case NAMESPACE_HELD -> Code.NAMESPACE_HELD;
       case SERIES_INVALID -> Code.SERIES_INVALID;
       case DATE_OUT_OF_ORDER -> Code.DATE_OUT_OF_ORDER;
+      case BOOKS_CLOSED -> Code.BOOKS_CLOSED;
       case REF_CONFLICT -> Code.REF_CONFLICT;
       case IMPORT_CONFLICT -> Code.IMPORT_CONFLICT;
       case REF_NOT_FOUND -> Code.REF_NOT_FOUND;
@@ -256,6 +257,8 @@ public record Problem(
     DESTINATION_NOT_FOUND(404, "Destination not found"),
     /** The namespace issues nothing until it is resumed after a restore. */
     NAMESPACE_HELD(409, "Namespace on hold"),
+    /** The document or period is not after the rule's {@code closed_through}. */
+    BOOKS_CLOSED(409, "Books closed"),
     /** The series is missing, malformed, or not printed by the template. */
     SERIES_INVALID(422, "Invalid series"),
     /** The namespace is chronological, and has a document with a later date. */
