@@ -1,6 +1,7 @@
 package io.tidemark.tools.document;
 
 import io.tidemark.http.api.file.FileImportReport;
+import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.file.FileImport;
@@ -88,8 +89,10 @@ final class DocumentsImportCommand implements Callable<Integer> {
 
   private int print(FileImportReport report, FileMessages messages) throws IOException {
     messages.describe(report.file(), report.skipped(), report.warnings());
-    if (report.cancelled() > 0) {
-      messages.notice("cancelled in the file: " + report.cancelled());
+    if (dryRun && client.output() != ClientOptions.Output.JSON) {
+      messages.preview(report.preview());
+    } else if (report.problems().isEmpty()) {
+      messages.summarize(report.preview());
     }
     if (client.output() == ClientOptions.Output.JSON) {
       CommandOutput.print(spec, ApiJson.MAPPER.writeValueAsString(report));
@@ -150,9 +153,12 @@ final class DocumentsImportCommand implements Callable<Integer> {
     }
 
     @Override
-    public boolean confirmsJumps(List<RowProblem> jumps) {
+    public boolean confirmsJumps(List<RowProblem> jumps, ImportPreview preview) {
       if (!prompt.canConfirm()) {
         return false;
+      }
+      if (!dryRun) {
+        messages.preview(preview);
       }
       jumps.forEach(jump -> messages.notice(messages.text(jump)));
       return prompt.confirm("An import that skips numbers can't be undone.", file.namespace());

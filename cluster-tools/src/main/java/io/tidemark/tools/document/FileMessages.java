@@ -1,18 +1,22 @@
 package io.tidemark.tools.document;
 
 import io.tidemark.http.api.file.FileLayout;
+import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.file.SkippedRows;
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.http.file.table.Cells;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.output.Columns;
 import io.tidemark.tools.output.CommandOutput;
+import io.tidemark.tools.output.Pages;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Prints on standard error how a file was read, and why it was refused. */
@@ -43,6 +47,50 @@ record FileMessages(CommandSpec spec, String file) {
                 "skipped %d: %s (%s)"
                     .formatted(each.count(), each.detail(), rows(each.rows(), each.count()))));
     warnings.forEach(warning -> notice("warning: " + warning));
+  }
+
+  /** Prints some documents as they were read, without the columns that all of them lack. */
+  void preview(ImportPreview preview) {
+    if (preview.rows().isEmpty()) {
+      return;
+    }
+    List<String> header =
+        List.of("ROW", "ID", "REF", "DATE", "STATE", "TRANSACTION", "REASON", "CORRECTS");
+    List<List<String>> rows =
+        preview.rows().stream()
+            .map(
+                row ->
+                    Pages.cells(
+                        row.row(),
+                        row.id(),
+                        row.ref(),
+                        row.date(),
+                        row.state(),
+                        row.transaction(),
+                        row.reason(),
+                        row.corrects()))
+            .toList();
+    List<Integer> filled =
+        IntStream.range(0, header.size())
+            .filter(i -> rows.stream().anyMatch(row -> !row.get(i).equals(Columns.NOTHING)))
+            .boxed()
+            .toList();
+    notice("%d of %d documents, as they were read:".formatted(rows.size(), preview.documents()));
+    Columns.aligned(select(header, filled), rows.stream().map(row -> select(row, filled)).toList())
+        .lines()
+        .forEach(line -> spec.commandLine().getErr().println("  " + line));
+    summarize(preview);
+  }
+
+  private static List<String> select(List<String> cells, List<Integer> positions) {
+    return positions.stream().map(cells::get).map(Cells::oneLine).toList();
+  }
+
+  void summarize(ImportPreview preview) {
+    if (preview.firstDate() != null) {
+      notice("dates in the file: %s to %s".formatted(preview.firstDate(), preview.lastDate()));
+    }
+    notice("cancelled in the file: " + preview.cancelled());
   }
 
   /** Prints the problems and the command that would work, and returns the exit code. */

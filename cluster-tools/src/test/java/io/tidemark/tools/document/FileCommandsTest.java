@@ -38,6 +38,24 @@ final class FileCommandsTest {
   }
 
   @Test
+  void aDryRunShowsTheRowsAsTheyWereRead() throws Exception {
+    CommandRun run = run("import", "id,ref,date\n7,a,13.2.2025", "--dry-run");
+
+    assertTrue(
+        run.err()
+            .replaceAll(" +", " ")
+            .contains(
+"""
+1 of 1 documents, as they were read:
+ ROW ID REF DATE
+ 2 7 a 2025-02-13
+dates in the file: 2025-02-13 to 2025-02-13
+cancelled in the file: 0
+"""),
+        run::err);
+  }
+
+  @Test
   void anImportOutlastsAnOutageAndPrintsTheNextId() throws Exception {
     node.first(RESULT).first(503, "{}");
     CommandRun run = run("import", "id,ref\n7,a");

@@ -1,6 +1,7 @@
 package io.tidemark.http.file;
 
 import io.tidemark.http.api.file.FileImportReport;
+import io.tidemark.http.api.file.ImportPreview;
 import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.namespace.ImportResult;
 import io.tidemark.http.api.namespace.Namespace;
@@ -30,7 +31,7 @@ public final class FileImport {
     default void written(int done, int total) {}
 
     /** Returns whether to go on although rows skip many numbers. Nothing else is wrong. */
-    default boolean confirmsJumps(List<RowProblem> jumps) {
+    default boolean confirmsJumps(List<RowProblem> jumps, ImportPreview preview) {
       return false;
     }
   }
@@ -61,7 +62,7 @@ public final class FileImport {
     ImportPlan plan = new ImportPlan(register, namespace, options, listener);
     FileFindings findings = plan.check(content, limits);
     if (!findings.hasProblems()
-        || (plan.onlyJumps() && listener.confirmsJumps(findings.problems()))) {
+        || (plan.onlyJumps() && listener.confirmsJumps(findings.problems(), plan.preview()))) {
       return (dryRun ? plan.totals() : write(plan.rows(), options))
           .report(dryRun, plan.preview(), findings);
     }
