@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a workbook's numbers into text. Dates become ISO dates, and formats that spell an ID, such
- * as {@code 0000} or {@code "INV-"0000}, are applied. No format hides a digit.
+ * as {@code 0000}, {@code "INV-"0000}, {@code "o"General} or {@code "INV-"@}, are applied. No
+ * format hides a digit.
  */
 final class NumberFormats {
 
@@ -25,8 +26,12 @@ final class NumberFormats {
   private static final int SERIAL_DAY_MAX = 2_900_000;
   private static final int DAY_SECONDS = 86_400;
 
-  /** Quoted text, an escaped character, a colour or locale, spacing, or any one character. */
-  private static final Pattern TOKEN = Pattern.compile("\"([^\"]*)\"|\\\\(.)|\\[[^]]*]|[_*].|(.)");
+  /**
+   * Quoted text, an escaped character, a colour or locale, spacing, "General", or any one
+   * character.
+   */
+  private static final Pattern TOKEN =
+      Pattern.compile("\"([^\"]*)\"|\\\\(.)|\\[[^]]*]|[_*].|((?i:General)|.)");
 
   private static final Pattern DATE = Pattern.compile("(?i).*[dy].*");
   private static final Pattern WHOLE = Pattern.compile("[-/ ]*[0#][-/ 0#]*");
@@ -39,7 +44,12 @@ final class NumberFormats {
         (countsFrom1904 ? LocalDate.of(1904, 1, 1) : LocalDate.of(1899, 12, 30)).atStartOfDay();
   }
 
-  private record Token(String text, boolean isLiteral) {}
+  private record Token(String text, boolean isLiteral) {
+    /** Returns whether it stands for the whole value. */
+    boolean isValue() {
+      return !isLiteral && (text.equals("@") || text.equalsIgnoreCase("General"));
+    }
+  }
 
   /**
    * @param formatId identifies the built-in formats
@@ -54,7 +64,10 @@ final class NumberFormats {
     List<Token> tokens =
         (format == null || format.length() > FORMAT_LENGTH_MAX || number.signum() < 0)
             ? List.of()
-            : tokens(format);
+            : sections(format).getFirst();
+    if (hasOneValue(tokens)) {
+      return around(number.toPlainString(), tokens);
+    }
     String symbols =
         tokens.stream()
             .filter(token -> !token.isLiteral())
@@ -83,17 +96,45 @@ final class NumberFormats {
         || (formatId >= 50 && formatId <= 58);
   }
 
-  /** Returns the tokens of the section for positive numbers. */
-  private static List<Token> tokens(String format) {
-    List<Token> tokens = new ArrayList<>();
-    for (Matcher token = TOKEN.matcher(format); token.find() && !token.group().equals(";"); ) {
+  /** Returns whether a format shows more than the text of a cell and padding. */
+  static boolean addsToText(String format) {
+    return format.length() <= FORMAT_LENGTH_MAX
+        && format.contains("@")
+        && !formattedText("", format).isBlank();
+  }
+
+  /** Applies the section for texts, which is the last one. */
+  static String formattedText(String text, String format) {
+    List<Token> tokens = sections(format).getLast();
+    return hasOneValue(tokens) ? around(text, tokens) : text;
+  }
+
+  private static boolean hasOneValue(List<Token> tokens) {
+    return tokens.stream().filter(Token::isValue).count() == 1;
+  }
+
+  private static String around(String value, List<Token> tokens) {
+    return tokens.stream()
+        .map(token -> token.isValue() ? value : token.text())
+        .collect(Collectors.joining());
+  }
+
+  /** Returns the tokens of each section. The first one is for positive numbers. */
+  private static List<List<Token>> sections(String format) {
+    List<List<Token>> sections = new ArrayList<>();
+    sections.add(new ArrayList<>());
+    for (Matcher token = TOKEN.matcher(format); token.find(); ) {
+      if (token.group().equals(";")) {
+        sections.add(new ArrayList<>());
+        continue;
+      }
       for (int group = 1; group <= 3; group++) {
         if (token.group(group) != null) {
-          tokens.add(new Token(token.group(group), group < 3));
+          sections.getLast().add(new Token(token.group(group), group < 3));
         }
       }
     }
-    return tokens;
+    return sections;
   }
 
   /** Fills the placeholders from the right. The leftmost one takes the remaining digits. */

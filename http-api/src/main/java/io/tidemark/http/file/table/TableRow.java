@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * One row of a table.
  *
  * @param number the line of the file on which it begins, or its number in the worksheet, from 1
- * @param cells exactly as in the file
+ * @param cells exactly as in the file, or as the worksheet shows them
  * @param struck the positions of the cells whose whole text is struck through; never an empty cell
  */
 public record TableRow(int number, List<String> cells, Set<Integer> struck) {

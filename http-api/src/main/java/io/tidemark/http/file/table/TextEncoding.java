@@ -47,9 +47,11 @@ record TextEncoding(Charset charset, boolean isAssumed, boolean isValid) {
     } else if (decodes(content, UTF_8)) {
       return new TextEncoding(UTF_8, false, true);
     } else if (hasUtf8Sequence(content)) {
+      // Two encodings are mixed, or one with two bytes per character looks like UTF-8 in places.
       throw new UnreadableFileException(
-          "is only partly UTF-8; save it as UTF-8, or name its encoding, such as --encoding"
-              + " windows-1252");
+          "is not valid UTF-8; save it as UTF-8, or name its encoding with --encoding: for example"
+              + " GBK or Big5 for Chinese, Shift_JIS for Japanese, EUC-KR for Korean, windows-1251"
+              + " for Cyrillic, or windows-1252 for Western European text");
     }
     return new TextEncoding(WINDOWS, true, decodes(content, WINDOWS));
   }

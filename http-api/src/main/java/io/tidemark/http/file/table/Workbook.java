@@ -8,6 +8,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import javax.xml.stream.XMLStreamException;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
@@ -20,33 +21,43 @@ import org.jspecify.annotations.Nullable;
 final class Workbook implements TableFile {
 
   /** Formatting alone can give a row 16,384 cells. */
-  private static final int COLUMNS_MAX = 1_000;
+  static final int COLUMNS_MAX = 1_000;
 
   /** Shared strings can make a row far longer than its XML. */
   private static final int ROW_CHARS_MAX = 100_000;
 
   private final ReadableWorkbook workbook;
+  private final WorkbookCheck check;
+  private final WorkbookParts parts;
+  private final CellStyles styles;
   private final NumberFormats formats;
   private final FileLimits limits;
 
-  private Workbook(ReadableWorkbook workbook, NumberFormats formats, FileLimits limits) {
-    this.workbook = workbook;
-    this.formats = formats;
+  private Workbook(FileContent content, WorkbookCheck check, FileLimits limits)
+      throws IOException, XMLStreamException {
+    this.check = check;
     this.limits = limits;
+    this.formats = new NumberFormats(check.countsFrom1904());
+    this.parts = new WorkbookParts(content);
+    ReadingOptions options = new ReadingOptions(check.hasStyles(), true);
+    try {
+      this.styles = new CellStyles(parts, check.hasStrike());
+      this.workbook =
+          switch (content) {
+            case FileContent.OnDisk(Path path) -> new ReadableWorkbook(path.toFile(), options);
+            case FileContent.InMemory memory -> new ReadableWorkbook(memory.open(), options);
+          };
+    } catch (IOException | XMLStreamException | RuntimeException e) {
+      parts.close();
+      throw e;
+    }
   }
 
   static Workbook open(FileContent content, FileLimits limits) {
     WorkbookCheck check = WorkbookCheck.of(content, limits);
-    ReadingOptions options = new ReadingOptions(check.hasStyles(), true);
     try {
-      return new Workbook(
-          switch (content) {
-            case FileContent.OnDisk(Path path) -> new ReadableWorkbook(path.toFile(), options);
-            case FileContent.InMemory memory -> new ReadableWorkbook(memory.open(), options);
-          },
-          new NumberFormats(check.countsFrom1904()),
-          limits);
-    } catch (IOException | RuntimeException e) {
+      return new Workbook(content, check, limits);
+    } catch (IOException | XMLStreamException | RuntimeException e) {
       throw damaged();
     }
   }
@@ -64,7 +75,9 @@ final class Workbook implements TableFile {
 
   @Override
   public void close() throws IOException {
-    workbook.close();
+    try (parts) {
+      workbook.close();
+    }
   }
 
   private final class Worksheet implements Table {
@@ -75,12 +88,27 @@ final class Workbook implements TableFile {
     }
 
     @Override
+    public List<TableRow> firstRows() {
+      try (Stream<TableRow> rows = rows(false)) {
+        return rows.limit(FIRST_ROWS_MAX).toList();
+      }
+    }
+
+    @Override
     public Stream<TableRow> rowsFrom(int number) {
+      return rows(true).filter(row -> row.number() >= number);
+    }
+
+    private Stream<TableRow> rows(boolean spreadsAcross) {
+      String part = parts.sheet(sheet.getId());
+      MergedCells merged = new MergedCells(check.mergedRanges(part), spreadsAcross);
       try {
-        Stream<Row> rows = sheet.openStream();
-        return new Rows(rows.iterator())
-            .stream().filter(row -> row.number() >= number).onClose(rows::close);
-      } catch (IOException | RuntimeException e) {
+        Stream<Row> values = sheet.openStream();
+        XmlPart xml = styles.arePlain() ? null : parts.open(part);
+        Stream<TableRow> rows =
+            new Rows(values.iterator(), xml, merged).stream().onClose(values::close);
+        return xml == null ? rows : rows.onClose(xml::close);
+      } catch (IOException | XMLStreamException | RuntimeException e) {
         throw damaged();
       }
     }
@@ -98,10 +126,14 @@ final class Workbook implements TableFile {
 
   private final class Rows implements RowCursor {
     private final Iterator<Row> rows;
+    private final @Nullable XmlPart xml;
+    private final MergedCells merged;
     private int number;
 
-    Rows(Iterator<Row> rows) {
+    Rows(Iterator<Row> rows, @Nullable XmlPart xml, MergedCells merged) {
       this.rows = rows;
+      this.xml = xml;
+      this.merged = merged;
     }
 
     @Override
@@ -121,12 +153,26 @@ final class Workbook implements TableFile {
       } catch (RuntimeException e) {
         throw damaged();
       }
+      requireShort(cells); // Before a format copies them.
+      TableRow shown = merged.apply(styled(cells));
+      requireShort(shown.cells());
+      return shown;
+    }
+
+    private TableRow styled(List<String> cells) {
+      try {
+        return xml == null ? new TableRow(number, cells) : styles.apply(xml, number, cells);
+      } catch (XMLStreamException | RuntimeException e) {
+        throw damaged();
+      }
+    }
+
+    private void requireShort(List<String> cells) {
       if (cells.stream().mapToLong(String::length).sum() > ROW_CHARS_MAX) {
         throw new UnreadableFileException(
             "has more than %d characters in row %d; save the sheet as CSV"
                 .formatted(ROW_CHARS_MAX, number));
       }
-      return new TableRow(number, cells);
     }
 
     private String text(Cell cell) {

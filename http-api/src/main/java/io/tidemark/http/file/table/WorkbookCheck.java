@@ -1,15 +1,16 @@
 package io.tidemark.http.file.table;
 
 import com.fasterxml.aalto.UncheckedStreamException;
-import com.fasterxml.aalto.stax.InputFactoryImpl;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -19,7 +20,6 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * cell names.
  *
  * <p>The check uses the same ZIP and XML parsers, and trusts neither the names of the parts nor
- * their stated sizes.
+ * their stated sizes. It also collects what must be known before the first row is read.
  */
 final class WorkbookCheck {
 
@@ -59,6 +59,7 @@ final class WorkbookCheck {
   private final FileLimits limits;
   private final long unpackedBytesMax;
   private final Set<String> names = new HashSet<>();
+  private final Map<String, long[]> mergedRanges = new HashMap<>();
   private long namesChars;
   private long unpackedBytes;
   private long itemStart;
@@ -68,6 +69,7 @@ final class WorkbookCheck {
   private int arrayFormulas;
   private int sheets;
   private boolean hasStyles;
+  private boolean hasStrike;
   private boolean countsFrom1904;
 
   private WorkbookCheck(FileLimits limits, long packedBytes) {
@@ -78,15 +80,9 @@ final class WorkbookCheck {
 
   /** Checks a workbook, and throws if it is damaged or too large. */
   static WorkbookCheck of(FileContent content, FileLimits limits) {
-    ZipFile.Builder builder =
-        switch (content) {
-          case FileContent.OnDisk(Path path) -> ZipFile.builder().setPath(path);
-          case FileContent.InMemory(byte[] bytes) ->
-              ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(bytes));
-        };
     try {
       require(countParts(content) <= PARTS_MAX);
-      try (ZipFile zip = builder.setIgnoreLocalFileHeader(true).get()) {
+      try (ZipFile zip = WorkbookParts.archive(content)) {
         WorkbookCheck check = new WorkbookCheck(limits, content.size());
         check.readParts(zip);
         return check;
@@ -120,6 +116,15 @@ final class WorkbookCheck {
     return hasStyles;
   }
 
+  boolean hasStrike() {
+    return hasStrike;
+  }
+
+  /** Returns the ranges of a sheet's part, for {@link MergedCells}. */
+  long[] mergedRanges(String part) {
+    return mergedRanges.getOrDefault(WorkbookParts.key(part), new long[0]);
+  }
+
   boolean countsFrom1904() {
     return countsFrom1904;
   }
@@ -129,9 +134,7 @@ final class WorkbookCheck {
       throw new UnreadableFileException(
           "is an OpenDocument file (.ods); save the sheet as CSV or .xlsx");
     }
-    XMLInputFactory parsers = new InputFactoryImpl();
-    parsers.setProperty(XMLInputFactory.SUPPORT_DTD, false);
-    parsers.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+    XMLInputFactory parsers = XmlPart.parsers();
     long previousEnd = 0;
     for (ZipArchiveEntry entry : Collections.list(zip.getEntriesInPhysicalOrder())) {
       require(entry.getMethod() == ZipEntry.DEFLATED || entry.getMethod() == ZipEntry.STORED);
@@ -139,7 +142,10 @@ final class WorkbookCheck {
       try (Unpacked in = new Unpacked(zip.getInputStream(entry))) {
         itemStart = unpackedBytes;
         try {
-          new Part(parsers.createXMLStreamReader(in)).read();
+          Part part = new Part(parsers.createXMLStreamReader(in));
+          part.read();
+          mergedRanges.put(
+              WorkbookParts.key(entry.getName()), part.merged.build().sorted().toArray());
         } catch (XMLStreamException | UncheckedStreamException e) {
           // A picture, for example. The library would get no further either.
         }
@@ -162,7 +168,7 @@ final class WorkbookCheck {
   private void keep(long bytes) {
     sharedBytes += bytes;
     if (sharedBytes > limits.sharedBytesMax()) {
-      throw tooLarge((limits.sharedBytesMax() >> 20) + " MiB of shared strings");
+      throw tooLarge((limits.sharedBytesMax() >> 20) + " MiB of shared strings and formatting");
     }
   }
 
@@ -183,6 +189,7 @@ final class WorkbookCheck {
   /** One XML file of the workbook. */
   private final class Part {
     private final XMLStreamReader xml;
+    private final LongStream.Builder merged = LongStream.builder();
     private int depth;
 
     /** The depth of the open row or shared string; 0 outside. */
@@ -222,6 +229,11 @@ final class WorkbookCheck {
         case "c" -> startCell();
         case "v" -> readValue();
         case "f" -> readFormula();
+        case "strike" -> hasStrike |= CellStyles.isOn(attribute("val"));
+        case "mergeCell" -> {
+          keep(3L * Long.BYTES); // Sorting copies it twice.
+          MergedCells.pack(attribute("ref")).ifPresent(merged);
+        }
         case "Override" ->
             hasStyles |= attribute("ContentType").endsWith("spreadsheetml.styles+xml");
         case "workbookPr" -> countsFrom1904 |= Set.of("1", "true").contains(attribute("date1904"));

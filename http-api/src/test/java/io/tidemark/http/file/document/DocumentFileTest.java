@@ -168,7 +168,7 @@ id,ref,state
     bytes[bytes.length - 1] = (byte) 0xf6;
 
     Exception refusal = assertThrows(UnreadableFileException.class, () -> read(bytes));
-    assertTrue(refusal.toString().contains("only partly UTF-8"));
+    assertTrue(refusal.toString().contains("is not valid UTF-8"));
   }
 
   @Test
