@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,6 +59,14 @@ final class FakeClocks {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Starts the nodes with clocks that run from the given time, and waits until they are ready. */
+  void startClusterAt(Instant time) {
+    Duration ahead = Duration.between(Instant.now(), time);
+    cluster.nodes().forEach(node -> set(node, ahead));
+    cluster.startAll();
+    cluster.awaitAllReady();
   }
 
   private static String text(Duration ahead) {

@@ -10,8 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Year;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +39,9 @@ final class GuidesIT {
   private static final Pattern ROOT_KEY = Pattern.compile("(?m)\\btmk_\\w{20,}");
   private static final Duration WEBHOOK_MAX = Duration.ofSeconds(20);
 
+  /** The nodes' time: in the year of the guides' invoices, and after their dates. */
+  private static final Instant START = Instant.parse("2026-12-30T10:00:00Z");
+
   /** The console's guide has no command to run. The others need more servers: see their ITs. */
   private static final Set<String> LEFT_OUT =
       Set.of("guides/console.md", "guides/redis.md", "guides/shipping-events.md");
@@ -60,7 +62,7 @@ final class GuidesIT {
       }
       """;
 
-  @AutoClose private final RealCluster cluster = RealCluster.started(3);
+  @AutoClose private final RealCluster cluster = RealCluster.of(3);
   private final int receiverPort = FreePorts.row(1);
 
   /** What a reader would copy from earlier output, by the guide's sample of it. */
@@ -68,6 +70,7 @@ final class GuidesIT {
 
   @Test
   void theGuidesWorkOneAfterAnother() throws IOException {
+    FakeClocks.of(cluster).startClusterAt(START);
     List<String> pages =
         GUIDE_IN_INDEX
             .matcher(Files.readString(DOCS.resolve("README.md")))
@@ -109,10 +112,9 @@ final class GuidesIT {
     return terminal;
   }
 
-  /** Moves a guide to this cluster's ports, and to the current year. */
+  /** Moves a guide to this cluster's ports. */
   private String adapted(String page) {
     String text = page.replace("./tidemark ", "tidemark ");
-    text = text.replaceAll("\\b2026\\b", Year.now(ZoneOffset.UTC).toString());
     text = text.replaceAll("\\b9000\\b", Integer.toString(receiverPort));
     for (int i = 0; i < cluster.nodes().size(); i++) {
       text = text.replace("localhost:" + (8080 + i), "127.0.0.1:" + cluster.node(i).httpPort());

@@ -58,8 +58,7 @@ final class PeriodIT {
 
   @Test
   void everyPeriodStartsAtOneAndNoNumberRepeats() {
-    cluster.startAll();
-    cluster.awaitAllReady();
+    clocks.startClusterAt(TURNS.getFirst().minus(Duration.ofDays(1)));
     Answer limit =
         cluster.node(0).call("PATCH", "/v1/cluster/time", Map.of(), "{\"step_limit\":\"36500d\"}");
     assertEquals(200, limit.status(), limit::toString);

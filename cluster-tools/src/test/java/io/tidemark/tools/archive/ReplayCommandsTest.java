@@ -29,6 +29,9 @@ final class ReplayCommandsTest {
 
   private static final Path GOLDEN = Path.of("src/test/resources/golden-archive");
 
+  /** The default grows with the age of a backup, and is refused after about ten months. */
+  private static final String INCARNATIONS = " --incarnations-at-most 1000";
+
   private final Path directory;
   private final Path archive;
   private final String file;
@@ -136,7 +139,8 @@ final class ReplayCommandsTest {
   @Test
   void theConfiguredArchiveRefutesALowBoundIfItCanBeRead() throws IOException {
     Path base = archive.resolve(json(run("verify", "-o", "json")).get("base").asText());
-    String restore = "snapshot restore %s --old-cluster-stopped --raise-by ".formatted(base);
+    String restore =
+        "snapshot restore " + base + INCARNATIONS + " --old-cluster-stopped --raise-by ";
     assertFails(ExitCode.CONFLICT, "the bound is too low", configured("n1", restore + 0));
     json(configured("n1", restore + 100_000));
 
@@ -212,7 +216,9 @@ final class ReplayCommandsTest {
     values.put("NAME", "n1");
     values.put("N", "1");
     values.put("NAME=HOST:PORT,...", "n1=127.0.0.1:7400");
-    Stream<String> words = Stream.of(result.get("next_command").asText().split(" ")).skip(1);
+    String command =
+        result.get("next_command").asText() + (result.get("exact").asBoolean() ? "" : INCARNATIONS);
+    Stream<String> words = Stream.of(command.split(" ")).skip(1);
     CommandRun run =
         CommandRun.run(words.map(word -> values.getOrDefault(word, word)).toArray(String[]::new));
     assertEquals(0, run.exit(), run.err());

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,7 @@ final class SampleShopTest {
       assertTrue(said.getFirst().contains("earlier root keys are revoked"), said::toString);
 
       DemoApi root = anonymous.withKey(key);
+      awaitNewYearIfNear();
       LocalDate today = LocalDate.now(ZoneOffset.UTC);
       new SampleShop(root, webhooks.url()).open(today);
       JsonNode gaps = root.get("/v1/namespaces/invoices/gaps");
@@ -114,6 +116,16 @@ final class SampleShopTest {
     } finally {
       member.drain();
     }
+  }
+
+  /** The assertions are about the invoices of a single year. */
+  private static void awaitNewYearIfNear() {
+    Duration margin = Duration.ofMinutes(1);
+    Awaitility.await()
+        .atMost(margin.multipliedBy(2))
+        .until(
+            () -> ZonedDateTime.now(ZoneOffset.UTC),
+            now -> now.getYear() == now.plus(margin).getYear());
   }
 
   private static ConditionFactory patiently() {
