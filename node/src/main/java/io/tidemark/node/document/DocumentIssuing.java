@@ -16,6 +16,7 @@ import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.util.Optional;
@@ -23,8 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the checks of ID requests that need the register: it looks up the corrected document, and
- * warns about a mistyped series. All other requests pass through. Thread-safe.
+ * Adds the checks of ID requests that need the register: it looks up the corrected document, names
+ * one that blocks a date, and warns about a mistyped series. All other requests pass through.
+ * Thread-safe.
  */
 public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePrinting printing)
     implements IdIssuing {
@@ -44,9 +46,26 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
         corrects == null
             ? issuing.issue(request, blocking)
             : blocking.run(() -> issueCorrection(request, name, corrects));
-    return request.series().isEmpty()
-        ? issued
-        : issued.thenApply(result -> withSeriesWarning(request, name, result));
+    return issued.thenCompose(
+        result -> {
+          if (result instanceof Result.Failure<IssuedIds>(Problem problem)
+              && problem.code() == Problem.Code.DATE_OUT_OF_ORDER) {
+            // The threads that deliver the log's results must not wait for a read.
+            return CompletableFuture.supplyAsync(
+                () -> withBlockingDocument(request, name, problem), Thread::startVirtualThread);
+          }
+          return request.series().isEmpty()
+              ? issued
+              : CompletableFuture.completedFuture(withSeriesWarning(request, name, result));
+        });
+  }
+
+  private Result<IssuedIds> withBlockingDocument(
+      IssueRequest request, NamespaceName name, Problem problem) {
+    return Result.failure(
+        new BlockingDocuments(state, printing)
+            .named(problem, request.context().caller(), name, request.date(), request.series())
+            .orElse(problem));
   }
 
   private Result<IssuedIds> issueCorrection(

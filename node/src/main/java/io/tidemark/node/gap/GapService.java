@@ -1,6 +1,7 @@
 package io.tidemark.node.gap;
 
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
@@ -76,10 +77,13 @@ public final class GapService {
             0);
     Tally tally =
         new Tally(pageToken.map(token -> Place.parse(token, line)).orElse(Place.START), limit);
-    // This comes first, because a period that ends during the count may have gained numbers.
-    boolean closed = state.readLocal(view -> isClosed(view, namespace, selection, span));
     SlicedRead read = new SlicedRead(state, scans, context.caller(), namespace);
     var report = new LineCount.Context(namespace, calendar, printing, selection, read, tally);
+    // This comes first, because a period or a transaction that ends during the count may add
+    // numbers.
+    boolean closed =
+        state.readLocal(view -> isClosed(view, namespace, selection, span))
+            && !PendingCommits.exist(report, span.label());
     read.forEachCounter(series, each -> view -> pushLines(view, report, each, span));
     if (series != null && pageToken.isEmpty()) {
       requireUsed(report, series);
@@ -194,6 +198,8 @@ public final class GapService {
     Period oldestOpen = PeriodCalendar.require(namespace.name(), rule).at(openSince).period();
     LocalDate to = selection.to();
     return oldestOpen == null
+        || ClosedBooks.coversPeriod(namespace.rule(), span.label())
+        || (to != null && namespace.rule().closing().covers(to))
         || span.window().endMillis() <= openSince
         || (to != null && to.isBefore(oldestOpen.firstDay()));
   }

@@ -3,6 +3,7 @@ package io.tidemark.node.imports;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.state.View;
@@ -13,10 +14,12 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.document.SequenceIds;
 import io.tidemark.node.document.TwinSeries;
+import io.tidemark.node.issue.period.FutureDates;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.KnownSeries;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.service.request.Problem;
 import io.tidemark.period.Period;
 import io.tidemark.template.UnreadableIdException;
 import java.util.HashMap;
@@ -92,11 +95,20 @@ final class RowReader {
             .period()
             .map(period -> spans.computeIfAbsent(period, calendar::spanOf))
             .orElse(PeriodSpan.ENDLESS);
+    ForeignValue number = new ForeignValue(span.label(), span.proposed(), id.value(), details);
+    Problem mistyped =
+        FutureDates.refusal(namespace, span, details, view.cluster().replicatedTimeMillis());
+    // A held namespace must be able to import what it issued before the restore.
+    if (mistyped != null
+        && number.isFree(view, namespace)
+        && !RestoreHistory.isHeld(view, namespace)) {
+      throw new InvalidRowException(row.date().isEmpty() ? "id" : "date", mistyped.detail());
+    }
     String line = (Lines.areBySeries(namespace) ? id.series() + "/" : "") + span.label().value();
     return new Reading(
         new ImportService.Place(id.id(), line, id.value()),
         new ImportRow(
-            new ForeignValue(span.label(), span.proposed(), id.value(), details),
+            number,
             id.printed().epoch().orElse(epoch),
             row.ref(),
             row.transaction(),

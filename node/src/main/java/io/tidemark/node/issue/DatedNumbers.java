@@ -5,6 +5,7 @@ import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.line.DetailRules;
 import io.tidemark.core.line.LineOutcome;
+import io.tidemark.core.line.PeriodAdvice;
 import io.tidemark.core.namespace.ClosedBooks;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -154,16 +155,26 @@ public final class DatedNumbers {
       NamespaceRecord namespace, SequenceRule rule, Placement placement, int count) {
     PeriodSpan span = placement.span();
     long now = context.periodClock().replicatedMillis();
+    Problem mistyped = placement.tooFarAhead(namespace, now);
+    if (mistyped != null) {
+      return Result.failure(mistyped);
+    }
+    long endMillis = span.window().endMillis();
+    // If reopening the period depends on whether it has a line, the state machine gives the advice.
     boolean skipped = span.window().startMillis() == span.window().endMillis();
-    if (!skipped && rule.periods().lateMillis() == 0 && span.window().endMillis() <= now) {
+    if (!skipped
+        && rule.periods().lateMillis() == 0
+        && endMillis <= now
+        && PeriodAdvice.canReopen(namespace, endMillis, false, now)) {
       return Result.failure(
           Problem.refused(
               Problem.Code.PERIOD_NOT_OPEN,
-              "period %s of namespace %s ended at %s, and its rule keeps no period open after its end; to allow that, set \"late\", for example to \"5d\""
+              "period %s of namespace %s ended at %s, and its rule keeps no period open after its end; %s"
                   .formatted(
                       span.label(),
                       namespace.name(),
-                      Instant.ofEpochMilli(span.window().endMillis()))));
+                      Instant.ofEpochMilli(endMillis),
+                      PeriodAdvice.afterEnd(namespace, endMillis, false, now))));
     }
     Command command = placement.reservation(namespace, count);
     long begun = context.nanos().getAsLong();

@@ -99,6 +99,11 @@ final class IdempotentCommands {
                     request.tenant(), Fingerprints.ofKey(request.context().principal(), key)));
   }
 
+  private boolean isKnownRef(IssueRequest request, NamespaceRecord namespace) {
+    return request.idempotency() instanceof Idempotency.ByRef(String ref)
+        && context.shares().exists(TenantShares.REFS, RefKey.of(namespace, ref));
+  }
+
   private IdempotentStep ofSequence(IssueRequest request, NamespaceRecord namespace) {
     // A retry keeps its date, even if the template no longer prints one.
     boolean storesDate =
@@ -113,6 +118,11 @@ final class IdempotentCommands {
         storesDate)) {
       case Result.Failure<Placement>(Problem problem) -> Finish.with(problem);
       case Result.Success<Placement>(Placement placement) -> {
+        Problem mistyped =
+            placement.tooFarAhead(namespace, context.periodClock().replicatedMillis());
+        if (mistyped != null && !isKnownKey(request) && !isKnownRef(request, namespace)) {
+          yield Finish.with(mistyped);
+        }
         LineCommand.ReserveRange reservation =
             placement.correcting(request.corrects()).reservation(namespace, request.count());
         Command command =

@@ -118,6 +118,12 @@ public final class SlicedRead {
     return rows.get();
   }
 
+  /** Runs a step, and the steps that it pushes. */
+  public void run(Step first) {
+    push(first);
+    run();
+  }
+
   private void run() {
     Supplier<Boolean> next = () -> state.ungated().readLocal(this::slice);
     var _ =

@@ -16,6 +16,7 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.document.BlockingDocuments;
 import io.tidemark.node.document.CorrectsCheck;
 import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
@@ -62,6 +63,7 @@ public final class TransactionService {
   private final AttemptCheck attempts;
   private final ScopeCheck scopes;
   private final ItemPlaces places;
+  private final ItemDates dates;
   private final CorrectsCheck corrects;
   private final TransactionPrinting printing;
 
@@ -78,6 +80,7 @@ public final class TransactionService {
       Function<IssueRequest, IssuedIds> generator) {
     // A change shows only the numbers in its reply, so its checks need not wait for the archive.
     this.places = new ItemPlaces(state.ungated(), generator);
+    this.dates = new ItemDates(state.ungated(), new BlockingDocuments(state, printing));
     this.corrects = new CorrectsCheck(state, printing);
     this.commands = commands;
     this.state = state;
@@ -161,11 +164,11 @@ public final class TransactionService {
   }
 
   private TransactionStatus proposeOpening(RequestContext context, String id, OpenRequest opening) {
+    TransactionKey key = new TransactionKey(context.tenant(), id);
     List<Wanted> wanted = new ArrayList<>();
     for (Item item : opening.items()) {
       Place place = placeOf(context, item);
       if (item.corrects() != null) {
-        TransactionKey key = new TransactionKey(context.tenant(), id);
         place =
             ItemPlaces.correcting(
                 place,
@@ -173,12 +176,21 @@ public final class TransactionService {
       }
       wanted.add(new Wanted(item.namespace(), item.count(), item.early(), place));
     }
-    List<String> warnings = places.warnings(context, opening.items());
+    Optional<Problem> mistyped = dates.tooFarAhead(context, opening.items());
+    if (mistyped.isPresent() && !state.ungated().read(view -> isKnown(view, key))) {
+      throw new ProblemException(mistyped.get());
+    }
+    List<String> warnings = new ArrayList<>(places.warnings(context, opening.items()));
+    List<String> whileOpen = dates.warnings(context, opening);
     Command command =
         new TransactionCommand.Reserve(
             id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations());
     boolean dated = opening.items().stream().anyMatch(item -> item.date() != null);
-    return decidedInPeriod(context, command, dated).withWarnings(warnings);
+    TransactionStatus status = decidedInPeriod(context, command, opening.items(), dated);
+    if (status.state() == TransactionState.OPEN) {
+      warnings.addAll(whileOpen);
+    }
+    return status.withWarnings(warnings);
   }
 
   private Place placeOf(RequestContext context, Item item) {
@@ -223,12 +235,13 @@ public final class TransactionService {
           "transaction %s was open when the cluster was restored, and may have got its numbers after the backup; if no document has them, commit it with after_restore, else void it"
               .formatted(id));
     }
+    List<Item> items = ItemDates.unassigned(known);
     List<Place> found = places.toCommit(context, known);
     return decidedInPeriod(
         context,
         new TransactionCommand.Commit(known.id(), found, checked.attempt(), checked.scope()),
-        known.items().stream()
-            .anyMatch(item -> !item.isAssigned() && !item.numbers().details().date().isEmpty()));
+        items,
+        dates.mayClose(context, items));
   }
 
   /**
@@ -236,10 +249,13 @@ public final class TransactionService {
    * won't help.
    */
   private TransactionStatus decidedInPeriod(
-      RequestContext context, Command command, boolean dated) {
+      RequestContext context, Command command, List<Item> items, boolean dated) {
     try {
       return decided(context, command);
     } catch (ProblemException e) {
+      if (e.isRefusal(Problem.Code.DATE_OUT_OF_ORDER)) {
+        throw new ProblemException(dates.withBlockingDocument(context, items, e.problem()));
+      }
       throw dated && e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS)
           ? ProblemException.refused(Problem.Code.PERIOD_NOT_OPEN, e.problem().detail())
           : e;

@@ -139,7 +139,7 @@ public final class DetailRules {
             && details.day().compareTo(line.lastDay()) < 0
         ? Rejected.of(
             RejectionReason.DATE_OUT_OF_ORDER,
-            "namespace %s is chronological, and its last document is dated %s, after %s; use that date or a later one"
+            "namespace %s is chronological, and its last document is dated %s, after %s; use that date or a later one, for which a transaction needs a new id; or, if that document's date is wrong, set \"chronological\" to false, repeat this request, and set it to true again"
                 .formatted(namespace.name(), line.lastDay(), details.day()))
         : null;
   }

@@ -122,8 +122,10 @@ public final class LineRules {
     LineKey key = Lines.open(transition, namespace, series, command.label());
     LineRecord stored = stored(transition, key, namespace);
     refusal =
-        PeriodRules.refusal(
-            transition, key.label(), namespace, command.period(), command.late(), stored);
+        isLateCommit(transition, namespace, command, purpose, stored)
+            ? PeriodRules.invalid(rule, key.label(), command.period())
+            : PeriodRules.refusal(
+                transition, key.label(), namespace, command.period(), command.late(), stored);
     if (refusal == null) {
       refusal = DetailRules.outOfOrder(namespace, rule, stored, command.details());
     }
@@ -153,8 +155,11 @@ public final class LineRules {
     long epoch = transition.cluster().epoch();
     SequenceRule rule = unbounded.bounded(longest, epoch);
     long first = line.highWaterMark();
+    // Transactions of later periods must not take the room that a late commit was promised.
     long reservedCapacity =
-        Lines.reservedCapacity(transition.view(), namespace, command.details().series());
+        isLateCommit(transition, namespace, command, purpose, line)
+            ? 0
+            : Lines.reservedCapacity(transition.view(), namespace, command.details().series());
     long remaining = Math.max(0, rule.remainingFrom(first) - reservedCapacity);
     if (remaining < command.countMin()) {
       return Rejected.of(
@@ -195,6 +200,21 @@ public final class LineRules {
         namespace.generation(),
         line.period(),
         command.details().withTemplateVersion(namespace.templateVersion()));
+  }
+
+  /** Returns whether a dated transaction commits after the end of its period, and may do so. */
+  private static boolean isLateCommit(
+      Transition transition,
+      NamespaceRecord namespace,
+      LineCommand.ReserveRange command,
+      Purpose purpose,
+      @Nullable LineRecord line) {
+    TimeWindow period = line == null ? command.period() : line.period();
+    return purpose == Purpose.RESERVED_CAPACITY
+        && command.late()
+        && ReservedCapacity.outlastsPeriod(namespace, transition.featureLevel())
+        && !command.label().equals(PeriodLabel.NONE)
+        && period.endMillis() <= transition.replicatedTimeMillis();
   }
 
   /** Returns a rejection if the namespace is held, or the series or the date doesn't fit it. */

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>When the state is nearly full, a mark is deleted only if its period is closed for every end
  *       time that a proposer could claim. Increasing {@code late} never reopens a period whose mark
  *       may have been deleted.
+ *   <li>A gapless line keeps its mark for good. So a dated transaction that it has accepted can
+ *       commit however long ago the period ended.
  * </ol>
  */
 final class PeriodRules {
@@ -65,13 +67,30 @@ final class PeriodRules {
     }
     long time = transition.replicatedTimeMillis();
     TimeWindow window = stored == null ? proposed : stored.period();
-    if (late && window.endMillis() <= time) {
-      return overdue(label, window.endMillis(), rule, time, stored == null ? namespace : null);
+    if (window.endMillis() <= time) {
+      return late
+          ? overdue(label, window.endMillis(), namespace, stored != null, time)
+          : Rejected.of(
+              RejectionReason.CLOCK_OUT_OF_BOUNDS,
+              "period %s ended at %s, and replicated time is %s; %s; if the request had no date, check the node's clock and time zone data"
+                  .formatted(
+                      label,
+                      at(window.endMillis()),
+                      at(time),
+                      PeriodAdvice.afterEnd(namespace, window.endMillis(), stored != null, time)));
     }
     long aheadMillisMax =
-        rule.mode() == SequenceMode.RANGE ? LineCommand.PERIOD_AHEAD_MILLIS_MAX : 0;
-    return outsidePeriod(
-        time, label, window, Math.max(aheadMillisMax, late ? rule.numbering().earlyMillis() : 0));
+        Math.max(
+            rule.mode() == SequenceMode.RANGE ? LineCommand.PERIOD_AHEAD_MILLIS_MAX : 0,
+            late ? rule.numbering().earlyMillis() : 0);
+    return window.startMillis() - time > aheadMillisMax
+        ? premature(
+            time,
+            label,
+            window,
+            rule,
+            PeriodAdvice.beforeStart(transition, namespace, window.startMillis()))
+        : null;
   }
 
   /**
@@ -81,14 +100,15 @@ final class PeriodRules {
   static @Nullable Rejected refusalOfGapless(
       SequenceRule rule, PeriodLabel label, TimeWindow period, long time) {
     Rejected invalid = invalid(rule, label, period);
-    return invalid != null || period.endMillis() <= time
+    return invalid != null
+            || period.endMillis() <= time
+            || period.startMillis() - time <= rule.numbering().earlyMillis()
         ? invalid
-        : outsidePeriod(time, label, period, rule.numbering().earlyMillis());
+        : premature(time, label, period, rule, "");
   }
 
   /** Returns a rejection if the rule has no such period, or null. */
-  private static @Nullable Rejected invalid(
-      SequenceRule rule, PeriodLabel label, TimeWindow proposed) {
+  static @Nullable Rejected invalid(SequenceRule rule, PeriodLabel label, TimeWindow proposed) {
     if (!rule.resets()) {
       return label.equals(PeriodLabel.NONE) && proposed.equals(TimeWindow.EMPTY)
           ? null
@@ -124,24 +144,22 @@ final class PeriodRules {
   /**
    * Returns a rejection if a period that has ended is no longer open, or null.
    *
-   * @param unbegun the namespace, if the period has no line
+   * @param begun whether the period has a line
    */
   private static @Nullable Rejected overdue(
-      PeriodLabel label,
-      long endMillis,
-      SequenceRule rule,
-      long time,
-      @Nullable NamespaceRecord unbegun) {
-    if (endMillis + rule.periods().lateMillis() <= time) {
+      PeriodLabel label, long endMillis, NamespaceRecord namespace, boolean begun, long time) {
+    long lateMillis = namespace.sequenceAt(namespace.templateVersion()).periods().lateMillis();
+    if (endMillis + lateMillis <= time) {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          rule.periods().lateMillis() == 0
-              ? "period %s ended at %s, and the rule keeps no period open after its end; to allow that, set \"late\", for example to \"5d\""
-                  .formatted(label, at(endMillis))
-              : "period %s ended at %s and was kept open until %s; to reopen it, increase \"late\""
-                  .formatted(label, at(endMillis), at(endMillis + rule.periods().lateMillis())));
+          "period %s ended at %s%s; %s"
+              .formatted(
+                  label,
+                  at(endMillis),
+                  lateMillis == 0 ? "" : " and was kept open until " + at(endMillis + lateMillis),
+                  PeriodAdvice.afterEnd(namespace, endMillis, begun, time)));
     }
-    if (unbegun != null && endMillis <= unbegun.pastUse().closedMillis()) {
+    if (!begun && endMillis <= namespace.pastUse().closedMillis()) {
       return Rejected.of(
           RejectionReason.CLOCK_OUT_OF_BOUNDS,
           "period %s ended at %s, before the rule kept periods open for so long, and no number of it is on record; it stays closed"
@@ -150,21 +168,17 @@ final class PeriodRules {
     return null;
   }
 
-  private static @Nullable Rejected outsidePeriod(
-      long time, PeriodLabel label, TimeWindow period, long aheadMillisMax) {
-    if (period.endMillis() <= time) {
-      return Rejected.of(
-          RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          "period %s ended at %s, and replicated time is %s; to number a document dated in it, set \"late\" in the rule, for example to \"5d\"; if the request had no date, check the node's clock and time zone data"
-              .formatted(label, at(period.endMillis()), at(time)));
-    }
-    if (period.startMillis() - time > aheadMillisMax) {
-      return Rejected.of(
-          RejectionReason.CLOCK_OUT_OF_BOUNDS,
-          "period %s begins only at %s, and replicated time is %s; to number a document dated in it before then, the rule needs a long enough \"early\", such as \"10d\""
-              .formatted(label, at(period.startMillis()), at(time)));
-    }
-    return null;
+  private static Rejected premature(
+      long time, PeriodLabel label, TimeWindow period, SequenceRule rule, String advice) {
+    return Rejected.of(
+        RejectionReason.CLOCK_OUT_OF_BOUNDS,
+        "period %s begins only at %s, and replicated time is %s; use a date in the current period, or send the request again from %s on%s"
+            .formatted(
+                label,
+                at(period.startMillis()),
+                at(time),
+                at(period.startMillis() - rule.numbering().earlyMillis()),
+                advice));
   }
 
   /**

@@ -77,6 +77,14 @@ public final class ReservedCapacity {
     return null;
   }
 
+  /**
+   * Returns whether a dated transaction can commit after its period has closed. Other modes may
+   * have deleted the period's mark by then, and would repeat its numbers.
+   */
+  public static boolean outlastsPeriod(NamespaceRecord namespace, int featureLevel) {
+    return namespace.isGapless() && featureLevel >= FeatureLevel.LATE_COMMITS;
+  }
+
   /** Returns how many values the fullest open line would have left under a new rule. */
   public static long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next) {
     SequenceRule rule = next.sequence();
@@ -105,16 +113,18 @@ public final class ReservedCapacity {
               : line.highWaterMark());
     }
     // A past period that is already full must not block other changes.
-    long lateMillis =
+    boolean lowered =
         transition.featureLevel() >= FeatureLevel.RULE_CHANGE_CHECKS
-                && bounded.max() < before.bounded("", epoch).max()
-            ? rule.periods().lateMillis()
-            : 0;
+            && bounded.max() < before.bounded("", epoch).max();
+    boolean anyPeriod = lowered && outlastsPeriod(stored, transition.featureLevel());
+    long lateMillis = lowered ? rule.periods().lateMillis() : 0;
     long highest =
         highestMark(
             transition.view(),
             first,
-            line -> line.period().endMillis() + lateMillis > transition.replicatedTimeMillis());
+            line ->
+                anyPeriod
+                    || line.period().endMillis() + lateMillis > transition.replicatedTimeMillis());
     return bounded.remainingFrom(Math.max(rule.start(), highest));
   }
 

@@ -365,7 +365,7 @@ public final class NamespaceRules {
    * Returns the time up to which periods without a line stay closed under a new rule. The old rule
    * may have allowed deleting the line of a period that the new rule would keep open.
    */
-  private static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
+  public static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
     long late = lateMillis(stored.rule());
     boolean young =
         stored.generation() == 1 && time < stored.changedMillis() + DELETABLE_AFTER_MILLIS;

@@ -11,7 +11,6 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
-import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param dated whether the caller gave the date
  */
 public record Placement(PeriodSpan span, DocumentDetails details, boolean dated) {
-  /** How far ahead a chronological sequence without periods accepts dates. */
-  private static final long FUTURE_MILLIS_MAX = Duration.ofDays(31).toMillis();
 
   /**
    * Places a request for a sequence.
@@ -55,13 +52,6 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
     if (!rule.resets() && !kept) {
       return Result.failure(withoutPeriods(namespace.name()));
     }
-    if (!rule.resets() && rule.numbering().chronological()) {
-      // No period limits the date, and a mistyped year would block all later documents.
-      String latest = calendar.get().dateAt(nowMillis + FUTURE_MILLIS_MAX, null, rule);
-      if (date.day().isAfter(DocumentDate.parse(latest).orElseThrow().day())) {
-        return Result.failure(tooFarAhead(namespace.name(), date));
-      }
-    }
     PeriodSpan span =
         !rule.resets()
             ? PeriodSpan.ENDLESS
@@ -72,11 +62,9 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
         new Placement(span, new DocumentDetails(series, sent ? date.toString() : ""), true));
   }
 
-  private static Problem tooFarAhead(NamespaceName name, DocumentDate date) {
-    return Problem.refused(
-        Problem.Code.DATE_OUT_OF_ORDER,
-        "%s is more than 31 days ahead, and namespace %s is chronological, so it would refuse all earlier dates afterwards; check the date"
-            .formatted(date, name));
+  /** Returns a problem if a new document can't be dated {@linkplain FutureDates so far ahead}. */
+  public @Nullable Problem tooFarAhead(NamespaceRecord namespace, long nowMillis) {
+    return dated ? FutureDates.refusal(namespace, span, details, nowMillis) : null;
   }
 
   /** Returns the problem for a date that has no meaning in a namespace. */
