@@ -64,6 +64,9 @@ final class DocumentWorkload {
           put(DICE, SequenceRule.DEFAULT.withTemplate("{seq:6}-{rand:4}", Reset.NONE, "UTC")));
       return;
     }
+    if (chance.percent(30)) {
+      propose(process, LateCommits.command(process, chance));
+    }
     int commands = chance.between(1, 4);
     for (int i = 0; i < commands; i++) {
       Command command = command(receipts);

@@ -9,7 +9,8 @@ enum Invariant {
   /**
    * A period's line accepts reservations from a minute before the period begins until it ends, by
    * replicated time. Requests that name the period may be as much later as the rule allows. The
-   * bounds of a period never change.
+   * bounds of a period never change. Only an accepted transaction of a gapless sequence outlasts
+   * it, and must.
    */
   PERIOD_KEPT,
   /** A sequence value lies in a range that the issuing incarnation reserved. */

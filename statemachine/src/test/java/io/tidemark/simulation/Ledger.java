@@ -241,6 +241,7 @@ final class Ledger {
 
   private void checkReply(Envelope envelope, Reply reply, SimulatedStore after) {
     times.passed(envelope, reply);
+    LateCommits.check(envelope.command(), reply, after.cluster().featureLevel(), coverage);
     if (register.decided(envelope.command(), reply)) {
       return;
     }

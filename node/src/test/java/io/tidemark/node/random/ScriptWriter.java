@@ -159,6 +159,13 @@ final class ScriptWriter {
     if (dice.percent(30)) {
       deliveredTwice();
     }
+    if (dice.percent(30)) {
+      mostlyNewSequence();
+      add(ISSUING, 2);
+      steps.add(
+          TransactionSteps.commitLate(
+              dice, dice.pick(dice.pick(List.of(ISSUING, RULES, MARKS))).apply(dice)));
+    }
     return List.copyOf(steps);
   }
 

@@ -5,14 +5,18 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationTurn;
+import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.compensation.CompensationService;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.transaction.OpenRequest;
 import io.tidemark.node.transaction.TransactionStatus;
@@ -94,6 +98,54 @@ final class TransactionSteps {
                   undo.isEmpty() ? "" : " with a compensation"),
           context -> client.node().transactions.reserve(context, request));
     };
+  }
+
+  /** Opens a transaction that is dated today, and commits it after its period has ended. */
+  static Step commitLate(Dice dice, Step meanwhile) {
+    NamespaceKey key = dice.namespace();
+    String id = dice.newTransaction();
+    Wish wish =
+        new Wish(key, 1, false, new Particulars(dice.series(), Duration.ZERO, true, false, -1));
+    return client -> {
+      Cluster cluster = client.cluster();
+      var request =
+          new OpenRequest(
+              new OpenRequest.Name.Given(id),
+              List.of(wish.item(cluster)),
+              "",
+              Duration.ofDays(30),
+              List.of());
+      send(
+          client,
+          key.tenant(),
+          "open %s %s".formatted(id, wish.describe(cluster)),
+          context -> client.node().transactions.reserve(context, request));
+      client.note("370 days pass, as an outage");
+      cluster.pass(Duration.ofDays(370).toMillis());
+      meanwhile.run(client);
+      send(
+          client,
+          key.tenant(),
+          "commit " + id,
+          context -> commitUnstranded(client, context, key, id));
+    };
+  }
+
+  private static TransactionStatus commitUnstranded(
+      Client client, RequestContext context, NamespaceKey key, String id) {
+    try {
+      return client.node().transactions.commit(context, id, false, TransactionAttempts.NONE);
+    } catch (ProblemException e) {
+      if ((e.isRefusal(Problem.Code.PERIOD_NOT_OPEN)
+              || e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS))
+          && client.node().transactions.namespaces(context, id).equals(List.of(key.name()))
+          && client.cluster().namespace(key).orElseThrow().isGapless()
+          && client.cluster().log().read(View::cluster).featureLevel()
+              >= FeatureLevel.LATE_COMMITS) {
+        throw new Violation("a gapless transaction outlasts its period", e.problem().detail());
+      }
+      throw e;
+    }
   }
 
   static Step commit(Dice dice) {
