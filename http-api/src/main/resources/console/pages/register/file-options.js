@@ -14,6 +14,12 @@ import { COLUMNS, describe, LABELS } from './file-words.js';
 const USUAL_COLUMNS = ['id', 'ref', 'date', 'state'];
 
 /** @type {[string, string][]} */
+const NO_OR_YES = [
+  ['', 'no'],
+  ['true', 'yes'],
+];
+
+/** @type {[string, string][]} */
 const DATE_ORDERS = [
   ['', 'automatic'],
   ['dmy', 'day, month, year'],
@@ -65,6 +71,8 @@ export function optionsCard(upload, layout) {
             ${setting({ name: 'date_format', options: DATE_ORDERS })}
             ${setting({ name: 'year', placeholder: 'such as 2026' })}
             ${setting({ name: 'encoding', placeholder: 'automatic', suggestions: ['utf-8', 'windows-1252', 'windows-1250', 'shift_jis'] })}
+            ${setting({ name: 'allow_unusual_dates', options: NO_OR_YES })}
+            ${setting({ name: 'allow_mostly_cancelled', options: NO_OR_YES })}
           </div>
           ${headings.length === 0 ? nothing : rowRules(upload, headings)}
         </div>
@@ -137,7 +145,7 @@ function rowRules(upload, headings) {
     ),
     rule(
       'cancelled_if',
-      [column(LABELS.cancelled_if), { name: 'text', label: 'Has the value', placeholder: 'any, unless empty' }],
+      [column(LABELS.cancelled_if), { name: 'text', label: 'Has the value', placeholder: 'a yes or a date' }],
       ({ heading, text }) => (text ? `${heading}=${text}` : `${heading}`),
     ),
   ];

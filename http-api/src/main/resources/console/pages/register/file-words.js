@@ -25,6 +25,8 @@ export const LABELS = {
   year: 'Year of dates without one',
   encoding: 'Encoding',
   allow_missing_refs: 'Import documents without an order or ref',
+  allow_unusual_dates: 'Accept unusual dates',
+  allow_mostly_cancelled: 'Accept a mostly cancelled file',
   allow_jump: 'Let the counter jump far ahead',
   update: 'Also update documents that are already here',
 };
@@ -46,7 +48,7 @@ export function describe({ name, value }) {
         ? `Skip rows where “${left.slice(0, -1)}” is “${right}”`
         : `Keep only rows where “${left}” is “${right}”`;
     case 'cancelled_if':
-      return at < 0 ? `Cancelled if “${value}” is filled in` : `Cancelled if “${left}” is “${right}”`;
+      return at < 0 ? `Cancelled if “${value}” has a yes or a date` : `Cancelled if “${left}” is “${right}”`;
     case 'date_format':
       return `Dates begin with the ${{ dmy: 'day', mdy: 'month' }[value] ?? 'year'}`;
     default:
@@ -65,6 +67,7 @@ export function withoutFlags(message) {
   return message
     .replace(', such as --column', ' under --column')
     .replace('--column or --cancelled-if', '--column state= or --cancelled-if')
+    .replace(/answer with --state '(.*)=issued', =cancelled or =skip/, 'say what the status word “$1” means')
     .replace(FLAG, (whole, pass, flag, column) => {
       const label = (flag === 'column' && COLUMNS[column]) || LABELS[flag.replaceAll('-', '_')];
       return typeof label === 'string' ? `${pass ? 'use ' : ''}“${label}”` : whole;

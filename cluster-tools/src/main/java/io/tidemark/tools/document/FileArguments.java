@@ -56,13 +56,16 @@ final class FileArguments {
   @Option(
       names = "--state",
       paramLabel = "WORD=STATE",
-      description = "What a status word means: issued, cancelled or skip. Can be repeated.")
+      description =
+          "What a status word or a questioned value means: issued, cancelled or skip. Can be"
+              + " repeated.")
   private List<String> states = new ArrayList<>();
 
   @Option(
       names = "--cancelled-if",
       paramLabel = "COLUMN",
-      description = "A value in this column means cancelled; with COLUMN=VALUE, only that value.")
+      description =
+          "A yes or a date in this column means cancelled; with COLUMN=VALUE, only that value.")
   private List<String> cancelledIf = new ArrayList<>();
 
   @Option(names = "--sheet", paramLabel = "NAME", description = "The worksheet to read.")
@@ -91,6 +94,18 @@ final class FileArguments {
       description = "Import rows that have neither a ref nor a transaction.")
   private boolean allowsMissingRefs;
 
+  @Option(
+      names = "--allow-unusual-dates",
+      description =
+          "Accept dates that are in the future, implausibly old, or in another order than those of"
+              + " another column.")
+  private boolean allowsUnusualDates;
+
+  @Option(
+      names = "--allow-mostly-cancelled",
+      description = "Accept a file in which most documents are cancelled.")
+  private boolean allowsMostlyCancelled;
+
   String namespace() {
     return namespace;
   }
@@ -101,7 +116,10 @@ final class FileArguments {
 
   FileOptions options() {
     FileOptions options =
-        FileOptions.NONE.with("allow_missing_refs", String.valueOf(allowsMissingRefs));
+        FileOptions.NONE
+            .with("allow_missing_refs", String.valueOf(allowsMissingRefs))
+            .with("allow_unusual_dates", String.valueOf(allowsUnusualDates))
+            .with("allow_mostly_cancelled", String.valueOf(allowsMostlyCancelled));
     options = with(options, "column", columns.stream());
     options = with(options, "where", where.stream());
     options = with(options, "state", states.stream());

@@ -6,12 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Writes the user's command line with further options, quoted for a POSIX shell. */
 final class SuggestedCommand {
 
   private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
+
+  /** No option accepts this, so a command that is pasted unread decides nothing. */
+  private static final String ANSWER = "ANSWER";
 
   private SuggestedCommand() {}
 
@@ -23,8 +27,13 @@ final class SuggestedCommand {
       if (option.name().equals("column")) {
         removeColumn(words, option.value().substring(0, option.value().indexOf('=') + 1));
       }
-      List<String> added = words(spec, option);
+      List<String> added =
+          words(spec, option.name(), option.needsAnswer() ? blank(option) : option.value());
       words.addAll(words.contains("--") ? words.indexOf("--") : words.size(), added);
+      if (option.needsAnswer()) {
+        explanations.add("  choose " + answers(spec, option));
+        continue;
+      }
       String alternatives =
           option.alternatives().stream()
               .map(SuggestedCommand::quoted)
@@ -38,7 +47,10 @@ final class SuggestedCommand {
     }
     List<String> lines = new ArrayList<>(List.of("check that these options are right:"));
     lines.addAll(explanations);
-    lines.add("then run:");
+    lines.add(
+        options.stream().anyMatch(SuggestedOption::needsAnswer)
+            ? "then run this, with your choice in place of each %s:".formatted(ANSWER)
+            : "then run:");
     lines.add("  " + spec.root().name() + " " + joined(words));
     return lines;
   }
@@ -47,15 +59,25 @@ final class SuggestedCommand {
     return "--" + name.replace('_', '-');
   }
 
-  private static List<String> words(CommandSpec spec, SuggestedOption option) {
-    String flag = flag(option.name());
+  private static String blank(SuggestedOption question) {
+    return question.value().substring(0, question.value().lastIndexOf('=') + 1) + ANSWER;
+  }
+
+  private static String answers(CommandSpec spec, SuggestedOption question) {
+    return Stream.concat(Stream.of(question.value()), question.alternatives().stream())
+        .map(value -> joined(words(spec, question.name(), value)))
+        .collect(Collectors.joining(" or "));
+  }
+
+  private static List<String> words(CommandSpec spec, String name, String value) {
+    String flag = flag(name);
     if (spec.findOption(flag).arity().max() == 0) {
       return List.of(flag);
     }
     // On its own, such a value would be taken for an option or a file of arguments.
-    return (option.value().startsWith("-") || option.value().startsWith("@"))
-        ? List.of(flag + "=" + option.value())
-        : List.of(flag, option.value());
+    return (value.startsWith("-") || value.startsWith("@"))
+        ? List.of(flag + "=" + value)
+        : List.of(flag, value);
   }
 
   private static void removeColumn(List<String> words, String prefix) {

@@ -74,12 +74,12 @@ cancelled in the file: 0
   }
 
   @Test
-  void aRefusalEndsWithTheCommandThatWorks() throws Exception {
+  void aRefusalEndsWithACommandThatLeavesItsQuestionsOpen() throws Exception {
     CommandRun run = run("import", "No,Status\n7,On $hold", "--dry-run");
 
     assertEquals(1, run.exit());
     assertEquals(
-        "  tidemark documents import sales '%s/Jo'\\''s books.csv' --endpoints %s --dry-run --state 'On $hold=issued' --allow-missing-refs"
+        "  tidemark documents import sales '%s/Jo'\\''s books.csv' --endpoints %s --dry-run --state 'On $hold=ANSWER' --allow-missing-refs"
             .formatted(directory, node.url()),
         run.err().lines().toList().getLast());
   }

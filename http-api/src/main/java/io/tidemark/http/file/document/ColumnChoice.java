@@ -58,7 +58,10 @@ final class ColumnChoice {
         positions.put(column, position);
       }
     }
-    if (options.mapsStates() && !positions.containsKey(Column.STATE)) {
+    if (options.mapsStates()
+        && !positions.containsKey(Column.STATE)
+        && cancellations().isEmpty()
+        && options.cancelledIf().isEmpty()) {
       throw new UnreadableFileException(
           "has no column for the words of --state; name it with --column state=HEADING");
     }
@@ -129,11 +132,7 @@ final class ColumnChoice {
       throw new UnreadableFileException(
           "has several columns whose cells fit the namespace's IDs (%s); choose one with --column id=HEADING"
               .formatted(header.quoted(candidates)),
-          new SuggestedOption(
-              "column",
-              values.getFirst(),
-              "assumes that this column has the numbers",
-              values.subList(1, values.size())));
+          SuggestedOption.likely("column", values, "assumes that this column has the numbers"));
     }
     if (!header.isMissing()
         && ids.fits(header.headings().get(candidates.getFirst()))
@@ -220,10 +219,14 @@ final class ColumnChoice {
         .or(
             () ->
                 header.positions(_ -> true).stream()
-                    .filter(i -> count(i, isStatus) * 2 > sample.size())
+                    .filter(i -> !hasMarks(i) && count(i, isStatus) * 2 > sample.size())
                     .findFirst())
         .or(() -> withHeadings(Headings.STATUS).filter(i -> !isRegion(i)).findFirst())
         .orElse(-1);
+  }
+
+  private boolean hasMarks(int position) {
+    return has(position, Headings.CANCELLATION) && options.detectsCancellations();
   }
 
   private boolean isRegion(int position) {

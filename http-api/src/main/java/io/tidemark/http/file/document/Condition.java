@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A test of a row's cell, which ignores case.
  *
- * @param value matches any beginning if it ends with {@code *}; null matches a cell that is neither
- *     empty nor a word for "no"
+ * @param value matches any beginning if it ends with {@code *}; null if only the column is named,
+ *     whose cells {@link CancellationMarks} then reads
  */
 record Condition(String heading, @Nullable String value, boolean isNegated) {
 
@@ -29,7 +29,7 @@ record Condition(String heading, @Nullable String value, boolean isNegated) {
 
   boolean holdsFor(String cell) {
     if (value == null) {
-      return Vocabulary.isMark(cell);
+      return false;
     }
     String text = Cells.folded(cell);
     boolean matches =

@@ -1,9 +1,11 @@
 package io.tidemark.http.file.document;
 
+import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.http.file.table.TableRow;
 import io.tidemark.http.json.ApiNames;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.time.MonthDay;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +35,9 @@ final class DateColumn {
   private final ChosenColumns columns;
   private final MissingYears years;
   private final FileFindings findings;
+  private final FileOptions options;
+  private final PlausibleDates plausible;
+  private final DateEvidence otherEvidence;
   private final boolean isUtc;
   private final Set<DateOrder> possible;
   private final Map<String, String> dates = new HashMap<>();
@@ -41,7 +46,15 @@ final class DateColumn {
   private String latestText = "";
   private Map<DateOrder, String> latestMeanings = Map.of();
 
-  DateColumn(ChosenColumns columns, FileOptions options, IdFormat ids, FileFindings findings) {
+  DateColumn(
+      ChosenColumns columns,
+      FileOptions options,
+      IdFormat ids,
+      PlausibleDates plausible,
+      FileFindings findings) {
+    this.options = options;
+    this.plausible = plausible;
+    this.otherEvidence = new DateEvidence(columns, plausible);
     this.columns = columns;
     this.years = new MissingYears(columns.header().titles(), options.year(), ids);
     this.findings = findings;
@@ -54,6 +67,23 @@ final class DateColumn {
 
   /** Returns a row's date in the API's format; empty if it has none, or a problem. */
   String read(TableRow row, String id) throws IOException {
+    String date = withYear(row, id);
+    if (!date.isEmpty() && !options.allowsUnusualDates()) {
+      LocalDate day = DateText.dayOf(date);
+      if (!plausible.includes(day)) {
+        findings.problem(
+            RowProblem.Kind.NEEDS_OPTION,
+            row.number(),
+            id,
+            "date '%s' is read as %s, which is %s; correct it or --date-format, or pass --allow-unusual-dates if it is right"
+                .formatted(
+                    text(row), day, plausible.isFuture(day) ? "in the future" : "implausibly old"));
+      }
+    }
+    return date;
+  }
+
+  private String withYear(TableRow row, String id) throws IOException {
     String text = text(row);
     String date = text.isEmpty() ? "" : dates.get(text);
     if (date == null) {
@@ -106,15 +136,15 @@ final class DateColumn {
   private String resolve(int row, String id, String text) throws IOException {
     Map<DateOrder, String> meanings = meanings(text);
     narrow(row, text, meanings.keySet());
-    List<String> readings = readings(meanings);
-    if (readings.size() > 1 && !hasSeenAllRows) {
+    boolean isAmbiguous = meanings.values().stream().distinct().count() > 1;
+    if (isAmbiguous && !hasSeenAllRows) {
       narrowByAllRows();
-      readings = readings(meanings);
     }
-    if (readings.size() == 1
-        || (!readings.isEmpty()
-            && possible.contains(DateOrder.DMY)
-            && DAY_FIRST.matcher(text).lookingAt())) {
+    List<String> readings = readings(meanings);
+    if (readings.size() == 1 || (!readings.isEmpty() && isDayFirst(text))) {
+      if (isAmbiguous && !checkGivenOrder(row, id, text)) {
+        return readings.getFirst();
+      }
       if (dates.size() == CACHED_DATES_MAX) {
         dates.clear();
       }
@@ -131,19 +161,47 @@ final class DateColumn {
           "date '%s' has day and month in another order than %s; correct one"
               .formatted(text, evidence));
     } else {
-      List<String> orders = possible.stream().map(ApiNames::of).toList();
-      findings.problem(
-          row,
-          id,
-          "date '%s' can mean %s; pass --date-format dmy, mdy or ymd"
-              .formatted(text, String.join(" or ", readings)),
-          new SuggestedOption(
-              "date_format",
-              orders.getFirst(),
-              "assumes that %s is %s".formatted(text, readings.getFirst()),
-              orders.subList(1, orders.size())));
+      askForOrder(row, id, text, meanings);
     }
     return "";
+  }
+
+  private boolean isDayFirst(String text) {
+    return possible.contains(DateOrder.DMY)
+        && DAY_FIRST.matcher(text).lookingAt()
+        && otherEvidence.against(DateOrder.DMY) == null
+        && !otherEvidence.suggestsYearFirst();
+  }
+
+  private boolean checkGivenOrder(int row, String id, String text) {
+    DateOrder given = options.dateOrder();
+    String contradiction = given == null ? null : otherEvidence.against(given);
+    if (contradiction == null || options.allowsUnusualDates()) {
+      return true;
+    }
+    findings.problem(
+        RowProblem.Kind.NEEDS_OPTION,
+        row,
+        id,
+        "date '%s' is read in another order than %s; correct --date-format, or pass --allow-unusual-dates if it is right"
+            .formatted(text, contradiction));
+    return false;
+  }
+
+  /** Another column may have its own format, so it makes an order likely, but doesn't settle it. */
+  private void askForOrder(int row, String id, String text, Map<DateOrder, String> meanings) {
+    List<DateOrder> orders = otherEvidence.ranked(possible);
+    List<String> names = orders.stream().map(ApiNames::of).toList();
+    String reason = "assumes that %s is %s".formatted(text, meanings.get(orders.getFirst()));
+    String witness = otherEvidence.against(orders.get(1));
+    findings.problem(
+        row,
+        id,
+        "date '%s' can mean %s; pass --date-format dmy, mdy or ymd"
+            .formatted(text, String.join(" or ", readings(meanings))),
+        (witness != null && otherEvidence.against(orders.getFirst()) == null)
+            ? SuggestedOption.likely("date_format", names, reason + ", like " + witness)
+            : SuggestedOption.question("date_format", names, reason));
   }
 
   private List<String> readings(Map<DateOrder, String> meanings) {
@@ -162,10 +220,15 @@ final class DateColumn {
     hasSeenAllRows = true;
     Set<String> seen = new HashSet<>();
     try (Stream<TableRow> rows = columns.header().rows()) {
-      for (Iterator<TableRow> each = rows.iterator(); possible.size() > 1 && each.hasNext(); ) {
+      for (Iterator<TableRow> each = rows.iterator();
+          !otherEvidence.isSettled() && each.hasNext(); ) {
         TableRow row = each.next();
         String text = text(row);
+        if (!text.isEmpty()) {
+          otherEvidence.addOtherDates(row);
+        }
         if (!seen.contains(text) && row.filled().size() > 1) {
+          otherEvidence.addDate(text);
           narrow(row.number(), text, DateText.meanings(text).keySet());
           if (seen.size() < CACHED_DATES_MAX && DateText.isDate(text)) {
             seen.add(text);

@@ -88,6 +88,27 @@ final class DateText {
     return meanings;
   }
 
+  /** Returns the day for each order in which the text is a date with a year. */
+  static Map<DateOrder, LocalDate> days(String cell) {
+    Map<DateOrder, LocalDate> days = new EnumMap<>(DateOrder.class);
+    meanings(cell)
+        .forEach(
+            (order, meaning) -> {
+              if (!lacksYear(meaning)) {
+                days.put(order, dayOf(meaning));
+              }
+            });
+    return days;
+  }
+
+  /** Returns the day of a meaning that has a year. */
+  static LocalDate dayOf(String meaning) {
+    return LocalDate.of(
+        Integer.parseInt(meaning, 0, 4, 10),
+        Integer.parseInt(meaning, 5, 7, 10),
+        Integer.parseInt(meaning, 8, 10, 10));
+  }
+
   static boolean isDate(String cell) {
     return !cell.isEmpty() && !meanings(cell).isEmpty();
   }

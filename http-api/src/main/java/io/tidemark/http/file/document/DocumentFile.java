@@ -6,6 +6,8 @@ import io.tidemark.http.file.table.Table;
 import io.tidemark.http.file.table.TableFile;
 import io.tidemark.http.file.table.TableRow;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +39,7 @@ public final class DocumentFile {
   private final DateColumn dates;
   private final StateColumns states;
   private final OtherRows otherRows;
+  private final UnusedNumbers unusedNumbers;
   private final @Nullable ExportedRows exported;
 
   /** The latest row with an ID, and why it was left out; its line items share its fate. */
@@ -50,14 +53,16 @@ public final class DocumentFile {
       FileOptions options,
       IdFormat ids,
       FileLimits limits,
+      PlausibleDates plausible,
       FileFindings findings) {
     this.file = file;
     this.columns = columns;
     this.limits = limits;
     this.findings = findings;
     this.filter = new RowFilter(columns.header(), options);
-    this.dates = new DateColumn(columns, options, ids, findings);
-    this.states = new StateColumns(columns, options, findings);
+    this.dates = new DateColumn(columns, options, ids, plausible, findings);
+    this.states = new StateColumns(columns, options, plausible, findings);
+    this.unusedNumbers = new UnusedNumbers(columns, ids);
     this.otherRows = new OtherRows(columns, ids, dates, findings);
     this.exported = ExportedRows.of(columns);
   }
@@ -66,6 +71,17 @@ public final class DocumentFile {
   public static DocumentFile of(
       TableFile file, FileOptions options, IdFormat ids, FileLimits limits, FileFindings findings)
       throws IOException {
+    return of(file, options, ids, limits, LocalDate.now(ZoneOffset.UTC), findings);
+  }
+
+  static DocumentFile of(
+      TableFile file,
+      FileOptions options,
+      IdFormat ids,
+      FileLimits limits,
+      LocalDate today,
+      FileFindings findings)
+      throws IOException {
     List<Table> tables = file.tables();
     List<String> sheets = SheetChoice.names(tables);
     findings.setLayout(new FileLayout(sheets, null, List.of(), Map.of(), List.of()));
@@ -73,7 +89,8 @@ public final class DocumentFile {
     String sheet = header.table().sheet();
     findings.setLayout(new FileLayout(sheets, sheet, header.headings(), Map.of(), List.of()));
     ChosenColumns columns = new ColumnChoice(header, options, ids, limits).choose();
-    DocumentFile documents = new DocumentFile(file, columns, options, ids, limits, findings);
+    DocumentFile documents =
+        new DocumentFile(file, columns, options, ids, limits, new PlausibleDates(today), findings);
     Map<String, String> chosen = new LinkedHashMap<>();
     columns
         .positions()
@@ -120,6 +137,20 @@ public final class DocumentFile {
     return columns.header().headings().containsAll(List.of("issued_at", "by"));
   }
 
+  /** Refs and transactions are separate keys, so a ref doesn't stop a transaction of that name. */
+  public void warnOfMissingTransactions(FileOptions options) {
+    if (options.heading(Column.REF) != null
+        && columns.has(Column.REF)
+        && columns.position(Column.REF) != columns.position(Column.ID)
+        && options.heading(Column.TRANSACTION) == null
+        && !columns.has(Column.TRANSACTION)) {
+      findings.warn(
+          "a transaction for one of these orders would get a second number; if your application"
+              + " opens transactions, pass --column transaction='%s' in the final import",
+          refHeading());
+    }
+  }
+
   public String idHeading() {
     return columns.heading(Column.ID);
   }
@@ -160,6 +191,7 @@ public final class DocumentFile {
         }
       }
     }
+    states.finish();
     if (count == 0 && !findings.hasProblems()) {
       findings.warn("the file has no rows below its header that are documents");
     }
@@ -180,7 +212,7 @@ public final class DocumentFile {
     RowState state = null;
     if (reason == null) {
       reason = exclusion(row, id);
-      state = reason == null ? states.read(row, id) : null;
+      state = reason == null ? state(row, id) : null;
       reason = state == RowState.SKIP ? SkipReason.STATE : reason;
       previousId = id;
       previousExclusion = reason;
@@ -203,6 +235,19 @@ public final class DocumentFile {
         cells.apply(Column.CORRECTS),
         cells.apply(Column.CORRECTS_NAMESPACE),
         row.text(columns.type()));
+  }
+
+  private @Nullable RowState state(TableRow row, String id) throws IOException {
+    if (id.equals(previousId) || exported != null) {
+      return states.read(row, id);
+    } else if (unusedNumbers.includes(row, id)) {
+      return states.readUnused(row, id);
+    }
+    RowState state = states.read(row, id);
+    if (state != RowState.SKIP) {
+      states.count(state == RowState.CANCELLED);
+    }
+    return state;
   }
 
   private @Nullable SkipReason exclusion(TableRow row, String id) {

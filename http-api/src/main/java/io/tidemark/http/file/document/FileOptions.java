@@ -65,7 +65,11 @@ public final class FileOptions {
       case "encoding" -> encoding = charset(value);
       case "date_format" -> dateOrder = DateOrder.parse(value);
       case "year" -> year = parseYear(value);
-      case "allow_missing_refs", "allow_jump", "update" -> {
+      case "allow_missing_refs",
+          "allow_jump",
+          "allow_unusual_dates",
+          "allow_mostly_cancelled",
+          "update" -> {
         if (Boolean.parseBoolean(value)) {
           switches.add(name);
         }
@@ -142,7 +146,7 @@ public final class FileOptions {
   }
 
   boolean mapsStates() {
-    return !states.isEmpty();
+    return !Set.of(StateColumns.STRUCK, UnusedNumbers.WORD).containsAll(states.keySet());
   }
 
   List<Condition> cancelledIf() {
@@ -176,6 +180,14 @@ public final class FileOptions {
 
   public boolean allowsJump() {
     return switches.contains("allow_jump");
+  }
+
+  boolean allowsUnusualDates() {
+    return switches.contains("allow_unusual_dates");
+  }
+
+  boolean allowsMostlyCancelled() {
+    return switches.contains("allow_mostly_cancelled");
   }
 
   public boolean updates() {

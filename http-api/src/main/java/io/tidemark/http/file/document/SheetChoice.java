@@ -37,11 +37,7 @@ final class SheetChoice {
       throw new UnreadableFileException(
           "has documents in several sheets (%s); choose one at a time with --sheet"
               .formatted(String.join(", ", sheetsWithIds)),
-          new SuggestedOption(
-              "sheet",
-              sheetsWithIds.getFirst(),
-              "reads only this sheet",
-              sheetsWithIds.subList(1, sheetsWithIds.size())));
+          SuggestedOption.likely("sheet", sheetsWithIds, "reads only this sheet"));
     }
     if ((best == null || best.mayBeDocument(ids)) && names(candidates).size() <= 1) {
       best = Header.ofBareList(candidates, ids).orElse(best);

@@ -1,56 +1,69 @@
 package io.tidemark.http.file.document;
 
+import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.http.file.table.Cells;
 import io.tidemark.http.file.table.TableRow;
-import io.tidemark.http.json.ApiNames;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a row's state from its status and its marks, and notices other signs of a cancellation. */
+/**
+ * Reads a row's state from its status, its marks and its looks, and asks where they leave doubt.
+ */
 final class StateColumns {
+
+  /** What {@code --state} calls the rows that are struck through. */
+  static final String STRUCK = "(struck through)";
 
   private static final int CACHED_WORDS_MAX = 1_000;
   private static final int WORD_LENGTH_MAX = 100;
+
+  /** Fewer cancellations say nothing about a file. */
+  private static final int SUSPICIOUS_CANCELLATIONS_MIN = 3;
 
   private final ChosenColumns columns;
   private final FileOptions options;
   private final FileFindings findings;
   private final Map<Condition, Integer> named = new LinkedHashMap<>();
   private final List<Integer> detected;
-  private final List<Integer> unread;
-  private final Set<Integer> suspicious;
+  private final List<CancellationMarks> markColumns;
+  private final CancellationHints hints;
+  private final PaidOrCancelled paidOrCancelled;
+  private final StateQuestion struck = new StateQuestion();
+  private final StateQuestion unused = new StateQuestion();
   private final Map<String, Optional<RowState>> meanings = new HashMap<>();
+  private int documents;
+  private int cancelled;
 
-  StateColumns(ChosenColumns columns, FileOptions options, FileFindings findings) {
+  StateColumns(
+      ChosenColumns columns, FileOptions options, PlausibleDates plausible, FileFindings findings) {
     this.columns = columns;
     this.options = options;
     this.findings = findings;
-    options
-        .cancelledIf()
-        .forEach(
-            condition ->
-                named.put(
-                    condition, columns.header().require(condition.heading(), "--cancelled-if")));
+    List<Integer> marked = new ArrayList<>();
+    for (Condition condition : options.cancelledIf()) {
+      int position = columns.header().require(condition.heading(), "--cancelled-if");
+      named.put(condition, position);
+      if (condition.value() == null && !marked.contains(position)) {
+        marked.add(position);
+      }
+    }
     this.detected =
         columns.cancellations().stream()
             .filter(i -> options.detectsCancellations() && !named.containsValue(i))
             .toList();
-    this.unread = columns.others();
-    this.suspicious =
-        Stream.concat(
-                columns.header().positions(Headings.ABOUT_CANCELLING::includes).stream(),
-                columns.cancellations().stream())
-            .filter(i -> !named.containsValue(i))
-            .collect(Collectors.toSet());
+    marked.addAll(detected);
+    this.markColumns =
+        marked.stream().map(i -> new CancellationMarks(columns, i, options, plausible)).toList();
+    this.hints = new CancellationHints(columns, marked, Set.copyOf(named.values()), findings);
+    this.paidOrCancelled = new PaidOrCancelled(columns);
   }
 
   /** Returns the marks that cancel a document, as {@code --cancelled-if} takes them. */
@@ -65,38 +78,106 @@ final class StateColumns {
   @Nullable RowState read(TableRow row, String id) {
     String status = columns.text(row, Column.STATE);
     RowState state = meaning(status);
-    if (state == RowState.CANCELLED || isMarked(row)) {
+    paidOrCancelled.noteRow(row.number(), id, status);
+    if (state == RowState.CANCELLED || meetsCondition(row)) {
       return RowState.CANCELLED;
     }
-    for (int position : detected) {
-      if (Vocabulary.isMark(row.text(position))) {
-        if (state == RowState.ISSUED) {
-          findings.problem(
-              row.number(),
-              id,
-              "is '%s', but has '%s' in the column '%s'; name that column with --cancelled-if"
-                  .formatted(status, row.text(position), columns.heading(position)),
-              SuggestedOption.of(
-                  "cancelled_if",
-                  columns.heading(position),
-                  "treats the rows that have a value there as cancelled"));
-        }
-        return RowState.CANCELLED;
+    RowState marked = readMarks(row, id, state);
+    if (marked != null) {
+      return marked;
+    } else if (state == RowState.SKIP) {
+      return state;
+    }
+    if (isStruck(row)) {
+      RowState answer = options.stateOf(STRUCK);
+      if (answer == null) {
+        struck.add(row.number(), id);
+      } else if (answer != RowState.ISSUED) {
+        return answer;
       }
     }
     if (state == null && !status.isEmpty()) {
       reportUnknown(row, id, Cells.oneLine(status));
     }
-    if (state != RowState.SKIP) {
-      unread.forEach(position -> noticeCancellation(row, id, position));
-    }
+    hints.notice(row, id);
     return state;
   }
 
-  private boolean isMarked(TableRow row) {
+  /** Returns the state of one of the {@link UnusedNumbers}, or null if the user must say. */
+  @Nullable RowState readUnused(TableRow row, String id) {
+    RowState answer = options.stateOf(UnusedNumbers.WORD);
+    if (answer == null) {
+      unused.add(row.number(), id);
+    }
+    return answer;
+  }
+
+  /** Counts a document towards the share of cancellations. */
+  void count(boolean isCancelled) {
+    documents++;
+    cancelled += isCancelled ? 1 : 0;
+  }
+
+  /** Asks the questions that depend on all rows. */
+  void finish() {
+    hints.warn();
+    markColumns.forEach(marks -> marks.ask(findings));
+    struck.ask(findings, "is struck through", STRUCK, RowState.ISSUED);
+    unused.ask(
+        findings,
+        "has only a number and follows the last document, so it may be unused",
+        UnusedNumbers.WORD,
+        RowState.SKIP);
+    boolean mayBePaid = paidOrCancelled.ask(findings);
+    if (!mayBePaid
+        && cancelled >= SUSPICIOUS_CANCELLATIONS_MIN
+        && cancelled * 2 > documents
+        && !options.allowsMostlyCancelled()) {
+      findings.problem(
+          RowProblem.Kind.NEEDS_OPTION,
+          0,
+          "",
+          "has %d of %d documents that are read as cancelled; correct that with --state or --cancelled-if, or pass --allow-mostly-cancelled if it is right"
+              .formatted(cancelled, documents));
+    }
+  }
+
+  /** Returns null unless a mark cancels or skips the row. */
+  private @Nullable RowState readMarks(TableRow row, String id, @Nullable RowState status) {
+    List<CancellationMarks> doubtful = new ArrayList<>();
+    for (CancellationMarks marks : markColumns) {
+      switch (marks.read(row)) {
+        case NO -> {}
+        case DOUBTFUL -> doubtful.add(marks);
+        case SKIP -> {
+          return RowState.SKIP;
+        }
+        case ANSWERED_YES -> {
+          return RowState.CANCELLED;
+        }
+        case YES -> {
+          if (status == RowState.ISSUED && detected.contains(marks.position())) {
+            reportContradiction(row, id, marks.position());
+          }
+          return RowState.CANCELLED;
+        }
+      }
+    }
+    doubtful.forEach(marks -> marks.doubt(row, id));
+    return null;
+  }
+
+  private boolean meetsCondition(TableRow row) {
     return !named.isEmpty()
         && named.entrySet().stream()
             .anyMatch(each -> each.getKey().holdsFor(row.text(each.getValue())));
+  }
+
+  /** One struck cell among many is a correction, unless it is the number. */
+  private boolean isStruck(TableRow row) {
+    return !row.struck().isEmpty()
+        && (row.isStruck(columns.position(Column.ID))
+            || row.struck().size() * 2 >= row.filled().size());
   }
 
   private @Nullable RowState meaning(String status) {
@@ -105,56 +186,35 @@ final class StateColumns {
     } else if (meanings.size() > CACHED_WORDS_MAX) {
       meanings.clear();
     }
-    return meanings
-        .computeIfAbsent(
-            status,
-            word ->
-                Optional.ofNullable(options.stateOf(word))
-                    .or(() -> Optional.ofNullable(Vocabulary.stateOf(word))))
-        .orElse(null);
+    return meanings.computeIfAbsent(status, this::lookUp).orElse(null);
+  }
+
+  private Optional<RowState> lookUp(String status) {
+    RowState answer = options.stateOf(status);
+    paidOrCancelled.noteWord(status, answer != null);
+    return Optional.ofNullable(answer == null ? Vocabulary.stateOf(status) : answer);
+  }
+
+  private void reportContradiction(TableRow row, String id, int position) {
+    String heading = columns.heading(position);
+    String never = heading + "=(never)"; // A value that no cell has.
+    findings.problem(
+        row.number(),
+        id,
+        "is '%s', but has '%s' in the column '%s'; if it is cancelled, name that column with --cancelled-if, and otherwise pass --cancelled-if '%s'"
+            .formatted(columns.text(row, Column.STATE), row.text(position), heading, never),
+        SuggestedOption.question(
+            "cancelled_if",
+            List.of(heading, never),
+            "treats the rows that have a yes or a date there as cancelled"));
   }
 
   private void reportUnknown(TableRow row, String id, String status) {
-    RowState likely = Vocabulary.likelyStateOf(status);
-    Function<RowState, String> mapping = state -> status + "=" + ApiNames.of(state);
     findings.problem(
         row.number(),
         id,
         "state '%s' has no certain meaning; map it to issued, cancelled or skip with --state"
             .formatted(status),
-        new SuggestedOption(
-            "state",
-            mapping.apply(likely),
-            likely == RowState.SKIP
-                ? "leaves these rows out, so a later document may get such a number"
-                : "assumes that these documents count as " + ApiNames.of(likely),
-            Stream.of(RowState.values()).filter(state -> state != likely).map(mapping).toList()));
-  }
-
-  private void noticeCancellation(TableRow row, String id, int position) {
-    String cell = row.text(position);
-    boolean isMention = Vocabulary.mentionsCancelling(cell);
-    if (!isMention && !(suspicious.contains(position) && Vocabulary.isMark(cell))) {
-      return;
-    }
-    String note = Vocabulary.cancelNote(cell);
-    String value = (note == null || note.equals(cell)) ? cell : note.strip() + "*";
-    String condition = Cells.oneLine(columns.heading(position) + (isMention ? "=" + value : ""));
-    // Each wording is reported once, and a "Cancellation fee" must not hide a later "VOID".
-    findings.warn(
-        "row %d (%s) "
-            + ((isMention && note == null) ? "mentions" : "has")
-            + " '%s' in the column '%s', but is not read as cancelled; if it is, pass"
-            + " --cancelled-if '%s'",
-        row.number(),
-        id,
-        cell,
-        columns.heading(position),
-        condition);
-    if (note != null || columns.cancellations().contains(position)) {
-      findings.suggest(
-          SuggestedOption.of(
-              "cancelled_if", condition, "keeps the cancellations that this column shows"));
-    }
+        StateQuestion.answers(status, Vocabulary.likelyStateOf(status)));
   }
 }

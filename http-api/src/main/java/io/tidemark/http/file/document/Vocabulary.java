@@ -1,5 +1,6 @@
 package io.tidemark.http.file.document;
 
+import io.tidemark.http.file.table.Cells;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
@@ -63,6 +64,14 @@ final class Vocabulary {
           "false, no?, f, [0 ]*, null, none, n a, nein, falsch, non, faux, nee, nao, falso, nie,"
               + " ne[ij]");
 
+  /** Not "t", which is "no" in Indonesian, nor -1, which often stands for a missing value. */
+  private static final Pattern YES =
+      Pattern.compile(
+          "true|yes|y|1|x|ja|j|wahr|waar|oui|vrai|s[iíì]|sim|verdadero|verdadeiro|vero"
+              + "|tak|prawda|san[tdn]|[✓✔☑✅]");
+
+  private static final Pattern NEGATION = anyOf("no[nt]?, nicht, niet?, nao, ikke, inte, ej");
+
   private static final Pattern TOTAL =
       anyOf(
           """
@@ -77,6 +86,7 @@ final class Vocabulary {
       Pattern.compile(
           CANCEL_STEM
               + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim"
+              + "|kansell|inutiliz|abandon"
               + "|ruckg|verworf|elimin|nulli|rescind|scrap|iptal|zrus|mitat|отмен|аннул|ακυρ|取消|作废|無効");
 
   private static final List<String> CANCEL_SYLLABLES =
@@ -106,15 +116,20 @@ final class Vocabulary {
     if (ISSUED.matcher(words).matches()) {
       return RowState.ISSUED;
     }
-    return CANCELLED.matcher(words).matches() ? RowState.CANCELLED : null;
+    return (CANCELLED.matcher(words).matches() && !status.contains("?"))
+        ? RowState.CANCELLED
+        : null;
   }
 
-  /** Returns the most likely meaning of any other status, for the user to confirm. */
+  /** Returns the answer to list first when asking about any other status. */
   static RowState likelyStateOf(String status) {
     if (isDraft(status)) {
       return RowState.SKIP;
     }
-    return UNDONE.matcher(words(status)).find() ? RowState.CANCELLED : RowState.ISSUED;
+    String words = words(status);
+    return (UNDONE.matcher(words).find() && !NEGATION.matcher(words).lookingAt())
+        ? RowState.CANCELLED
+        : RowState.ISSUED;
   }
 
   static boolean isStatus(String text) {
@@ -147,8 +162,13 @@ final class Vocabulary {
         : null;
   }
 
+  /** Returns whether a cell under a heading such as "Cancelled" certainly agrees with it. */
+  static boolean isYes(String cell) {
+    return YES.matcher(Cells.folded(cell)).matches() || stateOf(cell) == RowState.CANCELLED;
+  }
+
   /** Returns whether a cell is neither empty nor a way to say "no", such as a date of zeros. */
-  static boolean isMark(String cell) {
+  static boolean mayMeanYes(String cell) {
     if (cell.chars().allMatch(c -> Character.getType(c) == Character.DASH_PUNCTUATION)) {
       return false;
     }

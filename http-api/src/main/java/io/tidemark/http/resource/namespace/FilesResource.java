@@ -57,6 +57,8 @@ final class FilesResource {
           "year",
           "encoding",
           "allow_missing_refs",
+          "allow_unusual_dates",
+          "allow_mostly_cancelled",
           "allow_jump",
           "update");
 
@@ -76,11 +78,14 @@ final class FilesResource {
    *     column
    * @param where keeps only matching rows, such as {@code Type=Invoice} or {@code Number!=CN*}
    * @param state the meaning of a status word, such as {@code Draft=skip}
-   * @param cancelledIf a column in which a value means cancelled
+   * @param cancelledIf a column in which a yes or a date means cancelled
    * @param sheet the worksheet to read
    * @param dateFormat how to read a date such as 01/02/2026: dmy, mdy or ymd
    * @param year the year of dates that have none
    * @param encoding the file's encoding, unless it is UTF-8, UTF-16 or Windows-1252
+   * @param allowUnusualDates whether to accept dates that are in the future, implausibly old, or in
+   *     another order than those of another column
+   * @param allowMostlyCancelled whether to accept a file in which most documents are cancelled
    * @param allowMissingRefs whether to accept rows that have neither a ref nor a transaction
    * @param allowJump whether to accept a row that skips over 1,000 numbers
    * @param update whether to also cancel and complete recorded documents
@@ -116,6 +121,9 @@ final class FilesResource {
       @QueryValue("date_format") @Nullable String dateFormat,
       @QueryValue @Nullable String year,
       @QueryValue @Nullable String encoding,
+      @QueryValue(value = "allow_unusual_dates", defaultValue = "false") boolean allowUnusualDates,
+      @QueryValue(value = "allow_mostly_cancelled", defaultValue = "false")
+          boolean allowMostlyCancelled,
       @QueryValue(value = "allow_missing_refs", defaultValue = "false") boolean allowMissingRefs,
       @QueryValue(value = "allow_jump", defaultValue = "false") boolean allowJump,
       @QueryValue(defaultValue = "false") boolean update,
@@ -149,11 +157,14 @@ final class FilesResource {
    *     column
    * @param where keeps only matching rows, such as {@code Type=Invoice} or {@code Number!=CN*}
    * @param state the meaning of a status word, such as {@code Draft=skip}
-   * @param cancelledIf a column in which a value means cancelled
+   * @param cancelledIf a column in which a yes or a date means cancelled
    * @param sheet the worksheet to read
    * @param dateFormat how to read a date such as 01/02/2026: dmy, mdy or ymd
    * @param year the year of dates that have none
    * @param encoding the file's encoding, unless it is UTF-8, UTF-16 or Windows-1252
+   * @param allowUnusualDates whether to accept dates that are in the future, implausibly old, or in
+   *     another order than those of another column
+   * @param allowMostlyCancelled whether to accept a file in which most documents are cancelled
    * @param allowMissingRefs has no effect, so that an import's options can be reused
    * @param period only documents of this period, such as {@code 2026-12}
    * @param series only documents of this series
@@ -187,6 +198,9 @@ final class FilesResource {
       @QueryValue("date_format") @Nullable String dateFormat,
       @QueryValue @Nullable String year,
       @QueryValue @Nullable String encoding,
+      @QueryValue(value = "allow_unusual_dates", defaultValue = "false") boolean allowUnusualDates,
+      @QueryValue(value = "allow_mostly_cancelled", defaultValue = "false")
+          boolean allowMostlyCancelled,
       @QueryValue(value = "allow_missing_refs", defaultValue = "false") boolean allowMissingRefs,
       @QueryValue @Nullable String period,
       @QueryValue @Nullable String series,

@@ -205,7 +205,7 @@ final class ForeignLayoutsTest {
   void noSignOfACancellationGoesUnnoticed() throws Exception {
     assertEquals(
         List.of("1", "2 cancelled", "3 cancelled"),
-        ReadFile.of(PLAIN, "No,Voided\n1,false\n2,true\n3,*").documents());
+        ReadFile.of(PLAIN, "No,Voided\n1,false\n2,true\n3,x").documents());
     assertEquals(
         List.of("cancelled_if Cancelled at"),
         ReadFile.of(PLAIN, "No,Status,Cancelled at\n1,paid,2026-03-01").remedies());

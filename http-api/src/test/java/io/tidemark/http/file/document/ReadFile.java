@@ -12,6 +12,7 @@ import io.tidemark.http.file.table.FileLimits;
 import io.tidemark.http.file.table.TableFile;
 import io.tidemark.http.json.ApiJson;
 import java.io.IOException;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,8 @@ record ReadFile(List<DocumentRow> rows, FileFindings findings) {
     ReadFile read = new ReadFile(new ArrayList<>(), new FileFindings());
     try (TableFile file =
         TableFile.open(new FileContent.InMemory(bytes), parsed.encoding(), limits)) {
-      DocumentFile.of(file, parsed, ids, limits, read.findings).read(read.rows::add);
+      DocumentFile.of(file, parsed, ids, limits, LocalDate.of(2026, 12, 20), read.findings)
+          .read(read.rows::add);
     }
     return read;
   }

@@ -1,0 +1,78 @@
+package io.tidemark.http.file.document;
+
+import io.tidemark.http.api.file.SuggestedOption;
+import io.tidemark.http.file.table.Cells;
+import io.tidemark.http.file.table.TableRow;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Warns of signs of a cancellation in cells that cancel nothing. */
+final class CancellationHints {
+
+  private final ChosenColumns columns;
+  private final FileFindings findings;
+  private final List<Integer> unread;
+  private final Set<Integer> suspicious = new HashSet<>();
+
+  /** One for each wording, because a "Cancellation fee" must not hide a later "VOID". */
+  private final Map<String, String> firstHints = new LinkedHashMap<>();
+
+  private final Map<String, Integer> counts = new HashMap<>();
+
+  /**
+   * Watches the columns that hold no field.
+   *
+   * @param marks the columns in which every value is understood or asked about
+   * @param tested the columns in which only some values cancel
+   */
+  CancellationHints(
+      ChosenColumns columns, List<Integer> marks, Set<Integer> tested, FileFindings findings) {
+    this.columns = columns;
+    this.findings = findings;
+    this.unread = columns.others().stream().filter(i -> !marks.contains(i)).toList();
+    suspicious.addAll(columns.header().positions(Headings.ABOUT_CANCELLING::includes));
+    suspicious.addAll(columns.cancellations());
+    suspicious.removeAll(tested);
+  }
+
+  /** Looks at a row that is not read as cancelled. */
+  void notice(TableRow row, String id) {
+    unread.forEach(position -> noticeCell(row, id, position));
+  }
+
+  private void noticeCell(TableRow row, String id, int position) {
+    String cell = row.text(position);
+    boolean isMention = Vocabulary.mentionsCancelling(cell);
+    if (!isMention && !(suspicious.contains(position) && Vocabulary.mayMeanYes(cell))) {
+      return;
+    }
+    String note = Vocabulary.cancelNote(cell);
+    String value = (note == null || note.equals(cell)) ? cell : note.strip() + "*";
+    String condition = Cells.oneLine(columns.heading(position) + (isMention ? "=" + value : ""));
+    String verb = (isMention && note == null) ? "mentions" : "has";
+    counts.merge(verb, 1, Integer::sum);
+    firstHints.computeIfAbsent(
+        verb,
+        _ ->
+            "row %d (%.100s) %s '%.100s' in the column '%s', but is not read as cancelled; if it is, pass --cancelled-if '%.300s'"
+                .formatted(row.number(), id, verb, cell, columns.heading(position), condition));
+    if (note != null && !columns.cancellations().contains(position)) {
+      findings.suggest(
+          SuggestedOption.of(
+              "cancelled_if", condition, "keeps the cancellations that this column shows"));
+    }
+  }
+
+  void warn() {
+    firstHints.forEach(
+        (verb, hint) -> {
+          int count = counts.getOrDefault(verb, 0);
+          findings.passOn(
+              Cells.oneLine(hint) + (count > 1 ? " (%d such cells)".formatted(count) : ""));
+        });
+  }
+}

@@ -1,0 +1,58 @@
+package io.tidemark.http.file.document;
+
+import io.tidemark.http.api.file.SuggestedOption;
+import io.tidemark.http.json.ApiNames;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Collects the rows whose state depends on one answer, which {@code --state WORD=...} gives. */
+final class StateQuestion {
+
+  private static final int ROWS_KEPT_MAX = 20;
+
+  private final List<Integer> rows = new ArrayList<>();
+  private String firstId = "";
+  private int count;
+
+  void add(int row, String id) {
+    if (count == 0) {
+      firstId = id;
+    }
+    if (count++ < ROWS_KEPT_MAX) {
+      rows.add(row);
+    }
+  }
+
+  int count() {
+    return count;
+  }
+
+  /**
+   * Records a problem for each row. The message has the answers, as suggestions may be withheld.
+   */
+  void ask(FileFindings findings, String doubt, String word, RowState first) {
+    String detail =
+        "%s; answer with --state '%s=issued', =cancelled or =skip".formatted(doubt, word);
+    SuggestedOption answers = answers(word, first);
+    for (int i = 0; i < count; i++) {
+      findings.problem(rows.get(Math.min(i, rows.size() - 1)), firstId, detail, answers);
+    }
+  }
+
+  /** Returns all meanings of a word. Only for a draft is one of them recommended. */
+  static SuggestedOption answers(String word, RowState first) {
+    List<String> values =
+        Stream.concat(Stream.of(first), Stream.of(RowState.values()))
+            .distinct()
+            .map(state -> word + "=" + ApiNames.of(state))
+            .toList();
+    String reason =
+        first == RowState.SKIP
+            ? "leaves these rows out, so a later document may get such a number"
+            : "assumes that these documents count as " + ApiNames.of(first);
+    return Vocabulary.isDraft(word)
+        ? SuggestedOption.likely("state", values, reason)
+        : SuggestedOption.question("state", values, reason);
+  }
+}
