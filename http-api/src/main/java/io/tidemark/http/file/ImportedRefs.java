@@ -22,6 +22,7 @@ final class ImportedRefs {
     if (!options.allowsMissingRefs() && !file.isExport()) {
       reportMissing(rows, file, findings);
     }
+    file.warnOfMissingTransactions(options);
     // The ref of a transaction is only a note, which other transactions and one document may have
     // too. That document owns it, or else the first number of the first transaction.
     Map<String, DocumentRow> owners = new HashMap<>();
