@@ -152,7 +152,8 @@ final class ColumnChoice {
   private List<Integer> fittingIds() {
     Map<Integer, Long> counts = new LinkedHashMap<>();
     for (int i : header.positions(heading -> !Headings.OTHER_NUMBER.includes(heading))) {
-      if (!has(i, Headings.DOCUMENT_DATE)
+      if (!has(i, Headings.CANCELLATION)
+          && !has(i, Headings.DOCUMENT_DATE)
           && !has(i, Headings.DATE)
           && !has(i, Headings.BOOKING_DATE)) {
         counts.put(i, count(i, ids::fits));

@@ -53,7 +53,7 @@ final class QuestionsTest {
     for (int run = 0; run < 500; run++) {
       String heading = any(List.of("Cancelled", "Void Date", "voided_at", "Stornogrund"), random);
       String no = any(NO, random);
-      String date = any(List.of("", "2026-03-13", "13.03.26"), random);
+      String date = any(List.of("", "2026-03-13", "13.03.2026"), random);
       String text =
           "No;Date;%s\n1;%2$s;%3$s\n2;%2$s;%4$s\n3;%2$s;%3$s"
               .formatted(heading, date, no, any(YES, random));

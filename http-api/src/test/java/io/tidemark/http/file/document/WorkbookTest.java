@@ -150,6 +150,23 @@ final class WorkbookTest {
     assertTrue(refused > 100 && refused < 550, "refused " + refused);
   }
 
+  @Test
+  void aStruckRowIsAQuestion() throws Exception {
+    Map<String, String> parts = parts("0", SHEET);
+    parts.put(
+        "xl/styles.xml",
+        "<styleSheet><fonts><font/><font><strike/></font></fonts><cellXfs><xf numFmtId='0'/>"
+            + "<xf numFmtId='0' fontId='1'/><xf numFmtId='14'/></cellXfs></styleSheet>");
+
+    assertTrue(read(parts).problems().getFirst().detail().startsWith("is struck through"));
+    assertEquals(
+        List.of("17 2026-03-01"), read(parts, "state (struck through)=issued").documents());
+    assertEquals(
+        List.of("17 2026-03-01 cancelled"),
+        read(parts, "state (struck through)=cancelled").documents());
+    assertEquals(List.of(), read(parts, "state (struck through)=skip").documents());
+  }
+
   private static String damaged(String xml, Random random) {
     char[] chars = xml.toCharArray();
     chars[random.nextInt(chars.length)] = chars[random.nextInt(chars.length)];

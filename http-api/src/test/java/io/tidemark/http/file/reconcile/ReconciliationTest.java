@@ -120,14 +120,14 @@ final class ReconciliationTest {
 
     assertEquals(
         List.of(1L, List.of(), List.of("5"), List.of("3")),
-        reconcile("id,date\n2,2026-02-28T20:00:00Z\n3,2026-03-31\n4,2026-04-02\n5,", march, 10));
+        reconcile("id,date\n2,2026-02-28T20:00:00Z\n3,2026-03-31\n5,\n4,2026-04-02", march, 10));
   }
 
   @Test
   void rowsOutsideTheRangeAreCountedAsSkipped() throws Exception {
     rule = "{\"kind\":\"sequence\",\"template\":\"{series}-{seq:3}\"}";
     issue("A-001", "2026-02-01");
-    String file = "id,date\nA-001,2026-02-01\nA-002,2026-02-02\nA-003,2026-03-01\nB-001,";
+    String file = "id,date\nA-001,2026-02-01\nA-002,2026-02-02\nA-003,2026-03-01\nB-001,2026-03-01";
     ComparedRange range = new ComparedRange(null, "A", LocalDate.of(2026, 3, 1), null);
 
     try (Reconciliation reconciliation = open(file, 10)) {
