@@ -42,9 +42,16 @@ final class GuidesIT {
   /** The nodes' time: in the year of the guides' invoices, and after their dates. */
   private static final Instant START = Instant.parse("2026-12-30T10:00:00Z");
 
-  /** The console's guide has no command to run. The others need more servers: see their ITs. */
+  /**
+   * The console's guide has no command to run. The others need more servers or other times: see
+   * their ITs.
+   */
   private static final Set<String> LEFT_OUT =
-      Set.of("guides/console.md", "guides/redis.md", "guides/shipping-events.md");
+      Set.of(
+          "guides/console.md",
+          "guides/redis.md",
+          "guides/shipping-events.md",
+          "guides/year-end.md");
 
   /** Makes an HTTP error fail the command, shortens the benchmark, and accepts a slow check. */
   private static final String FUNCTIONS =

@@ -34,9 +34,7 @@ final class YearEndIT {
     String address = "127.0.0.1:" + node.httpPort();
     String page = Files.readString(PAGE).replace("localhost:8080", address);
     var sections = SECTION.matcher(page).results().toList();
-    setClock(Instant.parse(sections.getFirst().group(1)));
-    cluster.startAll();
-    cluster.awaitAllReady();
+    clocks.startClusterAt(Instant.parse(sections.getFirst().group(1)));
     Map<String, String> variables =
         Map.of(
             "LAUNCHER",
@@ -57,13 +55,9 @@ final class YearEndIT {
     }
   }
 
-  private void setClock(Instant time) {
-    clocks.set(node, Duration.between(Instant.now(), time));
-  }
-
   private void passUntil(Instant time) {
     if (replicatedTime().isBefore(time)) {
-      setClock(time);
+      clocks.set(node, Duration.between(Instant.now(), time));
       Awaitility.await(time.toString())
           .atMost(RealCluster.PATIENCE)
           .until(() -> !replicatedTime().isBefore(time));
