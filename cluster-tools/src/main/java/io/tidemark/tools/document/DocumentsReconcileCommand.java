@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Compare the register with an export of your books.",
       "Lists what is only here, only in the file, and different. Changes nothing, and exits with 1"
-          + " if anything differs."
+          + " if anything differs or nothing was compared."
     },
     footer = {"", "Example:", "  tidemark documents reconcile invoices books.xlsx --period 2026"})
 final class DocumentsReconcileCommand implements Callable<Integer> {

@@ -85,6 +85,22 @@ cancelled in the file: 0
   }
 
   @Test
+  void anImportWarnsOfOneNumberForTwoCustomers() throws Exception {
+    CommandRun run = run("import", "id,Customer\n7,Ash\n7,Oak", "--allow-missing-refs");
+
+    assertTrue(run.err().contains("customers or totals: 7 in rows 2 and 3"), run::err);
+  }
+
+  @Test
+  void aReconciliationOfNothingFails() throws Exception {
+    node.first("{\"documents\":[]}");
+    CommandRun run = run("reconcile", "id,date\n7,2025-03-14", "--to", "2024-03-31", "-o", "json");
+
+    assertEquals(1, run.exit());
+    assertTrue(run.out().contains("nothing_compared"), run::toString);
+  }
+
+  @Test
   void aReconciliationReadsAllPagesAndFailsIfAnythingDiffers() throws Exception {
     node.first("{\"documents\":[{\"id\":\"1\",\"state\":\"issued\"}],\"next_page_token\":\"p\"}")
         .first("{\"documents\":[{\"id\":\"2\",\"state\":\"issued\"}]}");

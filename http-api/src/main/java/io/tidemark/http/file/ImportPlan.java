@@ -137,28 +137,40 @@ final class ImportPlan {
 
   /** Makes one row of the line items of each document. */
   private Collection<DocumentRow> merged(DocumentFile file, IdFormat ids) throws IOException {
-    Map<String, DocumentRow> byId = new LinkedHashMap<>();
-    file.read(
-        row ->
-            byId.merge(
-                ids.key(row.id()),
-                row,
-                (first, later) -> {
-                  Optional<String> column = first.contradiction(later);
-                  if (column.isEmpty()) {
-                    findings.skip(later.row(), SkipReason.LINE_ITEM);
-                    return first.completedBy(later);
-                  }
-                  contradicting.add(later);
-                  findings.problem(
-                      RowProblem.Kind.REPEATED_NUMBER,
-                      later.row(),
-                      later.id(),
-                      "has the same number as %s in row %d, but another %s; correct or remove one"
-                          .formatted(first.id(), first.row(), column.get()));
-                  return first;
-                }));
-    return byId.values();
+    record Merged(DocumentRow row, RowTraits traits) {}
+    Map<String, Merged> byId = new LinkedHashMap<>();
+    SharedNumbers shared = new SharedNumbers();
+    shared.read(
+        file,
+        findings,
+        (row, traits) -> {
+          String key = ids.key(row.id());
+          Merged first = byId.putIfAbsent(key, new Merged(row, traits));
+          if (first == null) {
+            shared.addFirst();
+          } else if (checkAgreement(first.row(), row)) {
+            findings.skip(row.row(), SkipReason.LINE_ITEM);
+            shared.addRepetition(row.id(), first.row().row(), first.traits(), row.row(), traits);
+            byId.put(key, new Merged(first.row().completedBy(row), first.traits()));
+          }
+        });
+    shared.warn(findings);
+    return byId.values().stream().map(Merged::row).toList();
+  }
+
+  /** Returns whether two rows can be one document, and records a problem if not. */
+  private boolean checkAgreement(DocumentRow first, DocumentRow later) {
+    Optional<String> column = first.contradiction(later);
+    if (column.isPresent()) {
+      contradicting.add(later);
+      findings.problem(
+          RowProblem.Kind.REPEATED_NUMBER,
+          later.row(),
+          later.id(),
+          "has the same number as %s in row %d, but another %s; correct or remove one"
+              .formatted(first.id(), first.row(), column.get()));
+    }
+    return column.isEmpty();
   }
 
   /** The types to keep are alternatives, so they must be chosen for all unwanted rows at once. */

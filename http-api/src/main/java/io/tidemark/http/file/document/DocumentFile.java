@@ -12,6 +12,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -167,12 +168,18 @@ public final class DocumentFile {
 
   /** Passes on each row that has an ID, even with a problem, so that it can be checked further. */
   public void read(Consumer<DocumentRow> documents) throws IOException {
+    readWithCells((document, _) -> documents.accept(document));
+  }
+
+  /** As {@link #read}, but also passes on the row that each document was read from. */
+  public void readWithCells(BiConsumer<DocumentRow, TableRow> documents) throws IOException {
     int count = 0;
     long chars = 0;
     try (Stream<TableRow> rows = columns.header().rows()) {
       for (Iterator<TableRow> each = rows.iterator(); each.hasNext(); ) {
         limits.deadline().run();
-        DocumentRow document = readRow(each.next());
+        TableRow row = each.next();
+        DocumentRow document = readRow(row);
         if (document == null) {
           continue;
         }
@@ -187,7 +194,7 @@ public final class DocumentFile {
               document.id(),
               "is far too long; look for a quote that is not closed");
         } else {
-          documents.accept(document);
+          documents.accept(document, row);
         }
       }
     }

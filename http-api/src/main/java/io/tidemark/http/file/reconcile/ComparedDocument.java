@@ -1,6 +1,7 @@
 package io.tidemark.http.file.reconcile;
 
 import io.tidemark.http.api.id.ListedDocument;
+import io.tidemark.http.file.RowTraits;
 import io.tidemark.http.file.document.DocumentRow;
 import io.tidemark.http.file.document.IdFormat;
 import java.io.DataInput;
@@ -24,7 +25,8 @@ record ComparedDocument(
     String date,
     String state,
     String transaction,
-    String corrects) {
+    String corrects,
+    RowTraits traits) {
 
   /** Sorts numbers without padding by their value. */
   static final Comparator<String> KEY_ORDER =
@@ -46,6 +48,7 @@ record ComparedDocument(
                   document.corrects)) {
             out.writeUTF(text);
           }
+          document.traits.write(out);
         }
 
         @Override
@@ -58,11 +61,12 @@ record ComparedDocument(
               in.readUTF(),
               in.readUTF(),
               in.readUTF(),
-              in.readUTF());
+              in.readUTF(),
+              RowTraits.read(in));
         }
       };
 
-  static ComparedDocument of(DocumentRow row, IdFormat ids) {
+  static ComparedDocument of(DocumentRow row, RowTraits traits, IdFormat ids) {
     return new ComparedDocument(
         ids.key(row.id()),
         row.row(),
@@ -71,7 +75,8 @@ record ComparedDocument(
         row.date(),
         row.state(),
         row.transaction(),
-        row.corrects());
+        row.corrects(),
+        traits);
   }
 
   /**
@@ -86,7 +91,8 @@ record ComparedDocument(
         Objects.toString(document.date(), ""),
         document.state(),
         Objects.toString(document.transaction(), ""),
-        Objects.toString(document.corrects(), ""));
+        Objects.toString(document.corrects(), ""),
+        RowTraits.NONE);
   }
 
   /** Returns whether this row says nothing that another row of the document doesn't. */

@@ -6,7 +6,9 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.http.api.file.Discrepancy;
 import io.tidemark.http.api.file.Discrepancy.FieldDifference;
 import io.tidemark.http.api.file.ReconciliationReport;
+import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.file.SharedNumbers;
 import io.tidemark.http.file.document.DocumentRow;
 import io.tidemark.http.file.document.FileFindings;
 import io.tidemark.http.file.document.IdFormat;
@@ -33,6 +35,7 @@ final class Comparison implements Closeable {
 
   private final IdFormat ids;
   private final ComparedRange range;
+  private final SharedNumbers shared;
   private final FileFindings findings;
   private final Discrepancies onlyHere;
   private final Discrepancies onlyInFile;
@@ -47,6 +50,7 @@ final class Comparison implements Closeable {
       Namespace namespace,
       ComparedRange range,
       Reconciliation.Capacity capacity,
+      SharedNumbers shared,
       FileFindings findings) {
     String zoneName = namespace.sequence() == null ? null : namespace.sequence().zone();
     this.zone =
@@ -55,6 +59,7 @@ final class Comparison implements Closeable {
             : ZoneId.of(zoneName);
     this.ids = IdFormat.of(namespace);
     this.range = range;
+    this.shared = shared;
     this.findings = findings;
     this.onlyHere = new Discrepancies(capacity);
     this.onlyInFile = new Discrepancies(capacity);
@@ -70,6 +75,12 @@ final class Comparison implements Closeable {
     Map<String, List<ComparedDocument>> byKey = new HashMap<>();
     for (ComparedDocument row : file) {
       List<ComparedDocument> rows = byKey.computeIfAbsent(row.key(), _ -> new ArrayList<>(1));
+      if (rows.isEmpty()) {
+        shared.addFirst();
+      } else {
+        ComparedDocument first = rows.getFirst();
+        shared.addRepetition(row.id(), first.row(), first.traits(), row.row(), row.traits());
+      }
       if (!rows.isEmpty() && rows.stream().anyMatch(row::repeats)) {
         findings.skip(row.row(), SkipReason.LINE_ITEM);
       } else if (rows.size() < VARIANTS_MAX) {
@@ -195,6 +206,15 @@ final class Comparison implements Closeable {
   }
 
   ReconciliationReport report() {
+    shared.warn(findings);
+    if (matching + onlyHere.count() + onlyInFile.count() + differing.count() == 0) {
+      findings.problem(
+          RowProblem.Kind.NOTHING_COMPARED,
+          0,
+          "",
+          "has no document in this selection, and neither has the register; check the namespace,"
+              + " the period, the series and the dates");
+    }
     return new ReconciliationReport(
         matching,
         onlyHere.kept(),
@@ -204,7 +224,7 @@ final class Comparison implements Closeable {
         onlyInFile.count(),
         differing.count(),
         onlyHere.isTruncated() || onlyInFile.isTruncated() || differing.isTruncated(),
-        List.of(),
+        findings.problems(),
         findings.skipped(),
         findings.warnings(),
         List.of(),

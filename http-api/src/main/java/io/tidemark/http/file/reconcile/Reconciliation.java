@@ -4,8 +4,8 @@ import io.tidemark.http.api.file.ReconciliationReport;
 import io.tidemark.http.api.namespace.Namespace;
 import io.tidemark.http.file.Advice;
 import io.tidemark.http.file.RegisterAccess;
+import io.tidemark.http.file.SharedNumbers;
 import io.tidemark.http.file.document.DocumentFile;
-import io.tidemark.http.file.document.DocumentRow;
 import io.tidemark.http.file.document.FileFindings;
 import io.tidemark.http.file.document.FileOptions;
 import io.tidemark.http.file.document.IdFormat;
@@ -74,10 +74,12 @@ public final class Reconciliation implements Closeable {
     Namespace namespace = register.namespace();
     IdFormat ids = IdFormat.of(namespace);
     Spool<ComparedDocument> rows = spool(capacity.rowsInMemoryMax());
-    FileFindings findings =
-        read(options, ids, range, row -> add(ComparedDocument.of(row, ids), rows));
+    SharedNumbers shared = new SharedNumbers();
+    FileFindings findings = read(options, ids, range, shared, row -> add(row, rows));
     if (findings.hasProblems()) {
-      Advice advice = Advice.find(findings, options, other -> read(other, ids, range, _ -> {}));
+      Advice advice =
+          Advice.find(
+              findings, options, other -> read(other, ids, range, new SharedNumbers(), _ -> {}));
       return new ReconciliationReport(
           0,
           List.of(),
@@ -93,7 +95,7 @@ public final class Reconciliation implements Closeable {
           advice.options(),
           findings.layout());
     }
-    Comparison comparison = new Comparison(namespace, range, capacity, findings);
+    Comparison comparison = new Comparison(namespace, range, capacity, shared, findings);
     temporary.add(comparison);
     Consumer<Consumer<ComparedDocument>> documents =
         each ->
@@ -110,19 +112,24 @@ public final class Reconciliation implements Closeable {
   }
 
   private FileFindings read(
-      FileOptions options, IdFormat ids, ComparedRange range, Consumer<DocumentRow> rows)
+      FileOptions options,
+      IdFormat ids,
+      ComparedRange range,
+      SharedNumbers shared,
+      Consumer<ComparedDocument> rows)
       throws IOException {
     FileFindings findings = new FileFindings();
     try (TableFile table = TableFile.open(content, options.encoding(), limits)) {
-      DocumentFile.of(table, options, ids, limits, findings)
-          .read(
-              row -> {
-                if (range.mayHave(row.id(), ids)) {
-                  rows.accept(row);
-                } else {
-                  findings.skip(row.row(), SkipReason.OUT_OF_RANGE);
-                }
-              });
+      shared.read(
+          DocumentFile.of(table, options, ids, limits, findings),
+          findings,
+          (row, traits) -> {
+            if (range.mayHave(row.id(), ids)) {
+              rows.accept(ComparedDocument.of(row, traits, ids));
+            } else {
+              findings.skip(row.row(), SkipReason.OUT_OF_RANGE);
+            }
+          });
     } catch (UnreadableFileException e) {
       findings.problem(e);
     }

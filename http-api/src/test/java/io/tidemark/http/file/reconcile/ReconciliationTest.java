@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class ReconciliationTest {
@@ -107,6 +108,49 @@ final class ReconciliationTest {
     assertEquals(
         List.of(1_100L, everyFourth(1), everyFourth(2), everyFourth(3)),
         reconcile("Number,Status\n" + String.join("\n", rows), ALL, rowsInMemoryMax));
+  }
+
+  @Test
+  void comparingNothingIsAProblem() throws Exception {
+    issue(1, "2025-03-14");
+    ComparedRange wrongYear = new ComparedRange(null, null, null, LocalDate.of(2024, 3, 31));
+    try (Reconciliation reconciliation = open("id,date\n1,2025-03-14", 10)) {
+      assertEquals(
+          "nothing_compared",
+          reconciliation.run(FileOptions.NONE, wrongYear).problems().getFirst().code());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "id,Customer,Total 1,Ash,10 2,Elm,20 1,Oak,30|1 in rows 2 and 4",
+        "id,Kunde,Artikel 1,Ash,nut 1,Oak,nut|1 in rows 2 and 3",
+        "id,Клиент 1,Ash 1,Oak|1 in rows 2 and 3",
+        "id,Customer,InvoiceTotal 1,Ash,10 1,Ash,20|1 in rows 2 and 3",
+        "id,Mteja,Jumla 1,Ash,1.5 2,Elm,2.5 3,Fir,5.5 2,Oak,3.5|2 in rows 3 and 5",
+        "id,Customer,Total 1,Ash,10 1,ASH,20 1,,5 2,Elm,20|''",
+        "id,Customer,Item 1,Ash,nut 2,Elm,nut 3,Fir,nut 1,Ash,bolt|''",
+        "id,Bidhaa 1,nut 2,nut 1,bolt 2,bolt|''",
+        "id,Type,Total 1,Invoice,10 2,Invoice,20 1,Payment,-10|''",
+        "id,Customer 1,Ash 2,Elm 1,Ash|''"
+      })
+  void warnsOfOneNumberOnTwoInvoicesButNotOfLineItems(String rows, String expected)
+      throws Exception {
+    for (int rowsInMemoryMax : List.of(1, 10)) {
+      try (Reconciliation reconciliation = open(rows.replace(' ', '\n'), rowsInMemoryMax)) {
+        ReconciliationReport report = reconciliation.run(FileOptions.NONE, ALL);
+        assertEquals(List.of(), report.problems());
+        assertEquals(
+            expected,
+            report.warnings().stream()
+                .filter(warning -> warning.contains("two invoices"))
+                .map(warning -> warning.replaceAll(".*: |;.*", ""))
+                .findFirst()
+                .orElse(""));
+      }
+    }
   }
 
   @Test
