@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 /** Describes an archive that is off, behind or damaged, or can't be restored from. */
 final class ArchiveFindings {
   private static final String CHECK = "archive";
-  private static final String FOLLOW = "Follow the progress: tidemark archive status";
+  private static final Remedy FOLLOW = Remedy.run("Follow the progress", "tidemark archive status");
 
   private static final long LAG_WARNING_MILLIS = 30_000;
   private static final long LAG_CRITICAL_MILLIS = 300_000;
@@ -36,8 +36,10 @@ final class ArchiveFindings {
             CHECK,
             null,
             "The archive is configured but off, so nothing is archived",
-            "Remove the archive setting, or run: tidemark archive enable. After the restore of a"
-                + " plain backup, that needs an empty location");
+            Remedy.run(
+                "Remove the archive setting, or enable the archive, which needs an empty location"
+                    + " after the restore of a plain backup",
+                "tidemark archive enable"));
       }
       return;
     }
@@ -96,8 +98,9 @@ final class ArchiveFindings {
           CHECK,
           null,
           summary,
-          "Requests fail until it catches up. Repair the store, or give up exact restores: tidemark"
-              + " archive set-mode async --force");
+          Remedy.run(
+              "Requests fail until it catches up. Repair the store, or give up exact restores",
+              "tidemark archive set-mode async --force"));
     } else if (writer.error() != null || lag > LAG_WARNING_MILLIS || !report.restorable()) {
       found.add(
           lag > LAG_CRITICAL_MILLIS || (writer.error() != null && !report.restorable())
@@ -108,7 +111,8 @@ final class ArchiveFindings {
           summary,
           writer.error() == null
               ? FOLLOW
-              : "Check the store, and the archive settings and credentials of " + writer.node());
+              : Remedy.of(
+                  "Check the store, and the archive settings and credentials of " + writer.node()));
     }
     found.otherwiseOk(CHECK, summary);
   }

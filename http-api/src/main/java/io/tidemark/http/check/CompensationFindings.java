@@ -26,8 +26,8 @@ final class CompensationFindings {
           CHECK,
           "Dead letters, whose steps are not undone: " + state.deadLetters(),
           found.needingQuorum(
-              "Fix the destination, and retry or dismiss each one. To find them: tidemark saga list"
-                  + " --state dead"));
+              "Fix the destination, and retry or dismiss each one. To find them",
+              "tidemark saga list --state dead"));
     }
     List<FailingCall> named =
         state.failingCalls().stream()
@@ -43,9 +43,8 @@ final class CompensationFindings {
           "A compensation of transaction %s%s keeps failing: its steps are not undone after %d calls"
               .formatted(call.transaction(), subject.ofTenant(), call.failures()),
           found.needingQuorum(
-              "Read the last error, and fix the destination: tidemark saga show "
-                  + call.key().id()
-                  + subject.tenantOption()));
+              "Read the last error, and fix the destination",
+              "tidemark saga show " + call.key().id() + subject.tenantOption()));
     }
     int others = state.failingCalls().size() - named.size();
     if (others > 0) {
@@ -59,8 +58,8 @@ final class CompensationFindings {
                   named.isEmpty() ? "" : "more ",
                   others == 1 ? "compensation keeps" : "compensations keep"),
           found.needingQuorum(
-              "Read the errors with a reader's key of their tenant, and fix the destination:"
-                  + " tidemark saga list --failing"));
+              "Read the errors with a reader's key of their tenant, and fix the destination",
+              "tidemark saga list --failing"));
     }
     found.otherwiseOk(CHECK, "There are no dead letters, and no compensation keeps failing");
   }

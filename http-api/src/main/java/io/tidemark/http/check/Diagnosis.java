@@ -76,10 +76,12 @@ public final class Diagnosis {
           "%s%% of the limit of %s is used"
               .formatted(Tenths.plain(use.value()), use.label().replace('_', ' ')),
           use.label().equals("rows")
-              ? "The state stops growing at this limit. Stop creating namespaces and series;"
-                  + " deleting them frees no rows"
+              ? Remedy.of(
+                  "The state stops growing at this limit. Stop creating namespaces and series;"
+                      + " deleting them frees no rows")
               : found.needingQuorum(
-                  "Make sure that the disks have room, and raise the limit: tidemark cluster limits set --%s NEW_LIMIT"
+                  "Make sure that the disks have room, and raise the limit",
+                  "tidemark cluster limits set --%s NEW_LIMIT"
                       .formatted(use.label().replace('_', '-'))));
     }
     found.otherwiseOk("limits", "The state and its history are within their limits");
@@ -96,7 +98,7 @@ public final class Diagnosis {
         result.check(),
         null,
         "Encryption is " + result.summary(),
-        "Follow the progress: tidemark encryption status");
+        Remedy.run("Follow the progress", "tidemark encryption status"));
     found.otherwiseOk(result.check(), capitalized(result.summary()));
   }
 
@@ -144,8 +146,10 @@ public final class Diagnosis {
           "quorum",
           null,
           "There is no quorum: only %s to %s".formatted(responding, cluster.self()),
-          "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from its archive, or from a stopped survivor: tidemark snapshot save FILE --data-dir DIR"
-              .formatted(String.join(" and ", checks.silentVoters())));
+          Remedy.run(
+              "Start %s, or repair the network. Nodes stop issuing IDs without a quorum. If most voters have lost their disks, restore the cluster from its archive, or from a stopped survivor"
+                  .formatted(String.join(" and ", checks.silentVoters())),
+              "tidemark snapshot save FILE --data-dir DIR"));
     } else if (!hasQuorum() && majorityHasLeader()) {
       found.add(
           Severity.WARNING,
@@ -171,19 +175,16 @@ public final class Diagnosis {
         warnOf(
             name,
             "has lost its data and waits to be rejoined",
-            found.needingQuorum("Run: tidemark member rejoin " + name));
+            found.needingQuorum("Run", "tidemark member rejoin " + name));
       } else if (!"up".equals(member.state())) {
-        warnOf(
-            name,
-            "doesn't respond",
-            "Start it, or check the network to " + member.raftAddress() + replacement(member));
+        warnOf(name, "doesn't respond", revival(member));
       } else if (member.draining()) {
         warnOf(
             name,
             "is drained and issues no IDs",
-            "After the maintenance, run: tidemark node undrain " + name);
+            Remedy.run("After the maintenance, run", "tidemark node undrain " + name));
       } else if (member.trouble() != null) {
-        warnOf(name, "is not ready: " + member.trouble(), "If this lasts, read its log");
+        warnOf(name, "is not ready: " + member.trouble(), Remedy.of("If this lasts, read its log"));
       }
     }
     found.otherwiseOk("members", "Every member is ready");
@@ -200,15 +201,17 @@ public final class Diagnosis {
   }
 
   /** Membership can change only with a quorum. */
-  private String replacement(Member member) {
+  private Remedy revival(Member member) {
+    String start = "Start it, or check the network to " + member.raftAddress();
     return hasQuorum()
-        ? ". If it is gone for good: tidemark member replace %s NEW_NAME NEW_RAFT_ADDRESS"
-            .formatted(member.name())
-        : "";
+        ? Remedy.run(
+            start + ". If it is gone for good",
+            "tidemark member replace %s NEW_NAME NEW_RAFT_ADDRESS".formatted(member.name()))
+        : Remedy.of(start);
   }
 
-  private void warnOf(String member, String condition, String advice) {
-    found.add(Severity.WARNING, "members", member, member + " " + condition, advice);
+  private void warnOf(String member, String condition, Remedy remedy) {
+    found.add(Severity.WARNING, "members", member, member + " " + condition, remedy);
   }
 
   private void checkMetrics() {
@@ -235,7 +238,7 @@ public final class Diagnosis {
                     "clock",
                     null,
                     capitalized(fault.summary()),
-                    fault.advice()));
+                    fault.remedy()));
     found.otherwiseOk("clock", "The clocks of the members that respond agree");
     checkMetric(
         "disk",
@@ -261,7 +264,11 @@ public final class Diagnosis {
     for (Member member : cluster.members()) {
       double value = metric.number().applyAsDouble(member);
       found.addIfBad(
-          thresholds.of(value), check, member.name(), message.apply(member.name(), value), advice);
+          thresholds.of(value),
+          check,
+          member.name(),
+          message.apply(member.name(), value),
+          Remedy.of(advice));
     }
   }
 
@@ -289,16 +296,18 @@ public final class Diagnosis {
                     "peer",
                     name,
                     validity,
-                    "Replace its CA if that is what expires. Otherwise run: tidemark certs renew "
-                        + name));
+                    Remedy.run(
+                        "Replace its CA if that is what expires. Otherwise run",
+                        "tidemark certs renew " + name)));
     CertificateValidity https = httpsEnd == null ? null : new CertificateValidity(httpsEnd, now);
     if (https != null && https.isRenewalDue()) {
       addExpiry(
           "HTTPS",
           cluster.self(),
           https,
-          "Replace its certificate and key files, which it reloads within a minute. Check the other"
-              + " nodes too");
+          Remedy.of(
+              "Replace its certificate and key files, which it reloads within a minute. Check the"
+                  + " other nodes too"));
     }
     found.otherwiseOk(
         "certificates",
@@ -307,13 +316,13 @@ public final class Diagnosis {
             : "Neither a peer certificate nor this node's HTTPS certificate is due for renewal");
   }
 
-  private void addExpiry(String use, String node, CertificateValidity validity, String advice) {
+  private void addExpiry(String use, String node, CertificateValidity validity, Remedy remedy) {
     found.add(
         validity.end().isBefore(validity.now()) ? Severity.CRITICAL : Severity.WARNING,
         "certificates",
         node,
         "The %s certificate of %s %s".formatted(use, node, validity),
-        advice);
+        remedy);
   }
 
   /** A silent voter reports no zone, and has a finding of its own. */
@@ -325,8 +334,9 @@ public final class Diagnosis {
           result.check(),
           null,
           capitalized(result.summary()),
-          "Spread the voters over at least three zones, and give them all the same preferred leader"
-              + " zone or none");
+          Remedy.of(
+              "Spread the voters over at least three zones, and give them all the same preferred"
+                  + " leader zone or none"));
       found.otherwiseOk(result.check(), capitalized(result.summary()));
     }
   }
@@ -342,7 +352,7 @@ public final class Diagnosis {
           null,
           "Access control is not enforced (mode %s): anyone who reaches a node can issue IDs and change the cluster"
               .formatted(mode),
-          found.needingQuorum("Unless the network is trusted, run: tidemark access enable"));
+          found.needingQuorum("Unless the network is trusted, run", "tidemark access enable"));
     }
   }
 

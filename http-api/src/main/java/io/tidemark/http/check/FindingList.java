@@ -25,18 +25,17 @@ final class FindingList {
     this.hasQuorum = hasQuorum;
   }
 
-  void add(
-      Severity severity,
-      String check,
-      @Nullable String node,
-      String message,
-      @Nullable String advice) {
-    addAbout(Subject.node(node), severity, check, message, advice);
+  /** Adds a finding whose advice has no command. */
+  void add(Severity severity, String check, @Nullable String node, String message, String advice) {
+    add(severity, check, node, message, Remedy.of(advice));
   }
 
-  /** Adds a finding. A command in its advice comes last, after a colon. */
+  void add(Severity severity, String check, @Nullable String node, String message, Remedy remedy) {
+    addAbout(Subject.node(node), severity, check, message, remedy);
+  }
+
   void addAbout(
-      Subject subject, Severity severity, String check, String message, @Nullable String advice) {
+      Subject subject, Severity severity, String check, String message, @Nullable Remedy remedy) {
     reported.add(check);
     bySeverity
         .computeIfAbsent(severity, _ -> new ArrayList<>())
@@ -51,42 +50,39 @@ final class FindingList {
                 subject.compensationState(),
                 subject.end(),
                 message,
-                advice,
-                advice == null ? null : commandOf(advice)));
-  }
-
-  private static @Nullable String commandOf(String advice) {
-    int colon = advice.indexOf(": tidemark ");
-    return colon < 0 ? null : advice.substring(colon + 1).strip();
+                remedy == null ? null : remedy.advice(),
+                remedy == null ? null : remedy.command()));
   }
 
   /** Adds a finding of the level, unless that is OK. */
   void addIfBad(
-      CheckResult.Level level, String check, @Nullable String node, String message, String advice) {
+      CheckResult.Level level, String check, @Nullable String node, String message, Remedy remedy) {
     if (level != CheckResult.Level.OK) {
       add(
           level == CheckResult.Level.CRITICAL ? Severity.CRITICAL : Severity.WARNING,
           check,
           node,
           message,
-          advice);
+          remedy);
     }
   }
 
   /** Ends a check: if it has found nothing, it has passed. */
   void otherwiseOk(String check, String message) {
     if (!reported.contains(check)) {
-      add(Severity.OK, check, null, message, null);
+      addAbout(Subject.node(null), Severity.OK, check, message, null);
     }
   }
 
   /** Returns advice that changes the cluster, which is possible only with a quorum. */
-  String needingQuorum(String advice) {
-    return hasQuorum
-        ? advice
-        : "Once there is a quorum again, "
-            + Character.toLowerCase(advice.charAt(0))
-            + advice.substring(1);
+  Remedy needingQuorum(String advice, String command) {
+    return Remedy.run(
+        hasQuorum
+            ? advice
+            : "Once there is a quorum again, "
+                + Character.toLowerCase(advice.charAt(0))
+                + advice.substring(1),
+        command);
   }
 
   Findings toFindings() {

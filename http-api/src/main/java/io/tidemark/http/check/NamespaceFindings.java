@@ -52,8 +52,9 @@ final class NamespaceFindings {
                     condition(cause)),
             named.size() == NAMED_MAX
                 ? advice(found, cause, "NAME")
-                : "For the names, use a key with the role operator or root: tidemark cluster"
-                    + " findings");
+                : Remedy.run(
+                    "For the names, use a key with the role operator or root",
+                    "tidemark cluster findings"));
       }
     }
     found.otherwiseOk(CHECK, "No namespace is on hold or near its end");
@@ -74,17 +75,17 @@ final class NamespaceFindings {
     };
   }
 
-  private static String advice(FindingList found, Cause cause, String target) {
+  private static Remedy advice(FindingList found, Cause cause, String target) {
     return switch (cause) {
       case HELD ->
           found.needingQuorum(
-              "Find the last numbers that were issued, and state them: tidemark namespace resume %s --after LAST_ID"
-                  .formatted(target));
+              "Find the last numbers that were issued, and state them",
+              "tidemark namespace resume %s --after LAST_ID".formatted(target));
       case EXHAUSTED, FEW_VALUES ->
           found.needingQuorum(
-              "Raise max, and widen the template if it has too few digits: tidemark namespace set %s max=NEW_MAX"
-                  .formatted(target));
-      case LAYOUT_ENDS -> "Move its clients to a namespace with another layout";
+              "Raise max, and widen the template if it has too few digits",
+              "tidemark namespace set %s max=NEW_MAX".formatted(target));
+      case LAYOUT_ENDS -> Remedy.of("Move its clients to a namespace with another layout");
     };
   }
 }

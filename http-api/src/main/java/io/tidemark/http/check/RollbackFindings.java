@@ -15,7 +15,7 @@ final class RollbackFindings {
           "rollback",
           null,
           "The cluster's state may be outdated: " + doubt.cause(),
-          doubt.advice());
+          new Remedy(doubt.advice(), doubt.command()));
     }
     for (String voter : status.strayVoters()) {
       found.add(

@@ -40,8 +40,8 @@ final class TenantFindings {
         "An API key%s expires at %s"
             .formatted(subject.ofTenant(), key.end().truncatedTo(ChronoUnit.SECONDS)),
         found.needingQuorum(
-            "Give its users a new key, and then revoke it. To find it: tidemark key list"
-                + subject.tenantOption()));
+            "Give its users a new key, and then revoke it. To find it",
+            "tidemark key list" + subject.tenantOption()));
   }
 
   private static void addQuota(FindingList found, QuotaUse use, Caller caller) {
@@ -52,8 +52,7 @@ final class TenantFindings {
         "Tenant %s has used %d of its quota of %d (%s)"
             .formatted(use.tenant(), use.used(), use.max(), use.quota().word()),
         found.needingQuorum(
-            "If it needs more, set all of its limits again with 'tidemark tenant put'. To see them:"
-                + " tidemark tenant get "
-                + use.tenant()));
+            "If it needs more, set all of its limits again with 'tidemark tenant put'. To see them",
+            "tidemark tenant get " + use.tenant()));
   }
 }

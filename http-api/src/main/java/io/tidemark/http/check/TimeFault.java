@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** A disagreement between replicated time and most voters' clocks. It is always critical. */
-record TimeFault(String summary, String advice) {
+record TimeFault(String summary, Remedy remedy) {
 
   static Optional<TimeFault> find(Cluster cluster, List<Member> voters) {
     Instant replicated = cluster.replicatedTime();
@@ -21,8 +21,9 @@ record TimeFault(String summary, String advice) {
           new TimeFault(
               "replicated time is held at %s, because most voters' clocks have jumped to %s"
                   .formatted(replicated, cluster.heldTime()),
-              "Most changes are refused. Correct the clocks. Only if they are right, run: tidemark"
-                  + " cluster time accept"));
+              Remedy.run(
+                  "Most changes are refused. Correct the clocks. Only if they are right, run",
+                  "tidemark cluster time accept")));
     }
     return voters.stream()
         .map(Member::clock)
@@ -36,7 +37,8 @@ record TimeFault(String summary, String advice) {
             lead ->
                 new TimeFault(
                     "replicated time is %s most voters' clocks".formatted(lead),
-                    "Correct the clocks if they are behind. Until they reach %s, records get that time, and leases and transactions don't expire"
-                        .formatted(replicated)));
+                    Remedy.of(
+                        "Correct the clocks if they are behind. Until they reach %s, records get that time, and leases and transactions don't expire"
+                            .formatted(replicated))));
   }
 }

@@ -119,8 +119,9 @@ final class HistoryComparison implements RollbackGuard.Comparison {
     return new Doubt(
         "this cluster doesn't know segment %d of %s, so it was rolled back, cloned or replaced, and would issue IDs again"
             .formatted(segment, location),
-        "Stop all its nodes. Unless another cluster has taken over, restore it: tidemark archive restore %s --to FILE"
-            .formatted(location));
+        Doubt.withCommand(
+            "Stop all its nodes. Unless another cluster has taken over, restore it",
+            "archive restore %s --to FILE".formatted(location)));
   }
 
   private RollbackGuard.Comparison replay(Segment last) {
@@ -146,8 +147,9 @@ final class HistoryComparison implements RollbackGuard.Comparison {
     return new Doubt(
         "%s shows that this cluster was restored with too low a bound, and would issue IDs again; the leader's log names the sequence"
             .formatted(location),
-        "Stop all nodes, and restore again with a higher bound, or from the archive: tidemark archive restore %s --to FILE"
-            .formatted(location));
+        Doubt.withCommand(
+            "Stop all nodes, and restore again with a higher bound, or from the archive",
+            "archive restore %s --to FILE".formatted(location)));
   }
 
   private Optional<ArchiveRecord> record() {

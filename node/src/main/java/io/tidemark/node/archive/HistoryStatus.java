@@ -17,6 +17,19 @@ public record HistoryStatus(
 
   /** What was found, as a clause, and what to do, as sentences. */
   public record Doubt(String cause, String advice) {
+    private static final String BEFORE_ARGUMENTS = ": tidemark ";
+
+    /** Appends a command, given without "tidemark". Peers of all releases exchange it this way. */
+    static String withCommand(String advice, String arguments) {
+      return advice + BEFORE_ARGUMENTS + arguments;
+    }
+
+    /** Returns the command that {@link #withCommand} appended, or null. */
+    public @Nullable String command() {
+      int colon = advice.indexOf(BEFORE_ARGUMENTS);
+      return colon < 0 ? null : advice.substring(colon + 1).strip();
+    }
+
     String text() {
       return cause + ". " + advice;
     }

@@ -130,9 +130,9 @@ public final class RollbackGuard {
                 gaveUp ? "serves" : "waits",
                 Objects.requireNonNullElse(failure, "the store has not responded")),
         gate.isGated()
-            ? UNREAD_ADVICE
-                + ". Only if they were not, you can give up exact restores: tidemark archive"
-                + " set-mode async --force"
+            ? Doubt.withCommand(
+                UNREAD_ADVICE + ". Only if they were not, you can give up exact restores",
+                "archive set-mode async --force")
             : UNREAD_ADVICE);
   }
 
