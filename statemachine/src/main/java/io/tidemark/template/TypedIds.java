@@ -181,7 +181,7 @@ public final class TypedIds {
   }
 
   private UnreadableIdException misfit(boolean resemblesId) {
-    return new UnreadableIdException(
+    return UnreadableIdException.misfit(
         templates.isEmpty()
             ? "is not a whole number, which the namespace's IDs are"
             : "does not fit the template %s".formatted(templates.getFirst()),

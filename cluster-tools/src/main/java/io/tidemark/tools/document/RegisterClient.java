@@ -63,7 +63,7 @@ final class RegisterClient implements RegisterAccess {
     Optional<ProblemDetails> problem = response.tryAs(ProblemDetails.class);
     List<FieldFault> faults =
         problem.map(ProblemDetails::errors).orElse(List.of()).stream()
-            .map(error -> new FieldFault(error.field(), error.detail()))
+            .map(error -> new FieldFault(error.field(), error.detail(), RowCodes.of(error)))
             .toList();
     String code = problem.map(ProblemDetails::code).orElse("");
     if (faults.stream().anyMatch(Refused::namesRow)) {

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that read a file. */
 final class FileCommandsTest {
@@ -71,6 +73,28 @@ cancelled in the file: 0
 
     assertEquals(1, run.exit());
     assertTrue(run.err().contains("stopped after 0 of 1 rows"), run::err);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "reworded|\"foreign_id\"|foreign_id",
+        "reworded|\"needs_update\"|needs_update",
+        "does not fit the template|\"of_a_later_release\"|invalid_row",
+        "does not fit the template|null|foreign_id",
+        "or import with update|null|needs_update",
+        "can mean A-2 with a suffix|null|invalid_row"
+      })
+  void theWordingOfARefusalCountsOnlyWithoutACode(String detail, String code, String expected)
+      throws Exception {
+    node.first(
+        422,
+        "{\"errors\":[{\"field\":\"documents[0].id\",\"detail\":\"%s\",\"code\":%s}]}"
+            .formatted(detail, code));
+    CommandRun run = run("import", "id,ref\n7,a", "-o", "json");
+
+    assertTrue(run.out().contains("\"code\":\"" + expected), run::toString);
   }
 
   @Test

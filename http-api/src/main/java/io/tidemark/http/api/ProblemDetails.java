@@ -2,6 +2,7 @@ package io.tidemark.http.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.value.FieldFault;
 import io.tidemark.node.service.request.Problem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,11 @@ public record ProblemDetails(
    *
    * @param field the field or parameter
    * @param detail what is wrong with it
+   * @param code what to do about a row that an import refuses, if the node can tell
    */
-  public record FieldError(String field, String detail) {}
+  public record FieldError(
+      String field,
+      String detail,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Schema(oneOf = FieldFault.RowCode.class)
+          @Nullable String code) {}
 }

@@ -3,12 +3,14 @@ package io.tidemark.http.file;
 import static io.tidemark.http.json.ApiJson.emptyToNull;
 
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.file.document.DocumentRow;
 import io.tidemark.http.problem.ServerLimits;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,7 +31,7 @@ record ImportBatch(List<DocumentRow> rows) {
    *
    * @param detail begins with the field
    */
-  record RowFault(DocumentRow row, String field, String detail) {}
+  record RowFault(DocumentRow row, RowCode code, String detail) {}
 
   static List<ImportBatch> split(Collection<DocumentRow> rows) {
     List<ImportBatch> batches = new ArrayList<>();
@@ -61,7 +63,7 @@ record ImportBatch(List<DocumentRow> rows) {
         faults.add(
             new RowFault(
                 rows.get(Integer.parseInt(field.group(1))),
-                field.group(2),
+                Objects.requireNonNullElse(fault.code(), RowCode.INVALID_ROW),
                 (field.group(2) + " " + withRows(fault.detail())).strip()));
       }
     }

@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks all rows of a file, among themselves and against the register, and writes nothing. */
@@ -38,17 +37,6 @@ final class ImportPlan {
   private static final int JUMP_MAX = 1_000;
 
   private static final int JUMP_PER_ROW_MAX = 10;
-
-  /**
-   * The faults of IDs that this sequence never prints. A row with any other, such as an ambiguous
-   * ID, must not be left out: its number would be issued again.
-   */
-  private static final Pattern NOT_OF_THIS_SEQUENCE =
-      Pattern.compile(
-          "does not fit the template|is not a whole number|with a suffix|not among the"
-              + " values|allowed_series");
-
-  private static final String WITH_UPDATE = "import with update";
 
   /** The cluster imports ascending values without having to split skipped spans. */
   private static final Comparator<Checked> ASCENDING =
@@ -209,14 +197,19 @@ final class ImportPlan {
 
   private void report(ImportBatch.RowFault fault) {
     DocumentRow row = fault.row();
-    findings.problem(
-        row.row(), row.id(), fault.detail().replace(WITH_UPDATE, "import with --update"));
-    if (fault.detail().contains(WITH_UPDATE) && !options.updates()) {
-      findings.suggest(
-          SuggestedOption.of(
-              "update", "true", "cancels and completes the recorded documents as the file says"));
-    } else if (fault.field().equals("id") && NOT_OF_THIS_SEQUENCE.matcher(fault.detail()).find()) {
-      foreign.add(row);
+    switch (fault.code()) {
+      case FOREIGN_ID -> {
+        findings.problem(RowProblem.Kind.FOREIGN_ID, row.row(), row.id(), fault.detail());
+        foreign.add(row);
+      }
+      case NEEDS_UPDATE -> {
+        String detail = fault.detail().replace("with update", "with --update");
+        findings.problem(RowProblem.Kind.NEEDS_UPDATE, row.row(), row.id(), detail);
+        findings.suggest(
+            SuggestedOption.of(
+                "update", "true", "cancels and completes the recorded documents as the file says"));
+      }
+      case INVALID_ROW -> findings.problem(row.row(), row.id(), fault.detail());
     }
   }
 

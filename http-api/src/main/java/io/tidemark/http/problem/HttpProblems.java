@@ -111,7 +111,12 @@ public final class HttpProblems {
             faults.isEmpty()
                 ? null
                 : faults.stream()
-                    .map(fault -> new ProblemDetails.FieldError(fault.field(), fault.detail()))
+                    .map(
+                        fault ->
+                            new ProblemDetails.FieldError(
+                                fault.field(),
+                                fault.detail(),
+                                fault.code() == null ? null : ApiNames.of(fault.code())))
                     .toList()));
   }
 }

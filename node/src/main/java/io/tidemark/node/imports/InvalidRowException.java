@@ -1,6 +1,7 @@
 package io.tidemark.node.imports;
 
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.FieldFault.RowCode;
 
 /** A field of a row can't be read. */
 final class InvalidRowException extends Exception {
@@ -9,14 +10,20 @@ final class InvalidRowException extends Exception {
 
   private final String field;
   private final String detail;
+  private final RowCode code;
 
   InvalidRowException(String field, String detail) {
+    this(field, detail, RowCode.INVALID_ROW);
+  }
+
+  InvalidRowException(String field, String detail, RowCode code) {
     super(field + " " + detail, null, false, false);
     this.field = field;
     this.detail = detail;
+    this.code = code;
   }
 
   FieldFault faultOf(int row) {
-    return new FieldFault("documents[%d].%s".formatted(row, field), detail);
+    return new FieldFault("documents[%d].%s".formatted(row, field), detail, code);
   }
 }

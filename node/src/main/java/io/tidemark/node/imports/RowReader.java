@@ -10,6 +10,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.document.SequenceIds;
@@ -170,7 +171,10 @@ final class RowReader {
     try {
       return reader.read(text);
     } catch (UnreadableIdException e) {
-      throw new InvalidRowException(field, e.getMessage());
+      throw new InvalidRowException(
+          field,
+          e.getMessage(),
+          (e.isMisfit() && field.equals("id")) ? RowCode.FOREIGN_ID : RowCode.INVALID_ROW);
     }
   }
 }

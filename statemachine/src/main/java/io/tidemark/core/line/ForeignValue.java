@@ -40,10 +40,22 @@ public record ForeignValue(
     if (refusal != null) {
       return refusal.detail();
     }
-    return value < rule.start() || value > rule.max() || (value - rule.start()) % rule.step() != 0
+    return isOutsideValues(rule)
         ? "%d is not among the values from %d to %d in steps of %d"
             .formatted(value, rule.start(), rule.max(), rule.step())
         : null;
+  }
+
+  /** Returns whether the sequence never counts to this value, or doesn't allow its series. */
+  public boolean isOutside(NamespaceRecord namespace) {
+    int version = Math.clamp(details.templateVersion(), 0, namespace.templateVersion());
+    SequenceRule current = namespace.sequenceAt(namespace.templateVersion());
+    return isOutsideValues(namespace.sequenceAt(version).printable())
+        || (!details.series().isEmpty() && !current.numbering().allows(details.series()));
+  }
+
+  private boolean isOutsideValues(SequenceRule rule) {
+    return value < rule.start() || value > rule.max() || (value - rule.start()) % rule.step() != 0;
   }
 
   /** Returns why the rule's allowed series or maximum length exclude a valid value, or null. */

@@ -22,6 +22,7 @@ import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.FieldFault.RowCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -92,7 +93,7 @@ public final class ImportCheck {
     boolean closed = false;
     for (int i = 0; i < command.rows().size(); i++) {
       switch (check.verdict(command.rows().get(i))) {
-        case Verdict.Conflict conflict -> faults.add(conflict.at(i));
+        case Verdict.Conflict conflict -> faults.add(conflict.codedAt(i));
         case Verdict.Closed(Verdict.Conflict conflict) -> {
           faults.add(conflict.at(i));
           closed = true;
@@ -110,7 +111,7 @@ public final class ImportCheck {
     ForeignValue number = row.number();
     String invalid = number.invalidIn(namespace, nowMillis);
     if (invalid != null) {
-      return new Verdict.Conflict("id", invalid);
+      return new Verdict.Conflict("id", invalid, codeOf(number));
     }
     if (row.ref().length() > IdempotentCommand.BindRef.REF_LENGTH_MAX) {
       return new Verdict.Conflict(
@@ -168,6 +169,10 @@ public final class ImportCheck {
             known.issuedMillis());
   }
 
+  private RowCode codeOf(ForeignValue refused) {
+    return refused.isOutside(namespace) ? RowCode.FOREIGN_ID : RowCode.INVALID_ROW;
+  }
+
   /** Returns why a document can't get this ref or this link, or null. */
   private @Nullable Verdict unavailable(String ref, @Nullable DocumentId corrects) {
     if (!ref.isEmpty()
@@ -185,7 +190,7 @@ public final class ImportCheck {
     String restricted = number.restrictedIn(namespace, Math.max(0, row.epoch()));
     // The lost cluster may have had a laxer rule, and what it issued must be recorded anyway.
     if (restricted != null && !RestoreHistory.isHeld(view, namespace)) {
-      return new Verdict.Conflict("id", restricted);
+      return new Verdict.Conflict("id", restricted, codeOf(number));
     }
     Verdict unavailable = unavailable(row.ref(), number.details().corrects());
     if (unavailable != null) {

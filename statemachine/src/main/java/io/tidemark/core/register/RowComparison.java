@@ -13,6 +13,7 @@ import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.period.Period;
 import io.tidemark.template.Template;
 import java.time.LocalDate;
@@ -43,13 +44,16 @@ record RowComparison(
     // Ignoring either would let a retry of the ref, or the books, disagree with the register.
     if (!offered.ref().equals(taken.ref())) {
       return new Verdict.Conflict(
-          "ref", "is missing in the document that has this number; import with update to add it");
+          "ref",
+          "is missing in the document that has this number; import with update to add it",
+          RowCode.NEEDS_UPDATE);
     }
     if (offered.cancels() && !taken.cancels()) {
       return new Verdict.Conflict(
           "state",
           "is cancelled, but the document is not cancelled here; cancel it first"
-              + (knowsUpdates() ? ", or import with update" : ""));
+              + (knowsUpdates() ? ", or import with update" : ""),
+          knowsUpdates() ? RowCode.NEEDS_UPDATE : RowCode.INVALID_ROW);
     }
     conflict = taken.equals(Amendment.NONE) ? null : obstacle(row, known, taken);
     return conflict != null

@@ -2,6 +2,7 @@ package io.tidemark.core.register;
 
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FieldFault;
+import io.tidemark.core.value.FieldFault.RowCode;
 
 /** What importing a row would do. */
 sealed interface Verdict {
@@ -28,7 +29,16 @@ sealed interface Verdict {
   record Closed(Conflict conflict) implements Verdict {}
 
   /** It contradicts the state in one of its fields. */
-  record Conflict(String field, String detail) implements Verdict {
+  record Conflict(String field, String detail, RowCode code) implements Verdict {
+    Conflict(String field, String detail) {
+      this(field, detail, RowCode.INVALID_ROW);
+    }
+
+    /** Returns the fault for a dry run, which unlike an outcome has a code. */
+    FieldFault codedAt(int row) {
+      return new FieldFault(at(row).field(), detail, code);
+    }
+
     FieldFault at(int row) {
       return new FieldFault("documents[%d].%s".formatted(row, field), detail);
     }
