@@ -46,7 +46,7 @@ final class MovingInTest extends SharedServer {
 
   @Test
   void bothRoutesAskTheSameAndTakeTheSameAnswers() throws Exception {
-    String file = "id,ref,date,Void\n1,a,1970-01-01,x\n2,b,,x\n3,c,,x\n4,d,,ONWAAR";
+    String file = "id,ref,date,Void\n1,a,1975-01-01,x\n2,b,,x\n3,c,,x\n4,d,,ONWAAR";
     String confirmed = "?allow_unusual_dates=true&allow_mostly_cancelled=true";
     String answered = confirmed + "&state=ONWAAR=issued";
 

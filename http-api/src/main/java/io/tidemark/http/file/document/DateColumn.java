@@ -29,6 +29,9 @@ final class DateColumn {
 
   private static final Pattern LOCAL_TIME = Pattern.compile("(.{1,40})[ T]\\d\\d?:\\d\\d[:.\\d]*");
 
+  /** The cluster refuses earlier dates, so no confirmation helps. */
+  private static final int RECORDED_YEAR_MIN = 1971;
+
   /** Most files have few distinct dates. */
   private static final int CACHED_DATES_MAX = 10_000;
 
@@ -70,7 +73,13 @@ final class DateColumn {
     String date = withYear(row, id);
     if (!date.isEmpty() && !options.allowsUnusualDates()) {
       LocalDate day = DateText.dayOf(date);
-      if (!plausible.includes(day)) {
+      if (day.getYear() < RECORDED_YEAR_MIN) {
+        findings.problem(
+            row.number(),
+            id,
+            "date '%s' is too old to record; correct it, or empty the cell if it is unknown"
+                .formatted(text(row)));
+      } else if (!plausible.includes(day)) {
         findings.problem(
             RowProblem.Kind.NEEDS_OPTION,
             row.number(),

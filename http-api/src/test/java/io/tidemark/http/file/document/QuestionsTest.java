@@ -158,10 +158,11 @@ final class QuestionsTest {
 
   @Test
   void anImplausibleDateNeedsAConfirmation() throws Exception {
-    for (String date : List.of("15/01/2569", "2026-12-22", "1970-01-01", "1404/01/15")) {
+    for (String date : List.of("15/01/2569", "2026-12-22", "1980-01-01")) {
       assertAsks("--allow-unusual-dates", read("No,Date\n1," + date));
       assertEquals(List.of(), read("No,Date\n1," + date, "allow_unusual_dates true").problems());
     }
+    assertAsks("too old to record", read("No,Date\n1,1970-01-01"));
     assertEquals(List.of(), read("No,Date\n1,2026-12-21").problems());
   }
 
