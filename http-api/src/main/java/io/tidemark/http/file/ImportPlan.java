@@ -229,8 +229,12 @@ final class ImportPlan {
         rows.stream()
             .map(DocumentRow::type)
             .filter(type -> !type.isEmpty())
-            .distinct()
-            .limit(5)
+            .collect(Collectors.groupingBy(type -> type, LinkedHashMap::new, Collectors.counting()))
+            .entrySet()
+            .stream()
+            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+            .limit(20)
+            .map(Map.Entry::getKey)
             .toList();
     if (types.size() > 1) {
       findings.warn(
