@@ -26,6 +26,7 @@ import io.tidemark.core.event.EventOutcome;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.RangeKey;
+import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
@@ -258,6 +259,7 @@ final class GoldenFilesTest {
     addTransactions(goldens);
     addLeases(goldens);
     addLimits(goldens);
+    addClosings(goldens);
     addEncryption(goldens);
     addIssuers(goldens);
     addArchive(goldens);
@@ -461,6 +463,15 @@ final class GoldenFilesTest {
     addRow(goldens, EventEncoding.HEAD, OneRow.KEY, EventSamples.HEAD);
     addRow(goldens, EventEncoding.RESERVED, EventSamples.RESERVED_KEY, EventSamples.RESERVED);
     addRow(goldens, EventEncoding.PERSONS, EventSamples.PERSON_NAME, EventSamples.PERSON);
+  }
+
+  private static void addClosings(List<Golden<?>> goldens) throws IOException {
+    goldens.add(entry("entry-put-closed", 10, RegisterSamples.closing(RegisterSamples.IN_BERLIN)));
+    goldens.add(entry("entry-put-reopened", 10, RegisterSamples.closing(Closing.REOPEN)));
+    goldens.add(
+        replies(
+            "reply-books-closed",
+            List.of(Outcome.Rejected.of(RejectionReason.BOOKS_CLOSED, "no"))));
   }
 
   private static void addLimits(List<Golden<?>> goldens) throws IOException {

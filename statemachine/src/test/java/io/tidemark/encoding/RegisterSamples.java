@@ -24,6 +24,8 @@ import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
+import io.tidemark.core.namespace.Closing;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRecord.PastUse;
@@ -98,7 +100,14 @@ final class RegisterSamples {
   /** A record of an older table, with fields or names that were added to it. */
   record Extended<V>(String name, TableEncoding<?, V> table, V value) {}
 
+  static final Closing IN_BERLIN = new Closing("2026-12-31", 1_798_758_000_000L);
+
   private RegisterSamples() {}
+
+  static Command closing(Closing closing) {
+    return new NamespaceCommand.PutNamespace(
+        Samples.ORDERS, Samples.RULE.withClosing(closing), Precondition.none(), false);
+  }
 
   static Map<String, Command> commands() {
     List<ImportRow> rows =

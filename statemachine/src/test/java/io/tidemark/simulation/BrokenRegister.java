@@ -9,7 +9,9 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.ResumeRecord;
+import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.NamespaceKey;
@@ -55,6 +57,31 @@ final class BrokenRegister {
               .forEach((key, line) -> tables.table(LineRecord.TABLE).put(key, undated(line)));
         }
         return Decider.REAL.apply(tables, position, entry);
+      };
+
+  /** Cancels and imports whatever the closing date. */
+  static final Decider IGNORES_CLOSING =
+      (tables, position, entry) -> {
+        NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, RegisterNamespace.BILLS.id());
+        Table<NamespaceKey, NamespaceRecord> namespaces = tables.table(NamespaceRecord.TABLE);
+        NamespaceRecord bills = namespaces.get(key);
+        if (bills == null
+            || !bills.isFrozen()
+            || !(hasOnly(entry, IdempotentCommand.CancelRef.class)
+                || hasOnly(entry, RegisterCommand.class))) {
+          return Decider.REAL.apply(tables, position, entry);
+        }
+        namespaces.put(
+            key,
+            NamespaceRecord.of(
+                key,
+                bills.number(),
+                bills.generation(),
+                RegisterNamespace.BILLS.rule(),
+                bills.pastUse()));
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        namespaces.put(key, bills);
+        return replies;
       };
 
   /** Keeps a row of the index of corrections when its last document is deleted. */

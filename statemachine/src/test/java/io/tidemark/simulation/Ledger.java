@@ -307,7 +307,7 @@ final class Ledger {
       case NamespaceOutcome.NamespacePut put -> {
         checkNumber(put.namespace());
         ruleIs(put.namespace());
-        register.ruleIs(put.namespace());
+        register.ruleIs(envelope.command(), put.namespace());
         SequenceRule sequence = put.namespace().rule().sequence();
         lateMillis.put(
             put.namespace().number(), sequence == null ? 0L : sequence.periods().lateMillis());

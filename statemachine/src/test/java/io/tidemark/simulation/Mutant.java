@@ -91,6 +91,8 @@ enum Mutant {
   HOLD_IGNORED(BrokenRegister.IGNORES_HOLDS, Invariant.HELD_UNTIL_RESUMED),
   /** See {@link BrokenRegister#IGNORES_DATES}. */
   DATE_IGNORED(BrokenRegister.IGNORES_DATES, Invariant.DATES_IN_ORDER),
+  /** See {@link BrokenRegister#IGNORES_CLOSING}. */
+  CLOSING_IGNORED(BrokenRegister.IGNORES_CLOSING, Invariant.CLOSED_BOOKS_UNCHANGED),
   /** See {@link BrokenRegister#KEEPS_CORRECTIONS}. */
   EXPIRED_CORRECTION_KEPT(BrokenRegister.KEEPS_CORRECTIONS, Invariant.CORRECTIONS_LINKED_BOTH_WAYS),
   /** A restore skips one value less than the lost cluster issued after the backup. */

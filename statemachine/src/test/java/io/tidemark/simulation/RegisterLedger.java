@@ -56,6 +56,7 @@ final class RegisterLedger {
   private final Map<LineName, Line> lines = new HashMap<>();
   private final Map<Ref, Document> documents = new HashMap<>();
   private final Map<RegisterNamespace, Long> retentions = new EnumMap<>(RegisterNamespace.class);
+  private final ClosingLedger closings;
   private boolean held;
   private boolean restored;
   private long storedDocuments;
@@ -63,6 +64,7 @@ final class RegisterLedger {
 
   RegisterLedger(Coverage coverage) {
     this.coverage = coverage;
+    this.closings = new ClosingLedger(coverage);
   }
 
   void restoredFrom(LostCluster old) {
@@ -76,10 +78,11 @@ final class RegisterLedger {
     restored = true;
   }
 
-  void ruleIs(NamespaceRecord stored) {
+  void ruleIs(Command command, NamespaceRecord stored) {
     RegisterNamespace namespace = RegisterNamespace.of(stored.name());
     if (namespace != null) {
       retentions.put(namespace, stored.rule().retentionMillis());
+      closings.put(namespace, command, stored);
     }
   }
 
@@ -216,6 +219,7 @@ final class RegisterLedger {
   }
 
   private void numbered(RegisterNamespace namespace, RefRecord record) {
+    closings.added(namespace, RefKey.hashOf(record.ref()), record.details(), false);
     documents.put(
         new Ref(namespace, RefKey.hashOf(record.ref())),
         new Document(Identity.of(record), record.boundMillis(), false));
@@ -248,6 +252,7 @@ final class RegisterLedger {
       throw changed(bound, known);
     }
     documents.put(ref, new Document(known.number(), known.issuedMillis(), true));
+    closings.changed(ref.namespace(), ref.hash(), known.cancelled());
     coverage.saw(Happening.REF_CANCELLED);
   }
 
@@ -265,6 +270,7 @@ final class RegisterLedger {
       throw changed(command, known);
     }
     documents.put(ref, new Document(known.number(), known.issuedMillis(), true));
+    closings.changed(namespace, ref.hash(), known.cancelled());
     coverage.saw(Happening.CANCELLED_BY_ID);
   }
 
@@ -286,6 +292,7 @@ final class RegisterLedger {
       Document known = kept(ref, now);
       if (known == null) {
         added++;
+        closings.added(namespace, ref.hash(), foreign.details(), isHeld(namespace));
         coverage.saw(
             foreign.value() < line.next ? Happening.IMPORTED_INTO_A_GAP : Happening.IMPORTED);
         documents.put(ref, new Document(number, now, row.state() == ImportRow.State.CANCELLED));
@@ -297,6 +304,7 @@ final class RegisterLedger {
             throw changed(row, known);
           }
           documents.put(ref, new Document(number, known.issuedMillis(), true));
+          closings.changed(namespace, ref.hash(), isHeld(namespace));
           coverage.saw(Happening.CANCELLED_BY_IMPORT);
         }
       } else {

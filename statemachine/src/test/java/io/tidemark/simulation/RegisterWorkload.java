@@ -10,6 +10,7 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.Closing;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.register.ImportRow;
@@ -17,6 +18,7 @@ import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +71,7 @@ final class RegisterWorkload {
   }
 
   private Command ofGapless(RegisterNamespace namespace, long generation) {
-    return switch (chance.between(0, 15)) {
+    return switch (chance.between(0, 16)) {
       case 0 -> cancel(namespace);
       case 1, 2, 3 ->
           new RegisterCommand.Import(
@@ -102,11 +104,22 @@ final class RegisterWorkload {
             first + chance.between(0, 2),
             "drafts");
       }
+      case 9 ->
+          TestCommands.putNamespace(
+              namespace.id(),
+              namespace.rule().withClosing(closing()),
+              new Precondition.AtGeneration(generation));
       default -> {
         int ref = chance.between(1, REFS);
         yield namespace.bind(generation, ref(ref), details(series(ref)));
       }
     };
+  }
+
+  private Closing closing() {
+    return chance.percent(30)
+        ? chance.oneOf(List.of(Closing.NONE, Closing.REOPEN))
+        : Closing.of(LocalDate.of(2027, 1, chance.between(1, today)));
   }
 
   /** The retention comes late, so that the first sweep finds expired documents. */

@@ -15,7 +15,8 @@ import java.util.TreeSet;
  * Checks the register of documents against the responses. No printed text has two owners, and no
  * ref or transaction two IDs, whether they were issued or imported. The final register has every
  * acknowledged document in the right state, and each gapless line passes its {@link LineAudit}. A
- * held namespace issues nothing until it is resumed, and the restore skips none of its values.
+ * held namespace issues nothing until it is resumed, and the restore skips none of its values. No
+ * document gets a number for a day that was closed before it was first requested.
  */
 public final class Register implements Checker {
   /** The namespace of the {@code number} operations, which don't name theirs. */
@@ -29,7 +30,16 @@ public final class Register implements Checker {
 
   private static final Set<String> CALLS =
       Set.of(
-          "issue", "import", "commit", "cancel", "correct", "explain", "continue", "open", "close");
+          "issue",
+          "import",
+          "commit",
+          "cancel",
+          "correct",
+          "explain",
+          "continue",
+          "open",
+          "close",
+          "backdate");
 
   /** An ID, an owner or a series in a namespace. */
   private record Name(String namespace, String text) {}
@@ -49,6 +59,11 @@ public final class Register implements Checker {
   private final Set<Name> unaudited = new HashSet<>();
   private final Map<String, Integer> successes = new TreeMap<>();
   private final Map<String, Integer> refusals = new TreeMap<>();
+
+  /** For each backdated ref, the acknowledged closing date when it was first requested. */
+  private final Map<String, String> closedBefore = new HashMap<>();
+
+  private String closedThrough = "";
   private long audits;
   private long listed;
 
@@ -73,6 +88,8 @@ public final class Register implements Checker {
       }
     } else if (operation.f().equals("cancel")) {
       cancelRequested.add(nameOf(value, "document"));
+    } else if (operation.f().equals("backdate")) {
+      closedBefore.putIfAbsent(value.path("ref").asText(), closedThrough);
     } else if (operation.f().equals("resume")) {
       held.remove(value.path("namespace").asText());
     }
@@ -104,6 +121,17 @@ public final class Register implements Checker {
         if (!generated.add(value.path("id").asText())) {
           violation(
               operation, "two transactions got the id %s".formatted(value.path("id").asText()));
+        }
+      }
+      case "put-books" -> {
+        String day = value.path("closed_through").asText();
+        closedThrough = day.compareTo(closedThrough) > 0 ? day : closedThrough;
+      }
+      case "backdate" -> {
+        String closed = closedBefore.getOrDefault(value.path("ref").asText(), "");
+        if (value.path("date").asText().compareTo(closed) <= 0) {
+          violation(
+              operation, "%s got a number in books closed through %s".formatted(value, closed));
         }
       }
       case "audit" -> audit(operation);

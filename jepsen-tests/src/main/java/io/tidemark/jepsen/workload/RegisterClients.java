@@ -25,6 +25,7 @@ final class RegisterClients {
 
   static final List<Workload.Rule> RULES =
       List.of(
+          ClosingClients.RULE,
           new Workload.Rule(PAYMENTS.namespace(), "{\"kind\":\"uuid7\"}"),
           new Workload.Rule(
               BRANCHES,
@@ -36,11 +37,16 @@ final class RegisterClients {
   /** How far below or above the last known value an import or a continuation lies, at most. */
   private static final int NEAR = 4;
 
+  private final ClosingClients closings = new ClosingClients();
   private final AtomicInteger documents = new AtomicInteger();
   private final AtomicLongArray lastValues = new AtomicLongArray(LINES.size());
 
   void step(Session session) {
     SplittableRandom random = session.random();
+    if (random.nextInt(12) == 0) {
+      closings.step(session);
+      return;
+    }
     int document = document(random);
     // The document's number decides its line, so that repeated requests agree.
     int index = document % (LINES.size() + 1);

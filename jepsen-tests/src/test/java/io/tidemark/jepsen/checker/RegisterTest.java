@@ -185,4 +185,17 @@ final class RegisterTest {
     history.ok(0, "n1", "issue", "{'namespace':'n','series':'b','document':'r3','id':'b-1'}");
     assertEquals(Verdict.Validity.UNKNOWN, verdict(AUDIT).validity());
   }
+
+  @Test
+  void rejectsANumberInClosedBooksUnlessItWasRequestedBefore() {
+    String racing = "{'ref':'a','date':'1980-01-02'}";
+    history.invoke(1, "n1", "backdate", racing);
+    history.ok(0, "n1", "put-books", "{'closed_through':'1980-01-02'}");
+    history.ok(1, "n1", "backdate", racing);
+    assertTrue(verdict(AUDIT).isValid());
+
+    String late = "{'ref':'b','date':'1980-01-02'}";
+    history.invoke(1, "n1", "backdate", late).ok(1, "n1", "backdate", late);
+    assertRejected(AUDIT, "closed through 1980-01-02");
+  }
 }

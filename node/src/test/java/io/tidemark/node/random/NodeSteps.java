@@ -49,6 +49,10 @@ final class NodeSteps {
         Duration.parse(
             dice.pick(
                 "PT5S", "PT30S", "PT1M", "PT1M", "PT3M", "PT1H", "P1D", "P3D", "P35D", "P370D"));
+    return pass(time);
+  }
+
+  static Step pass(Duration time) {
     return client -> {
       client.note(time + " passes");
       client.cluster().pass(time.toMillis());

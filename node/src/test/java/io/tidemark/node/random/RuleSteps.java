@@ -193,7 +193,7 @@ final class RuleSteps {
     };
   }
 
-  private static void send(
+  static void send(
       Client client, NamespaceKey key, NamespaceRule rule, Precondition condition, boolean never) {
     client.send(
         key.tenant(),

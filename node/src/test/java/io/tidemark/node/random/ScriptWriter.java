@@ -1,5 +1,6 @@
 package io.tidemark.node.random;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -166,7 +167,30 @@ final class ScriptWriter {
           TransactionSteps.commitLate(
               dice, dice.pick(dice.pick(List.of(ISSUING, RULES, MARKS))).apply(dice)));
     }
+    if (dice.percent(35)) {
+      closed();
+    }
     return List.copyOf(steps);
+  }
+
+  /** Requests of all kinds meet closed books. */
+  private void closed() {
+    amended();
+    steps.add(NodeSteps.pass(Duration.ofDays(1)));
+    Step close = ClosingSteps.close(dice);
+    Step put = ClosingSteps.putWithoutClosing(dice);
+    steps.add(dice.percent(30) ? new Step.Overtaken(put, close) : close);
+    steps.add(ClosingSteps.checked(dice, put));
+    for (int i = 0; i < 8; i++) {
+      steps.add(
+          ClosingSteps.checked(
+              dice, dice.pick(dice.pick(List.of(ISSUING, TRANSACTIONS, MARKS))).apply(dice)));
+    }
+    if (dice.percent(30)) {
+      restored();
+    }
+    steps.add(ClosingSteps.reopen(dice));
+    add(ISSUING, 1);
   }
 
   /** Requests of two or three subjects, some of which overtake each other. */
