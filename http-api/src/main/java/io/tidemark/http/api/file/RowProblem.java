@@ -35,6 +35,10 @@ public record RowProblem(
     REPEATED_NUMBER,
     /** The row would skip many numbers. */
     JUMP,
+    /** The date is implausible, or another column contradicts its order. */
+    UNUSUAL_DATE,
+    /** Most of the file's documents are read as cancelled. */
+    MOSTLY_CANCELLED,
     /** Neither the file nor the register has a document in the compared range. */
     NOTHING_COMPARED,
     /** Any other problem of a row. */

@@ -81,7 +81,7 @@ final class DateColumn {
                 .formatted(text(row)));
       } else if (!plausible.includes(day)) {
         findings.problem(
-            RowProblem.Kind.NEEDS_OPTION,
+            RowProblem.Kind.UNUSUAL_DATE,
             row.number(),
             id,
             "date '%s' is read as %s, which is %s; correct it or --date-format, or pass --allow-unusual-dates if it is right"
@@ -189,7 +189,7 @@ final class DateColumn {
       return true;
     }
     findings.problem(
-        RowProblem.Kind.NEEDS_OPTION,
+        RowProblem.Kind.UNUSUAL_DATE,
         row,
         id,
         "date '%s' is read in another order than %s; correct --date-format, or pass --allow-unusual-dates if it is right"

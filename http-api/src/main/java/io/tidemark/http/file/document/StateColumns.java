@@ -134,7 +134,7 @@ final class StateColumns {
         && cancelled * 2 > documents
         && !options.allowsMostlyCancelled()) {
       findings.problem(
-          RowProblem.Kind.NEEDS_OPTION,
+          RowProblem.Kind.MOSTLY_CANCELLED,
           0,
           "",
           "has %d of %d documents that are read as cancelled; correct that with --state or --cancelled-if, or pass --allow-mostly-cancelled if it is right"
