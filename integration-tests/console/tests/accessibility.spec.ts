@@ -34,6 +34,7 @@ const PAGES = {
   registers: '/documents?search=ce',
   documents: '/documents/invoices?state=cancelled',
   continue: '/documents/invoices/continue',
+  close: '/documents/invoices/close',
   transactions: '/transactions',
   transaction: '/transactions/order-9027',
   compensations: '/compensations',

@@ -1,12 +1,13 @@
 // Moving in from another system, and comparing the register with the books.
 
 import type { DocumentPage } from '#api';
-import { api, importDocuments, issue, newKey, newSequence } from './support/cluster';
+import { api, importDocuments, issue, newKey, newSequence, openTransaction, send } from './support/cluster';
 import {
   answer,
   button,
   card,
   dialog,
+  downloadWith,
   expect,
   fact,
   field,
@@ -44,6 +45,45 @@ test('a reader uploads the books and sees the differences', async ({ page }) => 
   await field(page, 'To date').fill('2025-01-31');
   await expect(card(page, 'Result')).toContainText('Your books and the register agree');
   await expect(fact(page, 'Matching')).toHaveText('1');
+  await field(page, 'To date').fill('2024-01-31');
+  await expect(card(page, 'Result')).toContainText('Nothing was compared');
+});
+
+test("a comparison names transactions' orders, downloads, and survives Back", async ({ page }) => {
+  const name = await newSequence('compared');
+  const order = await openTransaction(name);
+  await api(`POST /v1/transactions/${order}/commit`, {});
+  await open(page, `/documents/${name}/reconcile`);
+  await field(page, 'From date').fill('2020-01-01');
+  await upload(page, ['id,Basket', `${name}-0002,007`]);
+  await field(page, 'Order or ref').selectOption('Basket');
+  await expect(rows(page, 'Only in your books')).toContainText(['007']);
+  await link(rows(page, 'Only in the register', order), `${name}-0001`).click();
+  await expect(card(page, `Document ${name}-0001`)).toBeVisible();
+  await page.goBack();
+
+  const file = await downloadWith(button(page, 'Download differences'));
+  expect(file.name).toBe(`${name}-differences-from-2020-01-01.csv`);
+  expect(file.text).toContain(`Only in the register,"=""${name}-0001""",,`);
+  expect(file.text).toContain(order);
+  expect(file.text).toContain(`Only in your books,"=""${name}-0002""","=""007""",`);
+  await screenshot(page, 'reconcile-after-back');
+});
+
+test('orders that are imported as transactions keep their numbers', async ({ page }) => {
+  const name = await newSequence('paid');
+  await open(page, `/documents/${name}/import`);
+  await upload(page, ['Number,Order', `${name}-0001,order-${name}`]);
+  await field(page, 'Order or ref').selectOption('Order');
+  await expect(button(page, 'Import…')).toBeDisabled();
+  await page.getByRole('radio', { name: 'In a transaction' }).check();
+  await button(page, 'Import…').click();
+  await answer(page, 'Import documents');
+  await expect(card(page, 'Result')).toContainText('The file was imported');
+
+  await send(`PUT /v1/transactions/order-${name}`, { reserve: [{ namespace: name }] });
+  await send(`POST /v1/transactions/order-${name}/commit`, {});
+  expect(await documentsOf(name)).toMatchObject([{ id: `${name}-0001`, transaction: `order-${name}` }]);
 });
 
 test('a refused file is fixed in place, previewed and imported', async ({ page }) => {
@@ -63,21 +103,56 @@ test('a refused file is fixed in place, previewed and imported', async ({ page }
   await screenshot(page, 'import-refused');
 
   await field(page, 'Order or ref').selectOption('Order');
-  await field(page, 'Which is right?').selectOption({ label: '“Shelved” means cancelled' });
+  await field(page, 'What does “Shelved” mean?').selectOption({ label: '“Shelved” means cancelled' });
   await button(page, 'Read the file this way').click();
   await expect(fact(page, 'New')).toHaveText('3');
   await expect(fact(page, 'Cancelled in the file')).toHaveText('1');
   await expect(rows(page, 'Next numbers')).toContainText([`${name}-0005`]);
   await expect(rows(page, 'Skipped rows')).toHaveCount(1);
+  await expect(rows(page, 'Rows as read')).toHaveText([/sale-1.*2025-03-14.*Issued/s, /sale-2.*Cancelled/s, /sale-4/]);
+  await expect(fact(page, 'First date')).toHaveText('14 March 2025');
+  await expect(fact(page, 'Last date')).toHaveText('17 March 2025');
   expect(await documentsOf(name)).toEqual([]);
   await screenshot(page, 'import-preview');
 
+  await page.getByRole('radio', { name: 'With a ref' }).check();
   await button(page, 'Import…').click();
+  await expect(dialog(page)).toContainText('The file marks 1 document as cancelled');
   await expect(dialog(page)).toContainText(`The next number will be ${name}-0005`);
   await answer(page, 'Import documents');
   await link(page, 'Open the register').click();
   await expect(rows(page, 'Documents')).toHaveText([/sale-4/, /sale-2.*Cancelled/s, /sale-1/]);
   await expect(rows(page, 'Gaps', 'Unexplained')).toContainText(`${name}-0003`);
+});
+
+test('a doubtful cancellation is a question, which can be answered either way', async ({ page }) => {
+  const name = await newSequence('doubted');
+  await open(page, `/documents/${name}/import`);
+  for (const [mark, question, label, cancelled] of [
+    ['perhaps', 'What does “Voided: perhaps” mean?', '“Voided: perhaps” means issued', '0'],
+    ['perhaps', 'What does “Voided: perhaps” mean?', '“Voided: perhaps” means cancelled', '1'],
+    ['yes', 'Does “Voided” show cancellations?', '“Voided” cancels nothing', '0'],
+    ['yes', 'Does “Voided” show cancellations?', 'Cancelled if “Voided” has a yes or a date', '1'],
+  ]) {
+    await upload(page, ['id,ref,Status,Voided', `${name}-0001,a,Paid,${mark}`, `${name}-0002,b,Paid,`]);
+    await expect(field(page, question)).toHaveValue('');
+    await expect(page.getByRole('main')).not.toContainText('--');
+    await screenshot(page, `import-question-${mark}`);
+    await field(page, question).selectOption({ label });
+    await button(page, 'Read the file this way').click();
+    await expect(fact(page, 'Cancelled in the file')).toHaveText(cancelled);
+  }
+});
+
+test('unusual dates and a mostly cancelled file each need their own decision', async ({ page }) => {
+  const name = await newSequence('unusual');
+  await open(page, `/documents/${name}/import`);
+  await upload(page, ['id,ref,Date,Status', ...[1, 2, 3].map((n) => `${name}-000${n},s${n},1979-03-1${n},Void`)]);
+  await expect(page.getByRole('main')).not.toContainText('--');
+  await screenshot(page, 'import-unusual');
+  await button(page, 'Accept unusual dates').click();
+  await button(page, 'Accept a mostly cancelled file').click();
+  await expect(fact(page, 'Cancelled in the file')).toHaveText('3');
 });
 
 test('a stray number needs a decision, and can be filtered out', async ({ page }) => {

@@ -1,11 +1,11 @@
-import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { importDocuments, invoiceYear, issue, newSequence } from './support/cluster';
+import { api, importDocuments, invoiceYear, issue, newSequence } from './support/cluster';
 import {
   answer,
   button,
   card,
   dialog,
+  downloadWith,
   expect,
   fact,
   field,
@@ -19,14 +19,13 @@ import {
 
 async function download(page: Page, what: string, format = 'Plain CSV') {
   await button(page, `Download ${what}`).click();
-  const [file] = await Promise.all([page.waitForEvent('download'), answer(page, format)]);
-  return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
+  return downloadWith(button(dialog(page), format));
 }
 
 test('the register opens at the current period, and pages through another, newest first', async ({ page }) => {
   const year = await invoiceYear();
   await open(page, '/documents?search=invoices');
-  await expect(rows(page, 'Namespaces').getByRole('cell').last()).toHaveText('3');
+  await expect(rows(page, 'Namespaces').getByRole('cell').last()).toHaveText('6');
   await link(page, 'invoices').click();
   await expect(link(menu(page), 'Documents')).toHaveAttribute('aria-current', 'page');
   const documents = rows(page, 'Documents');
@@ -131,6 +130,39 @@ test('a credit note and its invoice link to each other', async ({ page }) => {
   await link(rows(page, 'Documents', 'Corrects'), invoice).click();
   await link(fact(card(page, invoice), 'Corrected by'), note).click();
   await expect(fact(card(page, note), 'Corrects')).toHaveText(invoice);
+});
+
+test('a credit note is issued once, even if its response is lost', async ({ page }) => {
+  const invoices = await newSequence('credited');
+  const notes = await newSequence('notes', { template: `${invoices}/{series}/{seq:2}` });
+  const invoice = await issue(invoices, 'sale');
+  const note = `${invoices}/CN/01`;
+  await open(page, `/documents/${invoices}`);
+  await button(page, `Credit note for ${invoice}`).click();
+  await field(page, 'Take the number from').selectOption(notes);
+  await screenshot(page, 'credit-note');
+  await page.route(
+    '/generate',
+    async (route) => {
+      await api('POST /generate', route.request().postDataJSON());
+      await route.abort();
+    },
+    { times: 1 },
+  );
+  await answer(page, 'Issue credit note', { Series: 'CN' });
+  await expect(dialog(page).getByRole('alert')).toContainText('No response');
+  await answer(page, 'Issue credit note');
+  await expect(dialog(page)).toContainText(note);
+  await answer(page, 'Close');
+  await expect(rows(page, 'Documents', 'Issued').getByText('Corrected by')).toHaveText([`Corrected by ${note}`]);
+
+  await link(page, invoice).click();
+  await button(page, `Credit note for ${invoice}`).click();
+  await expect(dialog(page)).toContainText(`already corrected by ${note}`);
+  await expect(field(dialog(page), 'Ref')).toHaveValue('');
+  await field(page, 'Take the number from').selectOption(notes);
+  await answer(page, 'Issue credit note', { Series: 'CN', Ref: `credit-${invoice}` });
+  await expect(dialog(page)).toContainText('No new number was issued');
 });
 
 test('cancelling asks for a reason, and draws the gap where the number is', async ({ page }) => {

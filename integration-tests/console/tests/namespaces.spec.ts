@@ -62,6 +62,8 @@ test('presets fill in the rule and say what becomes permanent, and an ID can be 
   const example = card(page, 'Preview').getByRole('listitem').first();
   await expect(fact(permanent, 'Mode')).toContainText('Gapless');
   await expect(fact(permanent, 'Restart counting')).toHaveText('yearly');
+  await expect(fact(permanent, 'Open periods early by')).toHaveText('10d');
+  await expect(field(page, 'Keep periods open for')).toHaveValue('31d');
   await expect(example).toHaveText(/^INV-\d{4}-000001$/);
 
   await page.getByRole('radio', { name: 'Order number' }).check();

@@ -31,9 +31,9 @@ const SECTIONS = {
 
 const READING = ['Namespaces', 'Documents', 'Transactions'];
 const AUDITING = [...READING, 'Audit log', 'Access'];
-const ISSUING = ['Cancel', 'Void transaction'];
+const ISSUING = ['Cancel', 'Credit note', 'Void transaction'];
 const COMPARING = ['Compare with your books'];
-const BOOKKEEPING = [...COMPARING, 'Cancel by number', 'Explain', 'Import', 'Continue numbering'];
+const BOOKKEEPING = [...COMPARING, 'Cancel by number', 'Explain', 'Import', 'Continue numbering', 'Close the books'];
 const MANAGING = [
   ...ISSUING,
   ...BOOKKEEPING,

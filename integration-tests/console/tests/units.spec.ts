@@ -2,8 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import type { Namespace, Traffic } from '#api';
+import type { Namespace, ReconciliationReport, Traffic } from '#api';
+import type * as Csv from '../../../http-api/src/main/resources/console/core/csv.js';
 import type * as Rates from '../../../http-api/src/main/resources/console/core/rates.js';
+import type * as ComparisonRows from '../../../http-api/src/main/resources/console/pages/register/comparison-rows.js';
 import type * as FileWords from '../../../http-api/src/main/resources/console/pages/register/file-words.js';
 import type * as RuleFields from '../../../http-api/src/main/resources/console/pages/rule-fields.js';
 
@@ -14,6 +16,8 @@ function load(module: string) {
 }
 
 const { sampleBetween }: typeof Rates = await load('core/rates.js');
+const { spreadsheetCsv }: typeof Csv = await load('core/csv.js');
+const { comparisonRows }: typeof ComparisonRows = await load('pages/register/comparison-rows.js');
 const { withoutFlags }: typeof FileWords = await load('pages/register/file-words.js');
 const { patchOf, valuesOfRule }: typeof RuleFields = await load('pages/rule-fields.js');
 
@@ -112,4 +116,25 @@ test("the file reader's advice names controls, and leaves quoted cells alone", (
   expect(withoutFlags("date '--year' is unclear; pass --date-format dmy, mdy or ymd")).toBe(
     "Date '--year' is unclear; use “Date format”",
   );
+});
+
+test('text stays text in a spreadsheet', () => {
+  expect(spreadsheetCsv([['Größe', '007', '=1+1', 'TRUE', 'a;b', '"', 7, null]], ';')).toBe(
+    '\uFEFFGröße;"=""007""";"=""=1+1""";"=""TRUE""";"a;b";"=""""""""";7;\r\n',
+  );
+  expect(spreadsheetCsv([['1'.repeat(128)]])).toContain('1""&""1"""');
+});
+
+test('the file of a truncated comparison says so', () => {
+  const report = {
+    only_here: [{ id: 'A-1', differences: [] }],
+    only_here_count: 1200,
+    only_in_file: [],
+    differing: [],
+  };
+  expect(comparisonRows(report as unknown as ReconciliationReport).map(([first]) => first)).toEqual([
+    'Finding',
+    'Incomplete: “Only in the register” has only the first 1 of 1200 documents',
+    'Only in the register',
+  ]);
 });

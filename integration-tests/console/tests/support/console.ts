@@ -1,5 +1,6 @@
 // The fixtures of all browser tests, and the steps that many of them share.
 
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type Browser, type BrowserContext, test as base, expect, type Locator, type Page } from '@playwright/test';
 import { origin, rootKey } from './cluster';
@@ -113,6 +114,12 @@ export async function upload(page: Page, lines: string[], name = 'books.csv') {
     buffer: Buffer.from(lines.join('\r\n')),
   });
   await settled(page);
+}
+
+/** Presses a button, and returns the file that the browser saves. */
+export async function downloadWith(trigger: Locator) {
+  const [file] = await Promise.all([trigger.page().waitForEvent('download'), trigger.click()]);
+  return { name: file.suggestedFilename(), text: await readFile(await file.path(), 'utf8') };
 }
 
 /** Saves a picture of the page, if CONSOLE_SCREENSHOTS names a directory. */

@@ -11,6 +11,7 @@ import { namespacePage } from './pages/namespace.js';
 import { editNamespacePage, newNamespacePage } from './pages/namespace-editor.js';
 import { namespacesPage } from './pages/namespaces.js';
 import { overviewPage } from './pages/overview.js';
+import { closePage } from './pages/register/close.js';
 import { continuePage } from './pages/register/continue.js';
 import { documentsPage } from './pages/register/documents.js';
 import { importPage } from './pages/register/import.js';
@@ -55,6 +56,7 @@ const ROUTES = [
   { path: '/documents/*/reconcile', section: 'documents', needs: 'read', open: reconcilePage },
   { path: '/documents/*/import', section: 'documents', needs: 'manage', open: importPage },
   { path: '/documents/*/continue', section: 'documents', needs: 'manage', open: continuePage },
+  { path: '/documents/*/close', section: 'documents', needs: 'manage', open: closePage },
   { path: '/transactions', section: 'transactions', needs: 'read', open: transactionsPage },
   { path: '/transactions/*', section: 'transactions', open: transactionPage },
   { path: '/compensations', section: 'transactions', needs: 'read', open: compensationsPage },

@@ -150,8 +150,16 @@ export async function jsonLines(response) {
  * @param {string} fileName
  */
 export async function download(request, fileName) {
+  saveFile(await (await send(request)).blob(), fileName);
+}
+
+/**
+ * @param {Blob} content
+ * @param {string} fileName
+ */
+export function saveFile(content, fileName) {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(await (await send(request)).blob());
+  link.href = URL.createObjectURL(content);
   link.download = fileName;
   link.click();
   URL.revokeObjectURL(link.href);

@@ -101,6 +101,7 @@ function rule(namespace) {
     'Year starts': namespace.year_starts,
     'Periods open early by': namespace.early,
     'Periods stay open for': namespace.late,
+    'Books closed through': namespace.closed_through,
     Dates: namespace.chronological ? 'must be in order' : null,
     'Series counter': namespace.series_counter,
     'Allowed series': namespace.allowed_series?.join(', '),

@@ -10,6 +10,7 @@ import { bytes, code, count, millis, NONE, relativeTime } from '../ui/format.js'
 import { badge, card, loaded, notice } from '../ui/parts.js';
 import { table } from '../ui/table.js';
 import { archiveCard } from './archive.js';
+import { unexplainedNotice } from './register/unexplained.js';
 import { trafficCharts } from './traffic.js';
 
 const CLUSTER_MILLIS = 3000;
@@ -25,13 +26,14 @@ export function overviewPage(view) {
   /** @type {Resource<Cluster>} */
   const cluster = view.load({ path: '/v1/cluster' }, { every: CLUSTER_MILLIS });
   const traffic = trafficCharts(view);
+  const unexplained = unexplainedNotice(view);
   const archive = archiveCard(view);
   /** @param {Cluster} value */
   const members = (value) => nodes(value, Boolean(cluster.error));
   return {
     title: 'Overview',
     content: () => html`
-      <section aria-label="Health" class="stack">${loaded(findings, (report) => health(report, Boolean(findings.error)))}${cluster.error?.status === 0 && cluster.value ? otherConsoles(cluster.value) : nothing}</section>
+      <section aria-label="Health" class="stack">${loaded(findings, (report) => health(report, Boolean(findings.error)))}${cluster.error?.status === 0 && cluster.value ? otherConsoles(cluster.value) : nothing}${unexplained()}</section>
       ${traffic()}
       ${archive()}
       ${findings.error && cluster.value ? members(cluster.value) : loaded(cluster, members)}`,
@@ -44,7 +46,7 @@ export function overviewPage(view) {
  */
 function health({ findings }, stale) {
   const problems = ['critical', 'warning'].flatMap((severity) => findings.filter((each) => each.severity === severity));
-  return problems.length === 0 && !stale ? notice('good', 'All checks pass') : problems.map(problem);
+  return problems.length === 0 && !stale ? notice('good', 'All checks of the cluster pass') : problems.map(problem);
 }
 
 /** @param {Finding} finding */

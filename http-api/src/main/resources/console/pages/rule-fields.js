@@ -112,11 +112,12 @@ const FIELDS = [
     advanced: true,
   },
   { name: 'year_starts', label: 'Year starts on', placeholder: '01-01', applies: resets, frozen: true, advanced: true },
-  { name: 'late', label: 'Keep periods open for', placeholder: 'such as 5d', applies: resets, advanced: true },
+  { name: 'late', label: 'Keep periods open for', placeholder: 'such as 31d', applies: resets, advanced: true },
   {
     name: 'early',
     label: 'Open periods early by',
-    placeholder: 'such as 10d',
+    placeholder: 'none',
+    hint: 'Such as 10d, to date an invoice 1 January in late December.',
     applies: resets,
     frozen: true,
     advanced: true,
@@ -146,6 +147,8 @@ export const PRESETS = [
       template: 'INV-{date:yyyy}-{seq:6}',
       reset: 'yearly',
       zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
+      late: '31d',
+      early: '10d',
     },
   },
   {

@@ -11,6 +11,7 @@ import { namespaceLink, searchLink, transactionLink } from '../ui/links.js';
 import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
 import { eventsTable } from './audit.js';
 import { cancelButton } from './register/cancel.js';
+import { creditNoteButton } from './register/credit-note.js';
 import { causeBadge, explainButton } from './register/gaps.js';
 import { numbersTable, transactionFacts } from './transaction.js';
 
@@ -122,7 +123,7 @@ function documentCard(found, namespace, document, reload) {
       Corrects: searchLink(document.corrects, document.corrects_namespace ?? namespace),
       'Corrected by': corrections?.length ? corrections : null,
     })}`,
-    html`${badge(document.state)}${registerButton(namespace, document)}${cancelButton(namespace, { ...document, transaction }, reload)}`,
+    html`${badge(document.state)}${registerButton(namespace, document)}${document.value == null ? nothing : creditNoteButton(namespace, document, reload)}${cancelButton(namespace, { ...document, transaction }, reload)}`,
   );
 }
 

@@ -4,7 +4,7 @@
 /** @import { Field, FormValues } from './form.js' */
 import { html, nothing, render } from 'lit-html';
 import { ApiError, call } from '../core/api.js';
-import { field, onSubmit } from './form.js';
+import { field, onSubmit, valuesOf } from './form.js';
 import { failure } from './parts.js';
 
 const TOAST_MILLIS = 6000;
@@ -45,7 +45,7 @@ export function inform(title, content) {
  * @param {object} question
  * @param {string} question.title
  * @param {unknown} [question.text] the consequences
- * @param {Field[]} [question.fields]
+ * @param {Field[] | ((values: FormValues) => Field[])} [question.fields] a function if they depend on a choice
  * @param {string} question.confirm the label of the button
  * @param {boolean} [question.destructive]
  * @param {(values: FormValues) => ApiRequest} question.request may throw an ApiError
@@ -54,6 +54,8 @@ export function inform(title, content) {
 export async function ask({ title, text, fields = [], confirm, destructive, request }) {
   /** @type {Promise<T> | undefined} */
   let response;
+  /** @type {FormValues} */
+  let entered = {};
   await open(function draw(dialog, busy = false, /** @type {ApiError=} */ error = undefined) {
     /** @param {FormValues} values */
     async function submit(values) {
@@ -67,12 +69,17 @@ export async function ask({ title, text, fields = [], confirm, destructive, requ
         else toast(ApiError.of(thrown).message);
       }
     }
+    /** @param {Event} event */
+    function onChange(event) {
+      entered = valuesOf(event);
+      draw(dialog, busy, error);
+    }
     render(
       html`
-        <form @submit=${onSubmit(submit)}>
+        <form @change=${onChange} @submit=${onSubmit(submit)}>
           <h2 id="dialog-title">${title}</h2>
           ${text ? html`<p>${text}</p>` : nothing}
-          ${fields.map((each) => field(each, 'dialog'))}
+          ${(Array.isArray(fields) ? fields : fields(entered)).map((each) => field(each, 'dialog'))}
           ${failure(error)}
           <div class="actions">
             <button type="button" @click=${() => dialog.close()}>Back</button>

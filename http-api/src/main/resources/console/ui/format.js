@@ -11,6 +11,7 @@ const COMPACT = new Intl.NumberFormat('en', { notation: 'compact', maximumSignif
 const RELATIVE = new Intl.RelativeTimeFormat('en');
 // Swedish dates are in the ISO format, which no reader can misread.
 const LOCAL_TIME = new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'medium' });
+const LONG_DATE = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
 
 /** @type {[Intl.RelativeTimeFormatUnit, number][]} */
 const SECONDS_PER = [
@@ -57,6 +58,14 @@ export function bytes(value) {
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(value, 1)) / 10));
   return `${EXACT.format(Number((value / 1024 ** power).toPrecision(3)))} ${units[power]}`;
+}
+
+/**
+ * Spells out the month, so that a swapped day and month stand out.
+ * @param {string | null | undefined} day such as 2026-01-31
+ */
+export function longDate(day) {
+  return timeElement(day, (date) => LONG_DATE.format(date));
 }
 
 /** @param {string | null | undefined} instant */

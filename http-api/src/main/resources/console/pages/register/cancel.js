@@ -9,6 +9,7 @@ import { ask, toast } from '../../ui/dialog.js';
 import { CANCEL_UNDOES_NOTHING } from '../compensations.js';
 
 const STAYS = 'The number stays in the register and is never issued again.';
+const IF_SENT = 'If the customer already has the invoice, issue a credit note instead.';
 const REASON = { name: 'reason', label: 'Reason', required: true, hint: 'Auditors see it in the gap report.' };
 
 /**
@@ -24,7 +25,7 @@ export function cancelButton(namespace, document, reload) {
   async function cancel() {
     const cancelled = await ask({
       title: `Cancel document ${id}?`,
-      text: `${STAYS}${others} You can't undo this.`,
+      text: `${IF_SENT} ${STAYS}${others} You can't undo this.`,
       fields: [REASON],
       confirm: 'Cancel document',
       destructive: true,
@@ -47,7 +48,7 @@ export function cancelByNumberButton(namespace, reload) {
     /** @type {ListedDocument | undefined} */
     const cancelled = await ask({
       title: 'Cancel a document',
-      text: `${STAYS} No payment is refunded. You can't undo this.`,
+      text: `${IF_SENT} ${STAYS} No payment is refunded. You can't undo this.`,
       fields: [
         { name: 'id', label: 'Number', required: true, hint: "As printed on the document, not the order's." },
         REASON,

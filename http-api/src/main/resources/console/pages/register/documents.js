@@ -7,6 +7,7 @@
 /** @import { Column } from '../../ui/table.js' */
 import { html, nothing } from 'lit-html';
 import { ApiError, download, path } from '../../core/api.js';
+import { csvName, prefersSemicolons } from '../../core/csv.js';
 import { here } from '../../core/router.js';
 import { inform, toast } from '../../ui/dialog.js';
 import { filters } from '../../ui/form.js';
@@ -16,8 +17,19 @@ import { searchLink, transactionLink } from '../../ui/links.js';
 import { badge, card, empty, loaded } from '../../ui/parts.js';
 import { pagedTable } from '../../ui/table.js';
 import { cancelButton, cancelByNumberButton } from './cancel.js';
-import { changedScope, registerTab, scopeChoices, scopeOf, scopeQuery, scopeWords } from './frame.js';
+import { creditNoteButton } from './credit-note.js';
+import {
+  ALL_PERIODS,
+  changedScope,
+  isGapless,
+  registerTab,
+  scopeChoices,
+  scopeOf,
+  scopeQuery,
+  scopeWords,
+} from './frame.js';
 import { gapReport } from './gaps.js';
+import { unexplainedElsewhere } from './unexplained.js';
 
 /** @type {Field[]} */
 const LIST_FILTERS = [
@@ -58,11 +70,17 @@ function register(view, namespace) {
   });
   /** @type {Resource<Gaps> | undefined} */
   const gaps = namespace.kind === 'sequence' ? view.load(gapsRequest) : undefined;
+  /** @type {Resource<Gaps> | undefined} */
+  const allGaps =
+    isGapless(namespace) && scopeQuery(scope).period
+      ? view.load({ ...gapsRequest, query: { period: ALL_PERIODS, limit: 1 } })
+      : undefined;
   const choices = scopeChoices(view, namespace);
 
   function reload() {
     documents.reload();
     gaps?.reload();
+    allGaps?.reload();
   }
 
   const selection = scopeWords(scope);
@@ -70,11 +88,12 @@ function register(view, namespace) {
   return () => html`
     ${filters(view, [...choices.fields(scope), ...LIST_FILTERS], (values) => changedScope(scope, values))}
     ${documents.error ? nothing : choices.failure()}
+    ${gaps?.value && allGaps?.value ? unexplainedElsewhere(name, gaps.value, allGaps.value) : nothing}
     ${gaps ? card(['Totals and gaps', ...selection].join(' · '), loaded(gaps, drawGaps), downloadButton('gaps', gapsRequest, [name, 'gaps', ...selection])) : nothing}
     ${card(
       'Register',
       loaded(documents, (value) => documentsTable(namespace, value, reload)),
-      html`${cancelByNumberButton(name, reload)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}`,
+      html`${namespace.closed_through ? badge(`closed through ${namespace.closed_through}`) : nothing}${cancelByNumberButton(name, reload)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}`,
     )}`;
 }
 
@@ -83,12 +102,16 @@ function register(view, namespace) {
  * @param {DocumentPage} page
  * @param {() => void} reload
  */
-function documentsTable({ name, series_counter: hasSeries }, page, reload) {
+function documentsTable({ name, kind, series_counter: hasSeries, closed_through: closed }, page, reload) {
   /** @type {Column<ListedDocument>} */
   const series = [
     'Series',
     (row) => (row.series ? html`<a href=${here({ series: row.series, page: null })}>${row.series}</a>` : NONE),
   ];
+  /** @param {ListedDocument} row */
+  const actions = (row) => html`
+    ${kind === 'sequence' ? creditNoteButton(name, row, reload) : nothing}
+    ${closed && row.date && row.date <= closed ? nothing : cancelButton(name, row, reload)}`;
   return pagedTable({
     name: 'Documents',
     rows: page.documents,
@@ -106,7 +129,7 @@ function documentsTable({ name, series_counter: hasSeries }, page, reload) {
       ['State', (row) => badge(row.state)],
       ['Notes', (row) => notes(name, row), 'text'],
       ['Issued by', (row) => who(row.by)],
-      ['Actions', (row) => cancelButton(name, row, reload), 'buttons'],
+      ['Actions', actions, 'buttons'],
     ],
   });
 }
@@ -128,9 +151,8 @@ function notes(namespace, { reason, corrects, corrects_namespace: target, correc
  * @param {(string | undefined)[]} nameParts
  */
 function downloadButton(what, request, nameParts) {
-  const fileName = `${nameParts.filter(Boolean).join('-').replaceAll(' ', '-')}.csv`;
-  // Excel expects semicolons where the decimal mark is a comma.
-  const separator = (0.5).toLocaleString().includes(',') ? 'semicolon' : null;
+  const fileName = csvName(nameParts);
+  const separator = prefersSemicolons() ? 'semicolon' : null;
 
   /** @param {Record<string, string | null>} format */
   const save = (format) => async () => {

@@ -14,12 +14,6 @@ import { COLUMNS, describe, LABELS } from './file-words.js';
 const USUAL_COLUMNS = ['id', 'ref', 'date', 'state'];
 
 /** @type {[string, string][]} */
-const NO_OR_YES = [
-  ['', 'no'],
-  ['true', 'yes'],
-];
-
-/** @type {[string, string][]} */
 const DATE_ORDERS = [
   ['', 'automatic'],
   ['dmy', 'day, month, year'],
@@ -71,8 +65,6 @@ export function optionsCard(upload, layout) {
             ${setting({ name: 'date_format', options: DATE_ORDERS })}
             ${setting({ name: 'year', placeholder: 'such as 2026' })}
             ${setting({ name: 'encoding', placeholder: 'automatic', suggestions: ['utf-8', 'windows-1252', 'windows-1250', 'shift_jis'] })}
-            ${setting({ name: 'allow_unusual_dates', options: NO_OR_YES })}
-            ${setting({ name: 'allow_mostly_cancelled', options: NO_OR_YES })}
           </div>
           ${headings.length === 0 ? nothing : rowRules(upload, headings)}
         </div>

@@ -1,6 +1,6 @@
 // What importing and comparing share: choosing a file, its problems with their remedies, and skipped rows.
 
-/** @import { FileImportReport, ReconciliationReport, RowProblem, SuggestedOption } from '#api' */
+/** @import { FileImportReport, ReconciliationReport, SuggestedOption } from '#api' */
 /** @import { AnyUpload } from './file-options.js' */
 import { html, nothing } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
@@ -9,12 +9,19 @@ import { code, count, prose } from '../../ui/format.js';
 import { card, failure, loading, notice } from '../../ui/parts.js';
 import { table } from '../../ui/table.js';
 import { optionsCard } from './file-options.js';
-import { describe, LABELS, withoutFlags } from './file-words.js';
+import { describe, LABELS, questionOf, withoutFlags } from './file-words.js';
 import { SIZE_MIB_MAX } from './upload.js';
 
 /** @typedef {FileImportReport | ReconciliationReport} FileReport */
 
 const ROW_NUMBERS_MAX = 8;
+
+/** Doubts that the user can overrule. An import can't be undone, so each needs a click of its own. */
+const OVERRIDES = [
+  { code: 'jump', name: 'allow_jump', condition: 'that number really is one of your documents' },
+  { code: 'unusual_date', name: 'allow_unusual_dates', condition: 'the documents really have these dates' },
+  { code: 'mostly_cancelled', name: 'allow_mostly_cancelled', condition: 'these documents really are cancelled' },
+];
 
 /** @param {AnyUpload} upload */
 export function fileField(upload) {
@@ -39,19 +46,21 @@ export function fileField(upload) {
 /**
  * @template {FileReport} Report
  * @param {AnyUpload & { report: Report | undefined }} upload
- * @param {(report: Report) => unknown} result shows a report without problems
+ * @param {(report: Report) => unknown} result shows a report on a file that could be read
+ * @param {unknown} [question] shown below the options
  */
-export function fileReport(upload, result) {
+export function fileReport(upload, result, question = nothing) {
   if (!upload.file) return nothing;
   const { report, error, settled } = upload;
   /** @param {Report} value */
   const outcome = (value) => html`
     ${warnings(value)}
-    ${value.problems.length === 0 ? result(value) : refusal(upload, value)}
+    ${value.problems.every((each) => each.code === 'nothing_compared') ? result(value) : refusal(upload, value)}
     ${skipped(value)}`;
   const retry = html`<button type="button" class="link" @click=${() => upload.send()}>Try again</button>`;
   return html`
     ${report ? optionsCard(upload, report.file) : nothing}
+    ${question}
     <div class="stack" aria-live="polite">${error ? failure(error, retry) : settled && report ? outcome(report) : loading()}</div>`;
 }
 
@@ -60,8 +69,8 @@ export function fileReport(upload, result) {
  * @param {FileReport} report
  */
 function refusal(upload, { problems, suggested_options: suggested }) {
-  // A jump can't be undone, so it is never accepted along with other suggestions.
-  const suggestions = suggested.filter((each) => each.name !== 'allow_jump');
+  const suggestions = suggested.filter((each) => !OVERRIDES.some(({ name }) => name === each.name));
+  const overrides = OVERRIDES.filter((each) => problems.some((problem) => problem.code === each.code));
   return card(
     'The file needs your attention',
     html`
@@ -71,17 +80,17 @@ function refusal(upload, { problems, suggested_options: suggested }) {
         ['Problem', (problem) => inWords(problem.row === 0 ? `the file ${problem.detail}` : problem.detail), 'text'],
       ])}
       ${suggestions.length === 0 ? html`<p>Change how the file is read, or correct the file and choose it again.</p>` : keyed(suggested, remedies(upload, suggestions))}
-      ${problems.some(isJump) ? jumpButton(upload) : nothing}`,
+      ${overrides.map((each) => overrideButton(upload, each))}`,
   );
 }
 
-/** @param {RowProblem} problem */
-const isJump = (problem) => problem.detail.includes('--allow-jump');
-
-/** @param {AnyUpload} upload */
-function jumpButton(upload) {
-  const allow = () => upload.set({ name: 'allow_jump', value: 'true' });
-  return html`<p>Only if that number really is one of your documents: <button type="button" @click=${allow}>${LABELS.allow_jump}</button></p>`;
+/**
+ * @param {AnyUpload} upload
+ * @param {(typeof OVERRIDES)[number]} override
+ */
+function overrideButton(upload, { name, condition }) {
+  const allow = () => upload.set({ name, value: 'true' });
+  return html`<p>Only if ${condition}: <button type="button" @click=${allow}>${LABELS[name]}</button></p>`;
 }
 
 /**
@@ -90,26 +99,36 @@ function jumpButton(upload) {
  */
 function remedies(upload, suggestions) {
   const apply = onSubmit((values) =>
-    upload.set(...suggestions.map(({ name, value }, index) => ({ name, value: values[index] ?? value }))),
+    upload.set(...suggestions.map((each, index) => answersOf(each)[Number(values[index] ?? 0)])),
   );
   return html`
     <form class="stack remedies" aria-label="Suggestions" @submit=${apply}>
-      ${suggestions.map(({ name, value, reason, alternatives }, index) =>
-        alternatives.length === 0
-          ? html`<div><strong>${prose(describe({ name, value }))}</strong><small>${inWords(reason)}</small></div>`
-          : field(
-              {
-                name: String(index),
-                label: 'Which is right?',
-                hint: `The first choice ${reason}.`,
-                value,
-                options: [value, ...alternatives].map((each) => [each, describe({ name, value: each })]),
-              },
-              'remedy',
-            ),
-      )}
+      ${suggestions.map(remedy)}
       <div class="actions"><button type="submit" class="primary">Read the file this way</button></div>
     </form>`;
+}
+
+/** @param {SuggestedOption} suggestion */
+const answersOf = ({ name, value, alternatives }) => [value, ...alternatives].map((each) => ({ name, value: each }));
+
+/**
+ * @param {SuggestedOption} suggestion
+ * @param {number} index
+ */
+function remedy(suggestion, index) {
+  const { reason, alternatives, needs_answer: needsAnswer } = suggestion;
+  if (alternatives.length === 0) {
+    return html`<div><strong>${prose(describe(suggestion))}</strong><small>${inWords(reason)}</small></div>`;
+  }
+  /** @type {[string, string][]} */
+  const options = answersOf(suggestion).map((answer, position) => [String(position), describe(answer)]);
+  const question = { name: String(index), label: questionOf(suggestion), required: true };
+  return field(
+    needsAnswer
+      ? { ...question, options: [['', 'choose an answer'], ...options] }
+      : { ...question, options, value: '0', hint: `The first choice ${reason}.` },
+    'remedy',
+  );
 }
 
 /** @param {FileReport} report */
@@ -132,6 +151,14 @@ function skipped(report) {
       ['Rows', rowNumbers],
     ]),
   );
+}
+
+/**
+ * An order is a document's ref, or the ID of the transaction that numbered it.
+ * @param {{ ref?: string | null, transaction?: string | null }} document
+ */
+export function orderCell({ ref, transaction }) {
+  return html`${code(transaction || ref || null)}${transaction && ref && ref !== transaction ? html`<small>${code(ref)}</small>` : nothing}`;
 }
 
 /** @param {{ rows: number[], count: number }} group */

@@ -32,6 +32,16 @@ export const LABELS = {
 };
 
 /**
+ * Returns the question that an option answers.
+ * @param {Option} option
+ */
+export function questionOf({ name, value }) {
+  if (name === 'state') return `What does “${value.slice(0, value.lastIndexOf('='))}” mean?`;
+  if (name === 'cancelled_if') return `Does “${value}” show cancellations?`;
+  return name === 'date_format' ? 'How are the dates written?' : 'Which is right?';
+}
+
+/**
  * Says what an option does.
  * @param {Option} option
  */
@@ -42,12 +52,13 @@ export function describe({ name, value }) {
     case 'column':
       return right ? `${COLUMNS[left]} is in the column “${right}”` : `${COLUMNS[left]} is not in the file`;
     case 'state':
-      return right === 'skip' ? `Skip rows that say “${left}”` : `“${left}” means ${right}`;
+      return right === 'skip' ? `Skip rows with “${left}”` : `“${left}” means ${right}`;
     case 'where':
       return left.endsWith('!')
         ? `Skip rows where “${left.slice(0, -1)}” is “${right}”`
         : `Keep only rows where “${left}” is “${right}”`;
     case 'cancelled_if':
+      if (right === '(never)') return `“${left}” cancels nothing`;
       return at < 0 ? `Cancelled if “${value}” has a yes or a date` : `Cancelled if “${left}” is “${right}”`;
     case 'date_format':
       return `Dates begin with the ${{ dmy: 'day', mdy: 'month' }[value] ?? 'year'}`;

@@ -10,7 +10,7 @@ import { can } from '../../core/session.js';
 import { empty, failure, loaded, tabs } from '../../ui/parts.js';
 
 export const ALL_PERIODS = 'all';
-const CHOICES_MAX = 1000;
+export const CHOICES_MAX = 1000;
 
 /** @param {Namespace} namespace */
 export const isGapless = (namespace) => namespace.mode === 'gapless';
@@ -25,6 +25,7 @@ const TABS = [
     tab: '/continue',
     offered: ({ kind, name }) => kind === 'sequence' && can('manage', name),
   },
+  { name: 'Close the books', tab: '/close', offered: ({ kind, name }) => kind === 'sequence' && can('manage', name) },
 ];
 
 /**

@@ -1,17 +1,18 @@
 // Imports the documents of a previous system, after a preview.
 
-/** @import { FileImportReport } from '#api' */
+/** @import { FileImportReport, ImportPreview } from '#api' */
 /** @import { View } from '../../core/view.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../../core/api.js';
 import { href } from '../../core/router.js';
 import { ask } from '../../ui/dialog.js';
-import { code, count, counted } from '../../ui/format.js';
-import { badge, card, figures, notice } from '../../ui/parts.js';
+import { code, count, counted, longDate, NONE, prose } from '../../ui/format.js';
+import { badge, card, facts, figures, notice } from '../../ui/parts.js';
 import { table } from '../../ui/table.js';
-import { fileField, fileReport } from './file-report.js';
-import { LABELS } from './file-words.js';
+import { fileField, fileReport, orderCell } from './file-report.js';
+import { COLUMNS, LABELS } from './file-words.js';
 import { ALL_PERIODS, registerTab } from './frame.js';
+import { orderQuestion } from './order-question.js';
 import { Upload } from './upload.js';
 
 const LINES_CONFIRMED_MAX = 5;
@@ -26,6 +27,7 @@ export function importPage(view, name) {
     path: path`/v1/namespaces/${name}/documents/import-file`,
     query: { dry_run: 'true' },
   }));
+  const orders = orderQuestion(upload);
   return registerTab(
     view,
     name,
@@ -36,15 +38,16 @@ export function importPage(view, name) {
       <p>Record the documents of your previous system. Nothing changes until you have seen a preview and confirmed it.</p>
       ${fileField(upload)}
     </section>
-    ${fileReport(upload, (report) => (report.dry_run ? preview(upload, report) : done(name, report)))}`,
+    ${fileReport(upload, (report) => (report.dry_run ? preview(upload, report, orders.isOpen()) : done(name, report)), orders.draw())}`,
   );
 }
 
 /**
  * @param {Upload<FileImportReport>} upload
  * @param {FileImportReport} report
+ * @param {boolean} unanswered whether the question about orders is open
  */
-function preview(upload, report) {
+function preview(upload, report, unanswered) {
   const update = html`
     The file has cancellations, refs, dates or reasons that the register lacks.
     <button type="button" class="link" @click=${() => upload.set({ name: 'update', value: 'true' })}>${LABELS.update}</button>`;
@@ -52,10 +55,13 @@ function preview(upload, report) {
     'Preview',
     html`
       ${report.updatable === 0 ? nothing : notice('info', `${counted(report.updatable, 'document')} could be updated`, update)}
-      ${effects(report)}`,
+      ${effects(report)}
+      ${asRead(report.preview)}`,
     report.imported + report.updated === 0
       ? badge('nothing to import')
-      : html`<button type="button" class="primary" @click=${() => confirm(upload, report)}>Import…</button>`,
+      : html`
+          ${unanswered ? html`<span class="muted">First say how your application requests numbers.</span>` : nothing}
+          <button type="button" class="primary" ?disabled=${unanswered} @click=${() => confirm(upload, report)}>Import…</button>`,
   );
 }
 
@@ -63,18 +69,19 @@ function preview(upload, report) {
  * @param {Upload<FileImportReport>} upload
  * @param {FileImportReport} report
  */
-async function confirm(upload, { imported, updated, lines }) {
+async function confirm(upload, { imported, updated, cancelled, lines }) {
   const next = lines.filter((line) => line.from !== line.to).map((line) => line.next_id ?? 'none, as all are used');
   const more = next.length > LINES_CONFIRMED_MAX ? ', and so on as in the preview' : '';
   const moves =
     next.length === 0
       ? 'No counter moves.'
       : `The next number will be ${next.slice(0, LINES_CONFIRMED_MAX).join(', ')}${more}. A counter can never go back.`;
+  const cancellations = `The file marks ${cancelled === 0 ? 'no document' : counted(cancelled, 'document')} as cancelled.`;
   const previewed = upload.request();
   /** @type {FileImportReport | undefined} */
   const result = await ask({
     title: `Import ${counted(imported, 'new document')}${updated > 0 ? ` and update ${count(updated)}` : ''}?`,
-    text: `${moves} Documents can't be removed, cancellations can't be undone, and the format becomes permanent.`,
+    text: html`<strong>${cancellations}</strong> ${moves} Documents can't be removed, cancellations can't be undone, and the format becomes permanent.`,
     confirm: 'Import documents',
     destructive: true,
     request: () => ({ ...previewed, query: { ...previewed.query, dry_run: null } }),
@@ -93,6 +100,28 @@ function done(name, report) {
     html`${notice('good', 'The file was imported', 'Check the register for numbers that the file lacked.')}${effects(report)}`,
     html`<a class="button primary" href=${href(path`/documents/${name}`, { period: ALL_PERIODS })}>Open the register</a>`,
   );
+}
+
+/** @param {ImportPreview | undefined} preview missing if an older node responds, during an upgrade */
+function asRead(preview) {
+  if (!preview?.rows.length) return nothing;
+  const { rows, documents, first_date: first, last_date: last } = preview;
+  return html`
+    ${facts({ 'First date': longDate(first), 'Last date': longDate(last) })}
+    <p class="muted">${count(rows.length)} of ${counted(documents, 'document')}, as read. Compare them with your file.</p>
+    ${table('Rows as read', rows, [
+      ['Row', (each) => count(each.row), 'number'],
+      [COLUMNS.id, (each) => code(each.id)],
+      [COLUMNS.ref, orderCell, 'text'],
+      [COLUMNS.date, (each) => each.date ?? NONE],
+      [COLUMNS.state, (each) => badge(each.state ?? 'issued')],
+      [
+        'Notes',
+        ({ reason, corrects }) =>
+          html`${reason ? prose(reason) : nothing}${corrects ? html`<p>Corrects ${code(corrects)}</p>` : nothing}`,
+        'text',
+      ],
+    ])}`;
 }
 
 /** @param {FileImportReport} report */

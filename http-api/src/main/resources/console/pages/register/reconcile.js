@@ -4,14 +4,19 @@
 /** @import { View } from '../../core/view.js' */
 /** @import { FormValues } from '../../ui/form.js' */
 /** @import { Column } from '../../ui/table.js' */
+/** @import { Option } from './upload.js' */
 import { html, nothing } from 'lit-html';
-import { path } from '../../core/api.js';
+import { path, saveFile } from '../../core/api.js';
+import { csvName, spreadsheetCsv } from '../../core/csv.js';
+import { session } from '../../core/session.js';
 import { field, onSubmit, valuesOf } from '../../ui/form.js';
-import { code, count, counted, NONE, prose } from '../../ui/format.js';
+import { count, counted, NONE, prose } from '../../ui/format.js';
+import { icon } from '../../ui/icons.js';
 import { searchLink } from '../../ui/links.js';
 import { badge, card, figures, notice } from '../../ui/parts.js';
 import { table } from '../../ui/table.js';
-import { fileField, fileReport } from './file-report.js';
+import { comparisonRows } from './comparison-rows.js';
+import { fileField, fileReport, orderCell } from './file-report.js';
 import { COLUMNS } from './file-words.js';
 import { changedScope, registerTab, scopeChoices, scopeOf, scopeQuery, scopeWords } from './frame.js';
 import { Upload } from './upload.js';
@@ -19,9 +24,12 @@ import { Upload } from './upload.js';
 /** @type {Column<Discrepancy>} */
 const ROW = ['Row in the file', (each) => count(each.row), 'number'];
 
+/** @type {Column<Discrepancy>} */
+const ORDER = [COLUMNS.ref, orderCell, 'text'];
+
 /** @type {Column<Discrepancy>[]} */
 const DETAILS = [
-  [COLUMNS.ref, (each) => code(each.ref || null), 'text'],
+  ORDER,
   [COLUMNS.date, (each) => each.date ?? NONE],
   [COLUMNS.state, (each) => (each.state ? badge(each.state, 'neutral') : NONE)],
 ];
@@ -39,6 +47,12 @@ const DIFFERENCES = [
     'text',
   ],
 ];
+
+/**
+ * The comparison that was left last. It stays in memory only, because the books are confidential.
+ * @type {{ url: string, caller: unknown, scope: FormValues, file: File, options: Option[] } | undefined}
+ */
+let left;
 
 /**
  * @param {View} view
@@ -62,6 +76,17 @@ function comparison(view, namespace) {
     path: path`/v1/namespaces/${name}/documents/reconcile`,
     query: scopeQuery(scope),
   }));
+
+  const url = location.href;
+  const { caller } = session;
+  if (left?.url === url && left.caller === caller) {
+    // The file is compared again, because the user may have left to fix a difference.
+    scope = left.scope;
+    upload.choose(left.file, left.options);
+  }
+  view.signal.addEventListener('abort', () => {
+    if (upload.file) left = { url, caller, scope, file: upload.file, options: upload.options };
+  });
 
   /** @param {FormValues} values */
   function select(values) {
@@ -121,10 +146,21 @@ function result(namespace, report, selection) {
       ? nothing
       : html`<span class="muted">Rows of the file outside this selection are not compared.</span>`;
   return html`
-    ${card(['Result', ...selection].join(' · '), html`${verdict(matching, here + inFile + differing)}${totals}`, limited)}
+    ${card(['Result', ...selection].join(' · '), html`${verdict(matching, here + inFile + differing)}${totals}`, html`${limited}${here + inFile + differing === 0 ? nothing : downloadButton(namespace, report, selection)}`)}
     ${list('Only in the register', report.only_here, here, DETAILS)}
     ${list('Only in your books', report.only_in_file, inFile, [...DETAILS, ROW])}
-    ${list('Different', report.differing, differing, [...DIFFERENCES, ROW])}`;
+    ${list('Different', report.differing, differing, [ORDER, ...DIFFERENCES, ROW])}`;
+}
+
+/**
+ * @param {string} namespace
+ * @param {ReconciliationReport} report
+ * @param {string[]} selection
+ */
+function downloadButton(namespace, report, selection) {
+  const name = csvName([namespace, 'differences', ...selection, report.truncated ? 'incomplete' : '']);
+  const save = () => saveFile(new Blob([spreadsheetCsv(comparisonRows(report))], { type: 'text/csv' }), name);
+  return html`<button type="button" @click=${save}>${icon('download')}Download ${report.truncated ? 'the first ' : ''}differences</button>`;
 }
 
 /**

@@ -37,10 +37,11 @@ export class Upload {
   /**
    * Starts over, because what the user has allowed for one file must not apply to the next.
    * @param {File | undefined} file
+   * @param {Option[]} [options] what was chosen for this same file earlier
    */
-  choose(file) {
+  choose(file, options = []) {
     this.file = file;
-    this.options = [];
+    this.options = options;
     this.report = undefined;
     this.send();
   }
