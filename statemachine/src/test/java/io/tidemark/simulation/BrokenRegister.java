@@ -9,9 +9,10 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.Closing;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.ResumeRecord;
-import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.NamespaceKey;
@@ -59,28 +60,31 @@ final class BrokenRegister {
         return Decider.REAL.apply(tables, position, entry);
       };
 
-  /** Cancels and imports whatever the closing date. */
+  /** Numbers, cancels and imports documents whatever the closing date. */
   static final Decider IGNORES_CLOSING =
       (tables, position, entry) -> {
-        NamespaceKey key = new NamespaceKey(TenantId.DEFAULT, RegisterNamespace.BILLS.id());
         Table<NamespaceKey, NamespaceRecord> namespaces = tables.table(NamespaceRecord.TABLE);
-        NamespaceRecord bills = namespaces.get(key);
-        if (bills == null
-            || !bills.isFrozen()
-            || !(hasOnly(entry, IdempotentCommand.CancelRef.class)
-                || hasOnly(entry, RegisterCommand.class))) {
-          return Decider.REAL.apply(tables, position, entry);
+        Map<NamespaceKey, NamespaceRecord> closed = new TreeMap<>();
+        if (entry.envelopes().stream()
+            .noneMatch(each -> each.command() instanceof NamespaceCommand)) {
+          namespaces.scanAll(
+              (key, row) ->
+                  !row.isFrozen()
+                      || !row.rule().closing().hasDate()
+                      || closed.put(key, row) == null);
         }
-        namespaces.put(
-            key,
-            NamespaceRecord.of(
-                key,
-                bills.number(),
-                bills.generation(),
-                RegisterNamespace.BILLS.rule(),
-                bills.pastUse()));
+        closed.forEach(
+            (key, row) ->
+                namespaces.put(
+                    key,
+                    NamespaceRecord.of(
+                        key,
+                        row.number(),
+                        row.generation(),
+                        row.rule().withClosing(Closing.NONE),
+                        row.pastUse())));
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
-        namespaces.put(key, bills);
+        closed.forEach(namespaces::put);
         return replies;
       };
 
