@@ -9,9 +9,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Warns of signs of a cancellation in cells that cancel nothing. */
 final class CancellationHints {
+
+  private static final Pattern AMBIGUOUS = Vocabulary.anyOf("cancel, cancelad[oa]");
+
+  /** The columns in which systems and bookkeepers note that a document is void. */
+  private static final Pattern NOTES =
+      Vocabulary.anyOf(
+          """
+          memo(?: description)?, description, notes?, comments?, remarks?, particulars, name,
+          (?:party|customer|client)(?: name)?, kunde, bemerkung(?:en)?, buchungstext, libelle
+          """);
 
   private final ChosenColumns columns;
   private final FileFindings findings;
@@ -35,6 +46,7 @@ final class CancellationHints {
     this.findings = findings;
     this.unread = columns.others().stream().filter(i -> !marks.contains(i)).toList();
     suspicious.addAll(columns.header().positions(Headings.ABOUT_CANCELLING::includes));
+    suspicious.addAll(columns.header().positions(Vocabulary::hasOtherCancelStem));
     suspicious.addAll(columns.cancellations());
     suspicious.removeAll(tested);
   }
@@ -60,11 +72,17 @@ final class CancellationHints {
         _ ->
             "row %d (%.100s) %s '%.100s' in the column '%s', but is not read as cancelled; if it is, pass --cancelled-if '%.300s'"
                 .formatted(row.number(), id, verb, cell, columns.heading(position), condition));
-    if (note != null && !columns.cancellations().contains(position)) {
+    if (note != null && isAboutDocument(note, position)) {
       findings.suggest(
           SuggestedOption.of(
               "cancelled_if", condition, "keeps the cancellations that this column shows"));
     }
+  }
+
+  /** "Cancelado" may mean paid, and a cancelled subscription or delivery has a valid invoice. */
+  private boolean isAboutDocument(String note, int position) {
+    return !AMBIGUOUS.matcher(Vocabulary.words(note)).matches()
+        && NOTES.matcher(Vocabulary.words(columns.heading(position))).matches();
   }
 
   void warn() {

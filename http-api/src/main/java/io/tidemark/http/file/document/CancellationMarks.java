@@ -4,11 +4,14 @@ import io.tidemark.http.file.table.Cells;
 import io.tidemark.http.file.table.TableRow;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -40,6 +43,17 @@ final class CancellationMarks {
   private static final Pattern DATE_HEADING =
       Pattern.compile("dat[eauo]|fecha|time| (?:at|on|am|le|el|il|em|op)\\b");
 
+  /** Marks that may mean "no" beside these others, as x does beside a tick, or tak in Malay. */
+  private static final Map<String, Set<String>> OPPOSITES =
+      Map.of(
+          "x", Set.of("o", "○", "〇", "◯", "v", "√", "✓", "✔", "☑", "✅"),
+          "tak", Set.of("ya", "iya"),
+          "y", Set.of("b", "d", "h", "v"),
+          "j", Set.of("p"),
+          "1", Set.of("2"));
+
+  private static final int MARK_LENGTH_MAX = 3;
+
   private final ChosenColumns columns;
   private final int position;
   private final FileOptions options;
@@ -47,6 +61,9 @@ final class CancellationMarks {
   private final boolean holdsDates;
   private final boolean mayMeanPaid;
   private final Map<String, StateQuestion> doubts = new LinkedHashMap<>();
+  private final Map<String, StateQuestion> ambiguous = new LinkedHashMap<>();
+  private final Set<String> shortValues = new HashSet<>();
+  private int unmarked;
 
   CancellationMarks(
       ChosenColumns columns, int position, FileOptions options, PlausibleDates plausible) {
@@ -63,8 +80,21 @@ final class CancellationMarks {
     return position;
   }
 
-  Mark read(TableRow row) {
+  Mark read(TableRow row, String id) {
     String cell = row.text(position);
+    Mark mark = meaning(cell, row);
+    unmarked += mark == Mark.NO ? 1 : 0;
+    if (cell.length() <= MARK_LENGTH_MAX && shortValues.size() < VALUES_MAX) {
+      String value = Cells.folded(cell);
+      shortValues.add(value);
+      if (mark == Mark.YES && OPPOSITES.containsKey(value)) {
+        ambiguous.computeIfAbsent(value, _ -> new StateQuestion()).add(row.number(), id);
+      }
+    }
+    return mark;
+  }
+
+  private Mark meaning(String cell, TableRow row) {
     if (cell.isEmpty()) {
       return Mark.NO;
     }
@@ -131,18 +161,29 @@ final class CancellationMarks {
 
   /** Asks about the most frequent values by name, because a placeholder is among those. */
   void ask(FileFindings findings) {
+    ambiguous.forEach(
+        (value, question) -> {
+          if (!Collections.disjoint(shortValues, OPPOSITES.getOrDefault(value, Set.of()))) {
+            doubts.put(value, question);
+          }
+        });
+    boolean areExceptions =
+        doubts.values().stream().mapToInt(StateQuestion::count).sum() <= unmarked;
     List<Map.Entry<String, StateQuestion>> byFrequency = new ArrayList<>(doubts.entrySet());
     byFrequency.sort(Comparator.comparingInt(each -> -each.getValue().count()));
     for (int i = 0; i < byFrequency.size(); i++) {
       String value = byFrequency.get(i).getKey();
-      boolean isNamed = i < QUESTIONS_MAX;
+      boolean isNamed = i < QUESTIONS_MAX || ambiguous.containsKey(value);
       String doubt =
           "has '%s'%s in the column '%s', which may or may not mean cancelled"
               .formatted(value, isNamed ? "" : " or another rare value", columns.heading(position));
-      byFrequency
-          .get(i)
-          .getValue()
-          .ask(findings, doubt, word(isNamed ? value : ANY_OTHER), RowState.ISSUED);
+      StateQuestion question = byFrequency.get(i).getValue();
+      String word = word(isNamed ? value : ANY_OTHER);
+      if (areExceptions) {
+        question.askOrWarn(findings, doubt, word);
+      } else {
+        question.ask(findings, doubt, word);
+      }
     }
   }
 

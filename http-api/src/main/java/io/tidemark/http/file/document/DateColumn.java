@@ -74,13 +74,14 @@ final class DateColumn {
     if (!date.isEmpty() && !options.allowsUnusualDates()) {
       LocalDate day = DateText.dayOf(date);
       if (day.getYear() < RECORDED_YEAR_MIN) {
-        findings.problem(
+        findings.implausible(
+            RowProblem.Kind.INVALID_ROW,
             row.number(),
             id,
             "date '%s' is too old to record; correct it, or empty the cell if it is unknown"
                 .formatted(text(row)));
       } else if (!plausible.includes(day)) {
-        findings.problem(
+        findings.implausible(
             RowProblem.Kind.UNUSUAL_DATE,
             row.number(),
             id,
@@ -188,7 +189,7 @@ final class DateColumn {
     if (contradiction == null || options.allowsUnusualDates()) {
       return true;
     }
-    findings.problem(
+    findings.implausible(
         RowProblem.Kind.UNUSUAL_DATE,
         row,
         id,

@@ -34,6 +34,7 @@ public final class FileFindings {
   private final Map<String, String> warnings = new LinkedHashMap<>();
   private final Map<List<String>, SuggestedOption> remedies = new LinkedHashMap<>();
   private FileLayout layout = FileLayout.UNKNOWN;
+  private boolean isComparison;
 
   private static final class Occurrences {
     final List<Integer> rows = new ArrayList<>();
@@ -44,6 +45,27 @@ public final class FileFindings {
       if (count++ < ROWS_LISTED_MAX) {
         rows.add(row);
       }
+    }
+  }
+
+  /** A comparison changes nothing, so it only warns of what is merely implausible. */
+  public static FileFindings ofComparison() {
+    FileFindings findings = new FileFindings();
+    findings.isComparison = true;
+    return findings;
+  }
+
+  boolean isComparison() {
+    return isComparison;
+  }
+
+  /** Records a problem of an import, or a warning of a comparison. */
+  void implausible(RowProblem.Kind code, int row, String id, String detail) {
+    if (isComparison) {
+      String subject = row == 0 ? "the file " : "row %d (%.100s): ".formatted(row, id);
+      passOn(Cells.oneLine(subject + shortened(detail, TEXT_LENGTH_MAX)));
+    } else {
+      problem(code, row, id, detail);
     }
   }
 

@@ -53,11 +53,8 @@ final class PaidOrCancelled {
     }
     spellings.forEach(
         (word, question) ->
-            question.ask(
-                findings,
-                "state '%s' may mean paid in this file".formatted(word),
-                word,
-                RowState.ISSUED));
+            question.askOrWarn(
+                findings, "state '%s' may mean paid in this file".formatted(word), word));
     return !spellings.isEmpty();
   }
 }

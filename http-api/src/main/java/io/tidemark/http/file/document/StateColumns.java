@@ -122,18 +122,17 @@ final class StateColumns {
   void finish() {
     hints.warn();
     markColumns.forEach(marks -> marks.ask(findings));
-    struck.ask(findings, "is struck through", STRUCK, RowState.ISSUED);
-    unused.ask(
+    struck.askOrWarn(findings, "is struck through", STRUCK);
+    unused.askOrWarn(
         findings,
         "has only a number and follows the last document, so it may be unused",
-        UnusedNumbers.WORD,
-        RowState.SKIP);
+        UnusedNumbers.WORD);
     boolean mayBePaid = paidOrCancelled.ask(findings);
     if (!mayBePaid
         && cancelled >= SUSPICIOUS_CANCELLATIONS_MIN
         && cancelled * 2 > documents
         && !options.allowsMostlyCancelled()) {
-      findings.problem(
+      findings.implausible(
           RowProblem.Kind.MOSTLY_CANCELLED,
           0,
           "",
@@ -146,7 +145,7 @@ final class StateColumns {
   private @Nullable RowState readMarks(TableRow row, String id, @Nullable RowState status) {
     List<CancellationMarks> doubtful = new ArrayList<>();
     for (CancellationMarks marks : markColumns) {
-      switch (marks.read(row)) {
+      switch (marks.read(row, id)) {
         case NO -> {}
         case DOUBTFUL -> doubtful.add(marks);
         case SKIP -> {
@@ -164,7 +163,8 @@ final class StateColumns {
       }
     }
     doubtful.forEach(marks -> marks.doubt(row, id));
-    return null;
+    // Compared as cancelled, a doubtful row can't hide a cancellation that the register lacks.
+    return (findings.isComparison() && !doubtful.isEmpty()) ? RowState.CANCELLED : null;
   }
 
   private boolean meetsCondition(TableRow row) {
@@ -205,8 +205,8 @@ final class StateColumns {
             .formatted(columns.text(row, Column.STATE), row.text(position), heading, never),
         SuggestedOption.question(
             "cancelled_if",
-            List.of(heading, never),
-            "treats the rows that have a yes or a date there as cancelled"));
+            List.of(never, heading),
+            "assumes that the status is right, and ignores this column"));
   }
 
   private void reportUnknown(TableRow row, String id, String status) {
@@ -215,6 +215,6 @@ final class StateColumns {
         id,
         "state '%s' has no certain meaning; map it to issued, cancelled or skip with --state"
             .formatted(status),
-        StateQuestion.answers(status, Vocabulary.likelyStateOf(status)));
+        StateQuestion.answers(status));
   }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.http.file.document;
 
+import io.tidemark.http.api.file.RowProblem;
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.http.json.ApiNames;
 import java.util.ArrayList;
@@ -28,20 +29,37 @@ final class StateQuestion {
     return count;
   }
 
-  /**
-   * Records a problem for each row. The message has the answers, as suggestions may be withheld.
-   */
-  void ask(FileFindings findings, String doubt, String word, RowState first) {
-    String detail =
-        "%s; answer with --state '%s=issued', =cancelled or =skip".formatted(doubt, word);
-    SuggestedOption answers = answers(word, first);
+  /** Asks in an import, and warns in a comparison. */
+  void askOrWarn(FileFindings findings, String doubt, String word) {
+    if (!findings.isComparison()) {
+      ask(findings, doubt, word);
+    } else if (count > 0) {
+      String total = count > 1 ? " (%d such rows)".formatted(count) : "";
+      findings.implausible(
+          RowProblem.Kind.NEEDS_OPTION, rows.getFirst(), firstId, detail(doubt + total, word));
+    }
+  }
+
+  /** Records a problem for each row. */
+  void ask(FileFindings findings, String doubt, String word) {
+    String detail = detail(doubt, word);
+    SuggestedOption answers = answers(word);
     for (int i = 0; i < count; i++) {
       findings.problem(rows.get(Math.min(i, rows.size() - 1)), firstId, detail, answers);
     }
   }
 
-  /** Returns all meanings of a word. Only for a draft is one of them recommended. */
-  static SuggestedOption answers(String word, RowState first) {
+  /** The message has the answers, as suggestions may be withheld. */
+  private static String detail(String doubt, String word) {
+    return "%s; answer with --state '%s=issued', =cancelled or =skip".formatted(doubt, word);
+  }
+
+  /**
+   * Returns all meanings of a word. A client may apply the first one unseen, so except for a draft
+   * that is "issued", which neither cancels a document nor frees its number.
+   */
+  static SuggestedOption answers(String word) {
+    RowState first = Vocabulary.isDraft(word) ? RowState.SKIP : RowState.ISSUED;
     List<String> values =
         Stream.concat(Stream.of(first), Stream.of(RowState.values()))
             .distinct()

@@ -70,8 +70,6 @@ final class Vocabulary {
           "true|yes|y|1|x|ja|j|wahr|waar|oui|vrai|s[iíì]|sim|verdadero|verdadeiro|vero"
               + "|tak|prawda|san[tdn]|[✓✔☑✅]");
 
-  private static final Pattern NEGATION = anyOf("no[nt]?, nicht, niet?, nao, ikke, inte, ej");
-
   private static final Pattern TOTAL =
       anyOf(
           """
@@ -82,12 +80,9 @@ final class Vocabulary {
 
   private static final Pattern PAGE = anyOf("page, seite, pagina, strona, sid[ae]");
 
-  private static final Pattern UNDONE =
+  private static final Pattern OTHER_CANCEL_STEMS =
       Pattern.compile(
-          CANCEL_STEM
-              + "|revers|delet|reject|revok|invalid|withdrawn|geloscht|ungultig|supprim"
-              + "|kansell|inutiliz|abandon"
-              + "|ruckg|verworf|elimin|nulli|rescind|scrap|iptal|zrus|mitat|отмен|аннул|ακυρ|取消|作废|無効");
+          "kansell|iptal|zrus|mitat[oi]i|peruut|sztorn|ervenytelen|batal|отмен|анн?ул|скасов|сторн|ακυρ|取消|作废|作廢|無効|キャンセル");
 
   private static final List<String> CANCEL_SYLLABLES =
       List.of("cancel", "void", "storn", "nul", "makul");
@@ -121,15 +116,9 @@ final class Vocabulary {
         : null;
   }
 
-  /** Returns the answer to list first when asking about any other status. */
-  static RowState likelyStateOf(String status) {
-    if (isDraft(status)) {
-      return RowState.SKIP;
-    }
-    String words = words(status);
-    return (UNDONE.matcher(words).find() && !NEGATION.matcher(words).lookingAt())
-        ? RowState.CANCELLED
-        : RowState.ISSUED;
+  /** Returns whether a heading may be about cancelling, in a language that is not read. */
+  static boolean hasOtherCancelStem(String heading) {
+    return OTHER_CANCEL_STEMS.matcher(words(heading)).find();
   }
 
   static boolean isStatus(String text) {

@@ -118,7 +118,7 @@ public final class Reconciliation implements Closeable {
       SharedNumbers shared,
       Consumer<ComparedDocument> rows)
       throws IOException {
-    FileFindings findings = new FileFindings();
+    FileFindings findings = FileFindings.ofComparison();
     try (TableFile table = TableFile.open(content, options.encoding(), limits)) {
       shared.read(
           DocumentFile.of(table, options, ids, limits, findings),

@@ -184,7 +184,7 @@ final class ForeignLayoutsTest {
 
     assertEquals(List.of(100, 100, 100), file.problems().stream().map(RowProblem::count).toList());
     assertEquals(
-        List.of("state Reversed=cancelled", "state Draft=skip", "state refunded=issued"),
+        List.of("state Reversed=issued", "state Draft=skip", "state refunded=issued"),
         file.remedies());
   }
 
@@ -207,11 +207,11 @@ final class ForeignLayoutsTest {
         List.of("1", "2 cancelled", "3 cancelled"),
         ReadFile.of(PLAIN, "No,Voided\n1,false\n2,true\n3,x").documents());
     assertEquals(
-        List.of("cancelled_if Cancelled at"),
+        List.of("cancelled_if Cancelled at=(never)"),
         ReadFile.of(PLAIN, "No,Status,Cancelled at\n1,paid,2026-03-01").remedies());
 
     assertEquals(
-        List.of("state shop-cancelled=cancelled"),
+        List.of("state shop-cancelled=issued"),
         ReadFile.of(PLAIN, "No,Order status\n1,shop-cancelled").remedies());
     assertEquals(
         List.of("cancelled_if Party=(cancelled)"),

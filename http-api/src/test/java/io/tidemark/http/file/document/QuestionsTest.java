@@ -122,6 +122,54 @@ final class QuestionsTest {
   }
 
   @Test
+  void theFirstAnswersNeitherCancelNorLeaveOutADocument() throws Exception {
+    for (String text :
+        List.of(
+            "No,Status\n1,Cancellation refused\n2,İptal edilmedi",
+            "No,Status,Void\n1,paid,yes\n2,paid,",
+            "No,Subscription\n1,cancelled\n2,monthly",
+            "No,Memo\n1,Cancelado\n2,Debe",
+            "No,Name\n1,Oak\n2,",
+            "No,Void\n1,X\n2,O",
+            "No,Void\n1,Tak\n2,Ya",
+            "No,Void\n1,1\n2,2")) {
+      ReadFile answered = read(text, read(text).remedies().toArray(String[]::new));
+
+      assertEquals(2, answered.documents().size(), text);
+      assertEquals(List.of(), cancelled(answered), text);
+    }
+    assertAsks("has 'x'", read("No,Void\n1,x\n2,✓"));
+  }
+
+  @Test
+  void aComparisonWarnsOfWhatIsImplausible() throws Exception {
+    for (String text :
+        List.of(
+            "No,Status\n1,void\n2,void\n3,void",
+            "No,Date\n1,2027-01-15",
+            "No,Date\n1,2026-01-15\n2,",
+            "No,Void reason\n1,sent twice\n2,")) {
+      ReadFile file = ReadFile.compared(text);
+
+      assertEquals(List.of(), file.problems(), text);
+      assertTrue(
+          file.warnings().getLast().endsWith(read(text).problems().getFirst().detail()), text);
+    }
+    assertEquals(List.of("1"), cancelled(ReadFile.compared("No,Void reason\n1,twice\n2,")));
+    assertAsks("ONWAAR", ReadFile.compared("No,Void\n1,ONWAAR\n2,WAAR"));
+  }
+
+  @Test
+  void aCancellationColumnInAnotherLanguageGetsAWarning() throws Exception {
+    for (String heading :
+        "Mitätöity İptal Zrušeno Ακυρώθηκε Аннулирован 取消 Sztornó".split(" ", -1)) {
+      ReadFile file = read("No,Status," + heading + "\n1,paid,\n2,paid,x");
+
+      assertTrue(file.warnings().getLast().contains("--cancelled-if '" + heading), heading);
+    }
+  }
+
+  @Test
   void canceladoMayMeanPaid() throws Exception {
     String text = "No,Estado\n1,Cancelado\n2,Anulado";
 

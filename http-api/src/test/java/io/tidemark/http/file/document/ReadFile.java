@@ -29,6 +29,15 @@ record ReadFile(List<DocumentRow> rows, FileFindings findings) {
    * @param options such as {@code column id=No}
    */
   static ReadFile of(String rule, byte[] bytes, String... options) throws IOException {
+    return of(new FileFindings(), rule, bytes, options);
+  }
+
+  static ReadFile compared(String text) throws IOException {
+    return of(FileFindings.ofComparison(), PLAIN, text.getBytes(UTF_8));
+  }
+
+  private static ReadFile of(FileFindings findings, String rule, byte[] bytes, String... options)
+      throws IOException {
     FileOptions parsed = FileOptions.NONE;
     for (String option : options) {
       String[] parts = option.split(" ", 2);
@@ -36,7 +45,7 @@ record ReadFile(List<DocumentRow> rows, FileFindings findings) {
     }
     FileLimits limits = new FileLimits(1_000, 1 << 20, 4 << 20, 1 << 20, "split it", () -> {});
     IdFormat ids = IdFormat.of(ApiJson.MAPPER.readValue(rule, Namespace.class));
-    ReadFile read = new ReadFile(new ArrayList<>(), new FileFindings());
+    ReadFile read = new ReadFile(new ArrayList<>(), findings);
     try (TableFile file =
         TableFile.open(new FileContent.InMemory(bytes), parsed.encoding(), limits)) {
       DocumentFile.of(file, parsed, ids, limits, LocalDate.of(2026, 12, 20), read.findings)

@@ -102,7 +102,7 @@ final class WorkbookTest {
     Map<String, String> parts = parts("0", SHEET);
     parts.replaceAll((_, xml) -> xml.replace("<workbookPr", "<workbookPr date1904='1'"));
 
-    assertEquals(List.of("17 2030-03-02"), read(parts).documents());
+    assertEquals(List.of("17 2030-03-02"), read(parts, "allow_unusual_dates true").documents());
   }
 
   @Test
