@@ -36,7 +36,7 @@ export function closePage(view, name) {
       ${card(
         closed ? `The books are closed through ${closed}` : 'The books are open',
         html`
-          <p>Close a month or a year once you have filed it. ${EFFECT}</p>
+          <p>Once you have filed a month or a year, enter its last day. ${EFFECT}</p>
           <form class="filters" aria-label="Closing date" @input=${onInput} @submit=${onSubmit((values) => navigate(here(values)))}>
             ${field({ name: 'through', label: 'Last day to close', type: 'date', value: through, required: true })}
             <button type="submit">Review</button>
