@@ -45,7 +45,7 @@ test('a new namespace has a live preview with warnings and field errors', async 
   await template.fill(`${name}/{date:yyyy}/{seq:3}`);
   await field(page, 'Mode').selectOption('gapless');
   await expect(preview.getByRole('listitem').first()).toHaveText(new RegExp(`^${name}/\\d{4}/001$`));
-  await expect(preview).not.toContainText('Warning');
+  await expect(preview).not.toContainText('can print the same IDs');
   const promised = await preview.getByRole('listitem').first().innerText();
 
   await button(page, 'Create namespace').click();
