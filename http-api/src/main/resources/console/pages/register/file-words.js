@@ -37,7 +37,7 @@ export const LABELS = {
  */
 export function questionOf({ name, value }) {
   if (name === 'state') return `What does “${value.slice(0, value.lastIndexOf('='))}” mean?`;
-  if (name === 'cancelled_if') return `Does “${value}” show cancellations?`;
+  if (name === 'cancelled_if') return `Does “${value.replace('=(never)', '')}” show cancellations?`;
   return name === 'date_format' ? 'How are the dates written?' : 'Which is right?';
 }
 
