@@ -7,6 +7,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Filter;
@@ -46,6 +47,12 @@ final class RocksOptions {
    */
   private static final int FORMAT_VERSION = 7;
 
+  /**
+   * Refs are hashed, so compactions keep rewriting the last level, and a higher level gains little.
+   */
+  private static final CompressionOptions FAST_ZSTD =
+      new CompressionOptions().setLevel(1).setEnabled(true);
+
   private RocksOptions() {}
 
   /** Returns new options, which the caller closes. */
@@ -70,6 +77,7 @@ final class RocksOptions {
             encrypted ? CompressionType.NO_COMPRESSION : CompressionType.LZ4_COMPRESSION)
         .setBottommostCompressionType(
             encrypted ? CompressionType.NO_COMPRESSION : CompressionType.ZSTD_COMPRESSION)
+        .setBottommostCompressionOptions(FAST_ZSTD)
         .setWriteBufferSize(Math.clamp(MEMORY_BYTES / 32, 8 * MIB, 32 * MIB))
         .setMaxWriteBufferNumber(3)
         .setMemtableWholeKeyFiltering(true)

@@ -209,15 +209,17 @@ final class IdempotentCommands {
           ? null
           : diskFull;
     }
+    if (diskFull == null && !context.shares().isUsedUp(TenantShares.REFS, tenant)) {
+      return null;
+    }
     NamespaceRecord namespace = namespaceOf(request);
     if (namespace == null || !(request.idempotency() instanceof Idempotency.ByRef(String ref))) {
       return null;
     }
-    RefKey key = RefKey.of(namespace, ref);
-    if (diskFull != null) {
-      return context.shares().exists(TenantShares.REFS, key) ? null : diskFull;
+    if (context.shares().exists(TenantShares.REFS, RefKey.of(namespace, ref))) {
+      return null;
     }
-    return context.shares().hasRoom(TenantShares.REFS, key) ? null : shareUsedUp(tenant);
+    return diskFull != null ? diskFull : shareUsedUp(tenant);
   }
 
   private boolean hasRegister() {
