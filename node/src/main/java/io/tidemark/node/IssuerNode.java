@@ -23,6 +23,7 @@ import io.tidemark.node.issuernode.LocalIssuing;
 import io.tidemark.node.issuernode.RemoteLog;
 import io.tidemark.node.issuernode.VoterWatch;
 import io.tidemark.node.issuernode.Voters;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReplicatedLog;
@@ -125,14 +126,15 @@ public final class IssuerNode implements NodeServices {
             wall,
             config.limits(),
             untilLeft,
-            new SecureRandom().nextLong() >>> 2);
+            new SecureRandom().nextLong() >>> 2,
+            BatchTimer.SYSTEM);
     this.lease = new IssuerLease(proposer, nanos);
     this.watch = new VoterWatch(voters, log, state, config.limits().get(Limit.REQUEST_MILLIS_MAX));
   }
 
   /** Starts to register, retrying indefinitely, and then to serve. Never blocks. */
   public void start() {
-    Recurring.run(scheduler, "propose pending commands", Issuance.TICK_MILLIS, proposer::tick);
+
     connection.start();
   }
 

@@ -119,8 +119,7 @@ public final class Serving implements IdIssuing {
    * blocks.
    */
   void start(Consumer<IncarnationNumber> registered) {
-    Recurring.run(
-        scheduler, "propose pending commands", Issuance.TICK_MILLIS, parts.proposer::tick);
+
     var _ =
         parts
             .registration

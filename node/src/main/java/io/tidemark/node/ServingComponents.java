@@ -31,6 +31,7 @@ import io.tidemark.node.imports.ImportService;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
 import io.tidemark.node.line.LineService;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.LeaderTracker;
@@ -134,7 +135,8 @@ final class ServingComponents {
             wall,
             limits,
             faults,
-            random.nextLong() >>> 2);
+            random.nextLong() >>> 2,
+            BatchTimer.SYSTEM);
     this.extraReports =
         new ExtraClockReports(name, proposer, state, () -> name.equals(log.leader()), nanos);
     this.registration =

@@ -33,7 +33,7 @@ public enum Limit {
   /** How many commands go into one log entry. */
   ENTRY_COMMANDS_MAX(1_000, 1, 10_000),
   /** How many entries may be in flight at once. */
-  ENTRIES_IN_FLIGHT_MAX(4, 1, 64),
+  ENTRIES_IN_FLIGHT_MAX(16, 1, 64),
   /** How many commands may wait for an entry. */
   QUEUED_COMMANDS_MAX(100_000, 1, 10_000_000),
   /** How many requests may wait on the node at once. */

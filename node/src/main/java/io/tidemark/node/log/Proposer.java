@@ -1,6 +1,5 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -8,16 +7,10 @@ import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.command.Reply;
-import io.tidemark.core.compensation.CompensationCommand;
-import io.tidemark.core.document.IdempotentCommand;
-import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.fault.Fault;
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.issuer.IssuerCommand;
-import io.tidemark.core.namespace.NamespaceCommand;
-import io.tidemark.core.register.RegisterCommand;
-import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.Limit;
@@ -30,19 +23,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wraps commands in envelopes and batches the commands of all threads into log entries. A batch is
- * sent once its size reaches the square of the number of commands in flight. So one or two callers
- * never wait, and many callers share entries, whose cost barely depends on their size.
+ * Wraps commands in envelopes and batches the commands of all threads into log entries. {@link
+ * BatchPace} decides when a batch is sent.
  *
  * <ol>
  *   <li>A command is submitted at most once; there are no hidden retries.
@@ -60,26 +50,6 @@ public final class Proposer {
 
   private static final Logger LOG = LoggerFactory.getLogger(Proposer.class);
 
-  /**
-   * A command with free text counts as this many plain ones, to bound the byte size of an entry.
-   */
-  private static final int TEXT_COMMAND_WEIGHT = 50;
-
-  /** The weight of one public key of a token issuer, which has up to a kilobyte. */
-  private static final int JWK_WEIGHT = 3;
-
-  /** This many generated IDs count as one plain command. */
-  private static final int IDS_PER_WEIGHT = 4;
-
-  /** This much padding counts as one plain command. */
-  private static final int PADDING_BYTES_PER_WEIGHT = 256;
-
-  /**
-   * Bounds the size of an entry's replies. However small a command is, its reply carries the whole
-   * transaction, of up to 256 KiB, and a follower accepts a response of 64 MiB.
-   */
-  private static final int ENTRY_TRANSACTIONS_MAX = 200;
-
   /** The limit on entries in flight while the log holds their replies. */
   private static final int HELD_ENTRIES_MAX = 64;
 
@@ -89,18 +59,20 @@ public final class Proposer {
   private final NodeLimits limits;
   private final FaultHandler faults;
   private final AtomicLong nonces;
+  private final BatchTimer timer;
   private final Object lock = new Object();
   private final ArrayDeque<Pending> queue = new ArrayDeque<>();
   private long queuedWeight;
-  private int inFlight;
+  private final BatchPace pace = new BatchPace();
 
-  /** How often {@link #tick} was called. */
-  private long ticks;
+  /** Completes when the batch that is waiting is sent; null if no timer runs. */
+  private @Nullable CompletableFuture<Boolean> waiting;
 
-  /** The commands in flight that were sent since the last tick. Only these delay the next batch. */
-  private int commandsInFlight;
+  private long batchesSent;
 
-  private boolean tickScheduled;
+  /** Whether the queued commands have waited long enough. */
+  private boolean overdue;
+
   private boolean flushing;
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
@@ -120,12 +92,14 @@ public final class Proposer {
       InstantSource wall,
       NodeLimits limits,
       FaultHandler faults,
-      long firstNonce) {
+      long firstNonce,
+      BatchTimer timer) {
     this.log = log;
     this.self = self;
     this.wall = wall;
     this.limits = limits;
     this.faults = faults;
+    this.timer = timer;
     this.nonces = new AtomicLong(firstNonce);
   }
 
@@ -185,9 +159,7 @@ public final class Proposer {
     return new Entry(List.of(envelope(pending, incarnation, wall.millis())));
   }
 
-  /**
-   * Queues a command, or refuses it if that is impossible. Returns whether a batch can be sent now.
-   */
+  /** Queues a command, or refuses it if that is impossible. Returns whether to flush. */
   private boolean queue(Pending pending) {
     if (incarnation.equals(IncarnationNumber.NONE)
         && !(pending.command instanceof IncarnationCommand.RegisterIncarnation)
@@ -202,22 +174,10 @@ public final class Proposer {
         return refuse(pending, "%d commands are already queued".formatted(queue.size()));
       }
       queue.add(pending);
-      queuedWeight += weightOf(pending.command);
-      return !flushing && maySend();
+      queuedWeight += pending.weight;
+      pace.queued(queue.size());
+      return !flushing && (waiting == null || maySend());
     }
-  }
-
-  /**
-   * Stops holding back queued commands for the entries in flight, which may be stalled. Called at
-   * short intervals.
-   */
-  public void tick() {
-    synchronized (lock) {
-      ticks++;
-      tickScheduled = false;
-      commandsInFlight = 0;
-    }
-    flush();
   }
 
   /**
@@ -227,7 +187,7 @@ public final class Proposer {
    */
   public void awaitQuiet(long deadlineNanos, LongSupplier nanos) throws InterruptedException {
     synchronized (lock) {
-      while (inFlight > 0 || !queue.isEmpty()) {
+      while (pace.entriesInFlight() > 0 || !queue.isEmpty()) {
         long leftMillis = (deadlineNanos - nanos.getAsLong()) / 1_000_000;
         if (leftMillis <= 0) {
           return;
@@ -269,23 +229,24 @@ public final class Proposer {
     try {
       while (!ended) {
         List<Pending> batch;
-        long tick;
         synchronized (lock) {
           if (!maySend()) {
             flushing = false;
             ended = true;
             continue;
           }
-          tick = ticks;
           batch = takeBatch();
-          inFlight++;
-          commandsInFlight += batch.size();
-          if (log.holdsReplies() && !tickScheduled) {
-            scheduleTick();
+          pace.sent(batch.size());
+          batchesSent++;
+          overdue &= !queue.isEmpty();
+          if (waiting != null) {
+            waiting.complete(true);
+            waiting = null;
           }
         }
-        submit(batch, tick);
+        submit(batch);
       }
+      startTimer();
     } finally {
       if (!ended) {
         synchronized (lock) {
@@ -295,23 +256,42 @@ public final class Proposer {
     }
   }
 
-  /**
-   * Keeps a command from waiting for the puts of earlier entries before it waits for its own. The
-   * pause grows with the load, so batches still form. The caller must hold the lock.
-   */
-  private void scheduleTick() {
-    tickScheduled = true;
-    CompletableFuture.delayedExecutor(inFlight, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
-        .execute(this::tick);
+  /** Limits the wait of the commands that stay queued. */
+  private void startTimer() {
+    CompletableFuture<Boolean> sent;
+    long batch;
+    long millis;
+    synchronized (lock) {
+      if (queue.isEmpty() || waiting != null) {
+        return;
+      }
+      sent = new CompletableFuture<>();
+      waiting = sent;
+      batch = batchesSent;
+      millis = pace.waitMillis();
+    }
+    timer.schedule(millis, sent, () -> stopWaiting(batch));
+  }
+
+  private void stopWaiting(long batch) {
+    synchronized (lock) {
+      if (batch != batchesSent) {
+        return;
+      }
+      overdue = true;
+      pace.timedOut(queue.size());
+    }
+    flush();
   }
 
   /** Returns whether the next batch may be sent. The caller must hold the lock. */
   private boolean maySend() {
     int inFlightMax =
         log.holdsReplies() ? HELD_ENTRIES_MAX : limits.getInt(Limit.ENTRIES_IN_FLIGHT_MAX);
-    return inFlight < inFlightMax
+    return pace.entriesInFlight() < inFlightMax
         && !queue.isEmpty()
-        && (queue.size() >= (long) commandsInFlight * commandsInFlight
+        && (overdue
+            || queue.size() >= pace.sizeWanted()
             || queuedWeight >= limits.getInt(Limit.ENTRY_COMMANDS_MAX));
   }
 
@@ -319,7 +299,7 @@ public final class Proposer {
     List<Pending> batch = new ArrayList<>();
     int weight = 0;
     for (Pending next = queue.peek(); next != null; next = queue.peek()) {
-      weight += weightOf(next.command);
+      weight += next.weight;
       if (!batch.isEmpty()
           && (weight > limits.getInt(Limit.ENTRY_COMMANDS_MAX)
               || travelsAlone(next)
@@ -327,7 +307,7 @@ public final class Proposer {
         break;
       }
       batch.add(queue.remove());
-      queuedWeight -= weightOf(next.command);
+      queuedWeight -= next.weight;
     }
     return batch;
   }
@@ -337,53 +317,14 @@ public final class Proposer {
     return ArchiveRules.isExempt(pending.command);
   }
 
-  private int weightOf(Command command) {
-    int replyWeight =
-        command instanceof TransactionCommand
-            ? Math.ceilDiv(limits.getInt(Limit.ENTRY_COMMANDS_MAX), ENTRY_TRANSACTIONS_MAX)
-            : 1;
-    return Math.max(requestWeightOf(command), replyWeight);
-  }
-
-  private static int requestWeightOf(Command command) {
-    return switch (command) {
-      case NamespaceCommand.PutNamespace _ -> TEXT_COMMAND_WEIGHT;
-      case CompensationCommand.Register c -> TEXT_COMMAND_WEIGHT + c.scope().size() / 2;
-      case TransactionCommand.Reserve c ->
-          1
-              + TEXT_COMMAND_WEIGHT * c.compensations().size()
-              + weightOf(c.wanted(), wanted -> wanted.place().ids().size());
-      case TransactionCommand.Commit c ->
-          1 + c.scope().patterns().size() / 2 + weightOf(c.places(), place -> place.ids().size());
-      case TransactionCommand c -> 1 + c.scope().patterns().size() / 2;
-      case TokenCommand.PutTokenIssuer c -> TEXT_COMMAND_WEIGHT + JWK_WEIGHT * c.keys().size();
-      case TokenCommand.RenewTokenIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
-      case RegisterCommand.Import c -> 1 + c.rows().size() + c.scope().patterns().size() / 2;
-      case RegisterCommand.Resume c -> 1 + c.marks().size();
-      case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
-      case IdempotentCommand.Execute c -> requestWeightOf(c.command());
-      case IdempotentCommand.KeepIds c -> 1 + c.ids().size() / IDS_PER_WEIGHT;
-      default -> 1;
-    };
-  }
-
-  /** Returns what the items of a transaction add to the weight of its command. */
-  private static <T> int weightOf(List<T> items, ToIntFunction<T> idCount) {
-    int ids = 0;
-    for (T item : items) {
-      ids += idCount.applyAsInt(item);
-    }
-    return items.size() / 2 + ids / IDS_PER_WEIGHT;
-  }
-
-  private void submit(List<Pending> batch, long tick) {
+  private void submit(List<Pending> batch) {
     IncarnationNumber as = incarnation;
     long now = wall.millis();
     var _ =
         submitted(batch, as, now)
             .whenComplete(
                 (submission, thrown) -> {
-                  makeRoom(batch, tick);
+                  makeRoom(batch);
                   completeBatch(
                       batch,
                       as,
@@ -418,12 +359,9 @@ public final class Proposer {
         pending.command);
   }
 
-  private void makeRoom(List<Pending> returned, long sentAtTick) {
+  private void makeRoom(List<Pending> returned) {
     synchronized (lock) {
-      inFlight--;
-      if (sentAtTick == ticks) {
-        commandsInFlight -= returned.size();
-      }
+      pace.returned(returned.size());
       lock.notifyAll();
     }
     flush();
@@ -474,14 +412,16 @@ public final class Proposer {
     faults.halt(new Fault(cause, detail, null));
   }
 
-  private static final class Pending {
+  private final class Pending {
     final Command command;
+    final int weight;
     final long nonce;
     final RequestContext context;
     final CompletableFuture<Proposal> result = new CompletableFuture<>();
 
     Pending(Command command, long nonce, RequestContext context) {
       this.command = command;
+      this.weight = CommandWeights.of(command, limits);
       this.nonce = nonce;
       this.context = context;
     }

@@ -12,6 +12,7 @@ import io.tidemark.core.access.RootKey;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
@@ -47,7 +48,8 @@ final class AccessBootstrapTest {
             new TestingClock(),
             NodeLimits.DEFAULT,
             new RecordedFaults(),
-            1);
+            1,
+            BatchTimer.IMMEDIATE);
     return new Founder(
         log, proposer, new AccessBootstrap(configured, proposer, state(log), scheduler));
   }

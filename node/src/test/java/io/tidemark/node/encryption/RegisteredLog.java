@@ -5,6 +5,7 @@ import static io.tidemark.node.peer.FakePeers.N1;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
@@ -26,7 +27,14 @@ record RegisteredLog(FakeLog log, Proposer proposer, LeaderTracker tracker, Test
     TestingTicker ticker = new TestingTicker();
     FakeLog log = new FakeLog(ticker, "n1");
     Proposer proposer =
-        new Proposer(log, N1, new TestingClock(), NodeLimits.DEFAULT, new RecordedFaults(), 1);
+        new Proposer(
+            log,
+            N1,
+            new TestingClock(),
+            NodeLimits.DEFAULT,
+            new RecordedFaults(),
+            1,
+            BatchTimer.IMMEDIATE);
     new Registration(
             proposer,
             new TestingScheduler(),

@@ -33,6 +33,7 @@ import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.exchange.IssuerPropose;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
@@ -64,7 +65,8 @@ public final class FakeVoter {
   public final ChangeFeed feed = new ChangeFeed(new Ignoring());
   public final IssuerFeedService service;
   private final Proposer proposer =
-      new Proposer(log, N1, clock, NodeLimits.DEFAULT, new RecordedFaults(), 1);
+      new Proposer(
+          log, N1, clock, NodeLimits.DEFAULT, new RecordedFaults(), 1, BatchTimer.IMMEDIATE);
 
   private static final class Ignoring implements AppliedListener {
     @Override

@@ -35,6 +35,7 @@ import io.tidemark.node.issue.support.FailedReservations;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.LeaderTracker;
@@ -115,7 +116,8 @@ public final class TestingNode {
     this.clock = clock;
     this.leaderTracker = new LeaderTracker(log, limits, ticker);
     this.state = new ClusterState(log.store()::read, log, leaderTracker);
-    this.proposer = new Proposer(log, new NodeName(name), clock, limits, faults, 1_000);
+    this.proposer =
+        new Proposer(log, new NodeName(name), clock, limits, faults, 1_000, BatchTimer.IMMEDIATE);
     Outcome outcome =
         outcomeOf(
             new IncarnationCommand.RegisterIncarnation(

@@ -61,8 +61,18 @@ final class ProposerTest {
   private final RecordedFaults faults = new RecordedFaults();
   private final Proposer proposer = proposer(log, 100);
 
+  /** The task of the latest timer. */
+  private Runnable timeout = () -> {};
+
   private Proposer proposer(LogWriter over, long firstNonce) {
-    return new Proposer(over, new NodeName("n1"), clock, LIMITS, faults, firstNonce);
+    return new Proposer(
+        over,
+        new NodeName("n1"),
+        clock,
+        LIMITS,
+        faults,
+        firstNonce,
+        (_, _, task) -> timeout = task);
   }
 
   private void register(String processNonce) {
@@ -119,7 +129,7 @@ final class ProposerTest {
   }
 
   @Test
-  void commandsDoNotQueueBehindEntriesThatWaitForTheArchive() throws InterruptedException {
+  void commandsDoNotQueueBehindEntriesThatWaitForTheArchive() {
     Semaphore submitted = new Semaphore(0);
     Proposer pipelining =
         proposer(
@@ -137,9 +147,10 @@ final class ProposerTest {
             },
             1);
     pipelining.register(new IncarnationNumber(1));
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 2 * LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX); i++) {
       var _ = pipelining.propose(CLOCK, RequestContext.ofNode());
-      assertTrue(submitted.tryAcquire(30, TimeUnit.SECONDS));
+      timeout.run();
+      assertTrue(submitted.tryAcquire());
     }
   }
 
@@ -170,7 +181,7 @@ final class ProposerTest {
     int commands = 0;
     for (; log.held() < LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX); commands++) {
       var _ = proposer.propose(command, RequestContext.ofNode());
-      proposer.tick();
+      timeout.run();
     }
     return commands;
   }
@@ -202,25 +213,63 @@ final class ProposerTest {
       var _ = proposer.propose(CLOCK, RequestContext.ofNode());
     }
     assertEquals(List.of(1, 1, 1), entrySizes());
-    proposer.tick();
+    timeout.run();
     assertEquals(List.of(1, 1, 1, 3), entrySizes());
     log.releaseAll();
   }
 
   @Test
-  void entriesThatStalledEarlierDoNotDelayLaterCommands() {
+  void manyCallersShareTwoEntries() {
     register("p");
     log.always(Fate.HOLD);
-    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
-    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
-    proposer.tick();
+    propose(64);
+    for (int i = 0; i < 20; i++) {
+      int oldest = entrySizes().get(entrySizes().size() - log.held());
+      log.release(0);
+      propose(oldest);
+    }
+    assertTrue(
+        entrySizes().reversed().stream().limit(10).allMatch(size -> size >= 30),
+        entrySizes().toString());
+  }
 
-    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
-    assertEquals(List.of(1, 1, 1, 1), entrySizes());
+  @Test
+  void afterABurstOnlyTheFirstSingleCommandWaits() {
+    register("p");
+    log.always(Fate.HOLD);
+    propose(64);
+    timeout.run();
+    log.always(Fate.COMMIT);
     log.releaseAll();
-    var _ = proposer.propose(CLOCK, RequestContext.ofNode());
-    assertEquals(List.of(1, 1, 1, 1, 1), entrySizes(), "nor once they have returned");
-    log.releaseAll();
+
+    CompletableFuture<Proposal> first = proposer.propose(CLOCK, RequestContext.ofNode());
+    assertFalse(first.isDone());
+    timeout.run();
+    assertTrue(first.isDone());
+    assertTrue(proposer.propose(CLOCK, RequestContext.ofNode()).isDone());
+  }
+
+  @Test
+  void theSystemTimerSendsBatchesWhileEarlierEntriesAreInFlight() throws InterruptedException {
+    Semaphore submitted = new Semaphore(0);
+    LogWriter distant =
+        (_, _) -> {
+          submitted.release();
+          return new CompletableFuture<>();
+        };
+    Proposer timed =
+        new Proposer(distant, new NodeName("n1"), clock, LIMITS, faults, 1, BatchTimer.SYSTEM);
+    timed.register(new IncarnationNumber(1));
+    for (int i = 0; i < 10; i++) {
+      var _ = timed.propose(CLOCK, RequestContext.ofNode());
+      assertTrue(submitted.tryAcquire(30, TimeUnit.SECONDS));
+    }
+  }
+
+  private void propose(int commands) {
+    for (int i = 0; i < commands; i++) {
+      var _ = proposer.propose(CLOCK, RequestContext.ofNode());
+    }
   }
 
   @Test
@@ -230,11 +279,13 @@ final class ProposerTest {
     Command put =
         TestCommands.putNamespace(
             new NamespaceName("a"), NamespaceRule.of(SequenceRule.DEFAULT), Precondition.none());
-    for (int i = 0; i < 26; i++) {
+    propose(100);
+    timeout.run();
+    for (int i = 0; i < 20; i++) {
       var _ = proposer.propose(put, RequestContext.ofNode());
     }
 
-    assertEquals(List.of(1, 1, 1, 4, 20), entrySizes());
+    assertEquals(20, entrySizes().getLast());
     log.releaseAll();
   }
 
@@ -248,6 +299,8 @@ final class ProposerTest {
     }
     log.release(0);
     assertEquals(LIMITS.getInt(Limit.ENTRY_COMMANDS_MAX), entrySizes().getLast());
+    log.releaseAll();
+    timeout.run();
     log.releaseAll();
     assertEquals(1 + LIMITS.getInt(Limit.ENTRIES_IN_FLIGHT_MAX) + more, sum(entrySizes()));
 
@@ -288,7 +341,7 @@ final class ProposerTest {
       var _ = proposer.propose(large, RequestContext.ofNode());
     }
     log.release(0);
-    proposer.tick();
+    timeout.run();
 
     Entry entry = log.submitted().getLast();
     assertEquals(large, entry.envelopes().getLast().command());
@@ -304,7 +357,7 @@ final class ProposerTest {
       var _ = proposer.propose(cancel, RequestContext.ofNode());
     }
     log.release(0);
-    proposer.tick();
+    timeout.run();
 
     Entry entry = log.submitted().getLast();
     assertEquals(cancel, entry.envelopes().getLast().command());

@@ -27,7 +27,8 @@ final class ReadGateTest {
           InstantSource.fixed(Instant.ofEpochMilli(node.state.replicatedMillis())),
           node.limits,
           new RecordedFaults(),
-          1_000_000);
+          1_000_000,
+          BatchTimer.IMMEDIATE);
   private final ClusterState state = node.state.behind(gate, proposer);
 
   @BeforeEach

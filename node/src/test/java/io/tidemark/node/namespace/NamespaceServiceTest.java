@@ -38,6 +38,7 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
@@ -370,7 +371,8 @@ final class NamespaceServiceTest {
   @Test
   void beforeItIsRegisteredANodeChangesNothing() {
     Proposer unregistered =
-        new Proposer(node.log, FakePeers.N1, node.clock, node.limits, node.faults, 7);
+        new Proposer(
+            node.log, FakePeers.N1, node.clock, node.limits, node.faults, 7, BatchTimer.IMMEDIATE);
     assertEquals(IncarnationNumber.NONE, unregistered.incarnation());
     NamespaceService early = service(unregistered);
     Problem refusal = problemOf(() -> early.put(CONTEXT, ORDERS, RULE, Precondition.none(), false));

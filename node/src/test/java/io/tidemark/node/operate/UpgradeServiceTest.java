@@ -16,6 +16,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.FakeLog;
@@ -158,7 +159,14 @@ final class UpgradeServiceTest {
   }
 
   private Proposer proposer() {
-    return new Proposer(log, N1, new TestingClock(), NodeLimits.DEFAULT, new RecordedFaults(), 1);
+    return new Proposer(
+        log,
+        N1,
+        new TestingClock(),
+        NodeLimits.DEFAULT,
+        new RecordedFaults(),
+        1,
+        BatchTimer.IMMEDIATE);
   }
 
   private Registration registration(Proposer proposer, LevelAnnouncement announcement) {

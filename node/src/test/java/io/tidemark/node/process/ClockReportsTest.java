@@ -12,6 +12,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
@@ -32,7 +33,8 @@ final class ClockReportsTest {
   private final TestingClock clock = new TestingClock();
   private final TestingScheduler scheduler = new TestingScheduler();
   private final Proposer proposer =
-      new Proposer(log, new NodeName("n1"), clock, LIMITS, new RecordedFaults(), 1);
+      new Proposer(
+          log, new NodeName("n1"), clock, LIMITS, new RecordedFaults(), 1, BatchTimer.IMMEDIATE);
   private final ClockReports reports = new ClockReports(proposer, clock, LIMITS);
 
   @Test

@@ -3,6 +3,7 @@ package io.tidemark.node.process;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.StateReader;
@@ -31,7 +32,8 @@ public final class IdleCluster implements StateReader {
           n1.clock,
           n1.limits,
           n1.faults,
-          500_000);
+          500_000,
+          BatchTimer.IMMEDIATE);
 
   public IdleCluster() {
     proposer.register(n1.proposer.incarnation());

@@ -9,6 +9,7 @@ import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
@@ -32,7 +33,8 @@ final class RegistrationTest {
   private final Registration registration = registration(proposer, "process-a");
 
   private Proposer proposer(long firstNonce) {
-    return new Proposer(log, new NodeName("n1"), clock, LIMITS, faults, firstNonce);
+    return new Proposer(
+        log, new NodeName("n1"), clock, LIMITS, faults, firstNonce, BatchTimer.IMMEDIATE);
   }
 
   private Registration registration(Proposer through, String processNonce) {

@@ -25,6 +25,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.NodeLimits;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.request.RequestContext;
@@ -212,7 +213,8 @@ final class NodeSteps {
               cluster.clock,
               NodeLimits.DEFAULT,
               cluster.log(),
-              1);
+              1,
+              BatchTimer.IMMEDIATE);
       Function<Command, Proposal> propose =
           command -> proposer.propose(command, RequestContext.ofNode()).join();
       if (propose.apply(new IssuerCommand.Register(process, "i1.invalid:8080", "", "1"))

@@ -45,6 +45,7 @@ import io.tidemark.node.issue.support.IssuingContext;
 import io.tidemark.node.issue.support.RandomBits;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.lease.LeaseService;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.DiskGuard;
@@ -125,7 +126,7 @@ final class ServedNode {
     FakePeers peers = new FakePeers();
     this.name = name;
     // The nonces soon reach a multiple of 128, at which a command also sweeps expired documents.
-    proposer = new Proposer(log, name, clock, LIMITS, log, 100);
+    proposer = new Proposer(log, name, clock, LIMITS, log, 100, BatchTimer.IMMEDIATE);
     register(process, level, log);
 
     leader = new LeaderTracker(log, LIMITS, nanos);

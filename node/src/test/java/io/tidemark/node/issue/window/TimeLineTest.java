@@ -26,6 +26,7 @@ import io.tidemark.layout.UuidText;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.TestingCluster;
 import io.tidemark.node.issue.TestingNode;
+import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.FakeLog;
 import io.tidemark.node.log.FakeLog.Fate;
 import io.tidemark.node.log.Proposer;
@@ -256,7 +257,14 @@ final class TimeLineTest {
   @Test
   void losingTheCompareAndSetToACloneHalts() {
     Proposer clone =
-        new Proposer(node.log, new NodeName("n1"), node.clock, node.limits, node.faults, 900_000);
+        new Proposer(
+            node.log,
+            new NodeName("n1"),
+            node.clock,
+            node.limits,
+            node.faults,
+            900_000,
+            BatchTimer.IMMEDIATE);
     clone.register(node.context.incarnation());
     var _ =
         clone.propose(
