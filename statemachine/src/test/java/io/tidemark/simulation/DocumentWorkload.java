@@ -73,6 +73,8 @@ final class DocumentWorkload {
       propose(process, command);
       if (i == 1 && command instanceof TransactionCommand.Reserve) {
         propose(process, command); // A queue delivers some orders twice.
+      } else if (i == 0 && command instanceof TransactionCommand.Commit commit) {
+        propose(process, TestCommands.cancelTransaction(commit.id(), "a mistake"));
       }
     }
   }

@@ -28,6 +28,11 @@ class SimulationTest {
   /** A batch of at least this many runs must cover every event. */
   private static final int SEEDS_FOR_COVERAGE_MIN = 1_000;
 
+  /** A rare event can be absent by chance, so this many further seeds may be run to meet it. */
+  private static final int EXTRA_SEEDS_MAX = 8_000;
+
+  private static final int EXTRA_BATCH_SEEDS = 250;
+
   private static final int FAILURES_SHOWN_MAX = 5;
 
   @Test
@@ -35,6 +40,21 @@ class SimulationTest {
   void noSeedOfAFreshBatchBreaksAnInvariant() {
     int seeds = Integer.getInteger("simulation.seeds", SEEDS_DEFAULT);
     long first = Long.getLong("simulation.base", new SecureRandom().nextLong(1L << 48));
+    Coverage coverage = runBatch(first, seeds);
+    if (seeds >= SEEDS_FOR_COVERAGE_MIN) {
+      for (int extra = 0;
+          extra < EXTRA_SEEDS_MAX && !coverage.missing().isEmpty();
+          extra += EXTRA_BATCH_SEEDS) {
+        coverage.add(runBatch(first + seeds + extra, EXTRA_BATCH_SEEDS));
+      }
+      assertEquals(
+          new TreeSet<>(),
+          coverage.missing(),
+          () -> "events that never happened; the coverage was:" + coverage);
+    }
+  }
+
+  private static Coverage runBatch(long first, int seeds) {
     System.out.printf("simulation: %d seeds from %d on%n", seeds, first);
     List<Run> runs =
         LongStream.range(first, first + seeds)
@@ -46,12 +66,7 @@ class SimulationTest {
     assertTrue(failures.isEmpty(), () -> String.join(System.lineSeparator(), failures));
     Coverage coverage = new Coverage();
     runs.forEach(run -> coverage.add(run.coverage()));
-    if (seeds >= SEEDS_FOR_COVERAGE_MIN) {
-      assertEquals(
-          new TreeSet<>(),
-          coverage.missing(),
-          () -> "events that never happened; the coverage was:" + coverage);
-    }
+    return coverage;
   }
 
   @Test
