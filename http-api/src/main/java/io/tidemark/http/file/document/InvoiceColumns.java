@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 public record InvoiceColumns(int customer, int total, boolean hasLineItems) {
 
   private static final Pattern CUSTOMER =
-      anyOf(
+      Vocabulary.anyOf(
 """
 (?:customer|client|contact|buyer|debtor|partner|party|company|bill(?:ed|ing)?(?: to)?) ?name,
 (?:customer|client|buyer|debtor|partner|party) ?(?:id|no|nr|number|code)?, (?:bill|billed|sold) to,
@@ -24,7 +24,7 @@ musteri, vevo, клиент, покупатель, контрагент, 客户(
 """);
 
   private static final Pattern TOTAL =
-      anyOf(
+      Vocabulary.anyOf(
 """
 (?:invoice|document|grand) ?total, invoice ?(?:amount|value), rechnungs(?:betrag|summe),
 factuur(?:bedrag|totaal), totale? (?:factur[ea]|fatt?ura|documento)
@@ -32,7 +32,7 @@ factuur(?:bedrag|totaal), totale? (?:factur[ea]|fatt?ura|documento)
 
   /** The lines of an invoice, or of its entry in a journal. */
   private static final Pattern LINE_ITEM =
-      anyOf(
+      Vocabulary.anyOf(
 """
 (?:.* )?(?:line ?item|line|item|produ[ck]?t[oa]?|produit|prodotto|sku|qty|quantity|unit)(?: .*)?,
 arti[ck].*, pos(?:ition)?, menge, anzahl, quantit[ea], quantidade, cantidad, aa?ntall?, ilosc,
@@ -44,11 +44,6 @@ account, konto, compte(?: ?num)?, debit, soll(?: .*)?, (?:vat|tax) rate, steuers
     List<String> words = headings.stream().map(Vocabulary::words).toList();
     return new InvoiceColumns(
         find(CUSTOMER, words), find(TOTAL, words), find(LINE_ITEM, words) >= 0);
-  }
-
-  /** Unlike {@link Vocabulary#anyOf}, this also matches words that end in other scripts. */
-  private static Pattern anyOf(String patterns) {
-    return Pattern.compile(Vocabulary.anyOf(patterns).pattern(), Pattern.UNICODE_CHARACTER_CLASS);
   }
 
   private static int find(Pattern heading, List<String> words) {

@@ -95,7 +95,9 @@ final class Vocabulary {
 
   /** Compiles patterns that are separated by commas. */
   static Pattern anyOf(String patterns) {
-    return Pattern.compile("(?:" + patterns.strip().replaceAll(",\\s+", "|") + ")\\b");
+    return Pattern.compile(
+        "(?:" + patterns.strip().replaceAll(",\\s+", "|") + ")\\b",
+        Pattern.UNICODE_CHARACTER_CLASS);
   }
 
   /** Returns the first words of a text in lower case, without accents and punctuation. */
