@@ -59,6 +59,34 @@ class ReadPointsTest {
     assertEquals(at(10), patient.join());
   }
 
+  @Test
+  void slowRoundsOverlapUpToALimitAndServeOnlyTheirOwnCalls() {
+    List<Runnable> timers = new ArrayList<>();
+    ReadPoints overlapping =
+        new ReadPoints(
+            () -> {
+              rounds.add(new CompletableFuture<>());
+              return rounds.getLast();
+            },
+            2,
+            timers::add);
+    CompletableFuture<ReadPoint> first = overlapping.read(60_000);
+    CompletableFuture<ReadPoint> second = overlapping.read(60_000);
+    assertEquals(1, rounds.size());
+    timers.get(0).run();
+    assertEquals(2, rounds.size());
+
+    CompletableFuture<ReadPoint> third = overlapping.read(60_000);
+    timers.get(1).run();
+    assertEquals(2, rounds.size());
+    rounds.get(1).complete(at(20));
+    assertEquals(at(20), second.join());
+    assertEquals(3, rounds.size());
+    rounds.get(0).complete(at(10));
+    assertEquals(at(10), first.join());
+    assertFalse(third.isDone());
+  }
+
   private static ReadPoint at(long index) {
     return new ReadPoint.Reached(new LogPosition(1, index));
   }
