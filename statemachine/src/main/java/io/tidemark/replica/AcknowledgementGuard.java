@@ -71,6 +71,8 @@ final class AcknowledgementGuard {
   /** An append or a heartbeat holds one permit until its response. A snapshot chunk takes all. */
   private final Semaphore inFlight = new Semaphore(ALL_PERMITS, true);
 
+  private volatile Runnable appended = () -> {};
+
   /** A request from a leader. */
   @FunctionalInterface
   interface Request<T> {
@@ -132,6 +134,7 @@ final class AcknowledgementGuard {
     CompletableFuture<@Nullable Void> before = begun;
     CompletableFuture<AppendEntriesReplyProto> reply = member.append(request);
     begun = before.thenCombine(reply.handle((response, thrown) -> null), (earlier, last) -> null);
+    var _ = reply.thenRun(appended);
     return reply.thenCompose(
         response ->
             response.getResult() == AppendResult.SUCCESS
@@ -154,6 +157,11 @@ final class AcknowledgementGuard {
       limit.release(permits);
       throw e;
     }
+  }
+
+  /** Sets what runs when new entries are on disk. It must not block. */
+  void afterEachAppend(Runnable listener) {
+    appended = listener;
   }
 
   /** Handles a vote request while no other request is between its term check and its append. */
@@ -189,7 +197,7 @@ final class AcknowledgementGuard {
   }
 
   /** Runs a request exclusively: no append, vote or snapshot installation starts concurrently. */
-  private <T> T runExclusively(Request<T> request) throws IOException {
+  <T> T runExclusively(Request<T> request) throws IOException {
     return runLocked(order, request);
   }
 

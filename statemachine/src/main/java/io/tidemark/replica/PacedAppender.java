@@ -32,10 +32,14 @@ import org.jspecify.annotations.Nullable;
  *       FollowerCatchUp}.
  *   <li>It sends nothing once the leader has resigned; see {@link LeadershipControl}.
  *   <li>It reconnects if entries stall while heartbeats continue; see {@link AppendStreams}.
+ *   <li>Its heartbeats are frequent enough to keep the follower's clock reading recent.
  * </ol>
  */
 final class PacedAppender extends GrpcLogAppender {
   private static final long PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(20);
+
+  /** A clock reading dates entries for 250 ms. This leaves 75 ms for its way to the leader. */
+  private static final long SILENCE_MILLIS_MAX = 175;
 
   /** How long a joining node may be down while the cluster is busy. It allows for a restart. */
   private static final long JOIN_SILENCE_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
@@ -156,9 +160,12 @@ final class PacedAppender extends GrpcLogAppender {
 
   /** Ratis would send such a follower a heartbeat for every commit, and log each one's timeout. */
   private boolean isBlocked() {
-    return hasPendingDataRequests()
-        && getFollower().getLastRpcResponseTime().elapsedTimeMs()
-            > getServer().properties().minRpcTimeoutMs();
+    return hasPendingDataRequests() && !isResponding();
+  }
+
+  private boolean isResponding() {
+    return getFollower().getLastRpcResponseTime().elapsedTimeMs()
+        <= getServer().properties().minRpcTimeoutMs();
   }
 
   private boolean isJoining() {
@@ -184,7 +191,13 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public long getHeartbeatWaitTimeMs() {
-    return isSilent() ? RaftSettings.REQUEST_MILLIS : super.getHeartbeatWaitTimeMs();
+    if (isSilent()) {
+      return RaftSettings.REQUEST_MILLIS;
+    }
+    long waitMillis = super.getHeartbeatWaitTimeMs();
+    return isResponding()
+        ? Math.min(waitMillis, SILENCE_MILLIS_MAX - TimeUnit.NANOSECONDS.toMillis(silentNanos()))
+        : waitMillis;
   }
 
   @Override

@@ -22,7 +22,8 @@ import org.apache.ratis.util.TimeDuration;
  * here keep Ratis' defaults. Defaults that safety depends on are set explicitly.
  *
  * @param storageDirectory where Ratis keeps its log; the default would be under {@code /tmp}
- * @param electionMillisMin the minimum election timeout; the heartbeat interval is half of it
+ * @param electionMillisMin the minimum election timeout; the heartbeat interval is at most half of
+ *     it
  * @param electionMillisMax the maximum election timeout; also how long a leader stays leader
  *     without a quorum
  * @param segmentBytesMax the size of one log segment

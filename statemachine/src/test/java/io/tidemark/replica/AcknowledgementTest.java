@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.value.LogPosition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,6 +29,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.apache.ratis.server.RaftServer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -147,6 +149,29 @@ class AcknowledgementTest {
           () ->
               server.appendEntriesAsync(
                   request(cluster, ENTRIES, 0).toBuilder().setServerRequest(elsewhere).build()));
+    }
+  }
+
+  /** No leader runs here, so no message could bring the commit index. */
+  @Test
+  void aKnownCommitIsAppliedWithoutAMessageIfItsTermMatches() throws Exception {
+    try (TestCluster cluster = new TestCluster(home, 3)) {
+      Member follower = cluster.member(1);
+      follower.start(cluster.group());
+      RaftServer server = GuardedGrpc.guard(follower.server());
+      RaftServer.Division division = follower.division();
+      KnownCommits commits = KnownCommits.attachTo(division);
+      server.appendEntriesAsync(request(cluster, 0, 5)).get();
+      commits.learn(new LogPosition(TERM, 7)).get();
+      assertEquals(4, division.getRaftLog().getLastCommittedIndex());
+
+      server.appendEntriesAsync(request(cluster, 5, 5)).get();
+      Awaitility.await()
+          .atMost(TestCluster.PATIENCE)
+          .until(() -> division.getInfo().getLastAppliedIndex() == 7);
+
+      commits.learn(new LogPosition(TERM + 1, 9)).get();
+      assertEquals(7, division.getRaftLog().getLastCommittedIndex());
     }
   }
 

@@ -19,8 +19,15 @@ public final class Propose {
    * @param clusterId the cluster that the entry is meant for
    * @param entry the encoded entry
    * @param timeoutMillis how long the sender waits for the response
+   * @param addClocks whether the leader is to add the voters' clocks
    */
-  public record Request(String clusterId, byte[] entry, long timeoutMillis) {}
+  public record Request(String clusterId, byte[] entry, long timeoutMillis, boolean addClocks) {
+
+    /** Creates a request for an entry that is complete. */
+    public Request(String clusterId, byte[] entry, long timeoutMillis) {
+      this(clusterId, entry, timeoutMillis, false);
+    }
+  }
 
   /**
    * @param verdict the outcome of the entry

@@ -17,6 +17,13 @@ public final class ReadIndex {
 
   /**
    * @param index the confirmed log index; -1 if the responder could not confirm its leadership
+   * @param term the responder's term after it confirmed the index; 0 if it reports none
    */
-  public record Response(long index) {}
+  public record Response(long index, long term) {
+
+    /** Creates a response without a term, as earlier versions send it. */
+    public Response(long index) {
+      this(index, 0);
+    }
+  }
 }

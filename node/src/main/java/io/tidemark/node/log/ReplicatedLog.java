@@ -1,7 +1,9 @@
 package io.tidemark.node.log;
 
+import io.tidemark.core.command.Entry;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,16 @@ public interface ReplicatedLog extends LogWriter {
    * @return the applied position, or {@link ReadPoint.Unreachable} if that did not happen in time
    */
   CompletableFuture<ReadPoint> readPoint(long timeoutMillis);
+
+  /**
+   * Like {@link #submit}, but the leader adds the voters' clocks to the entry.
+   *
+   * @return empty, with nothing submitted, unless another node leads and is able to
+   */
+  default Optional<CompletableFuture<Submission>> submitWithLeaderClocks(
+      Entry entry, long timeoutMillis) {
+    return Optional.empty();
+  }
 
   /** Returns the leader that this node knows, or null. */
   @Nullable NodeName leader();

@@ -7,6 +7,7 @@ import io.tidemark.node.member.read.ReadIndexes;
 import io.tidemark.node.member.start.AddressBook;
 import io.tidemark.node.member.watch.ConnectionWatch;
 import io.tidemark.node.member.watch.MajorityWatch;
+import io.tidemark.replica.KnownCommits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,6 +58,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
 
   private final RaftGroupId group;
   private final AddressBook addresses;
+  private final KnownCommits commits;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong nextCallId = new AtomicLong(1);
 
@@ -69,6 +71,7 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
     this.group = group;
     this.division = server.getDivision(group);
     this.requests = (RaftClientAsynchronousProtocol) division;
+    this.commits = KnownCommits.attachTo(division);
   }
 
   boolean isAlive() {
@@ -104,6 +107,11 @@ final class Division implements MajorityWatch.Raft, ConnectionWatch.Raft {
 
   long commitIndex() {
     return division.getRaftLog().getLastCommittedIndex();
+  }
+
+  /** See {@link KnownCommits#learn}. */
+  CompletableFuture<Void> learnCommit(LogPosition committed) {
+    return commits.learn(committed);
   }
 
   long appliedIndex() {

@@ -8,6 +8,7 @@ import io.tidemark.node.exchange.ExchangeClient;
 import io.tidemark.node.exchange.PeerRpc;
 import io.tidemark.node.exchange.Propose;
 import io.tidemark.node.log.Submission;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +33,26 @@ final class LogRoute {
 
   /** Submits an entry. Completes normally, at the latest shortly after the timeout. */
   CompletableFuture<Submission> submit(Entry entry, long timeoutMillis) {
+    return route(division.leader(), entry, timeoutMillis, /* addClocks= */ false);
+  }
+
+  /** Asks the leader to add the voters' clocks. Submits nothing if this node is the leader. */
+  Optional<CompletableFuture<Submission>> submitWithLeaderClocks(Entry entry, long timeoutMillis) {
+    @Nullable NodeName leader = division.leader();
+    return division.self().equals(leader)
+        ? Optional.empty()
+        : Optional.of(route(leader, entry, timeoutMillis, /* addClocks= */ true));
+  }
+
+  private CompletableFuture<Submission> route(
+      @Nullable NodeName leader, Entry entry, long timeoutMillis, boolean addClocks) {
     byte[] encoded;
     try {
       encoded = EntryEncoding.encode(entry);
     } catch (IllegalArgumentException e) {
       return refused(String.valueOf(e.getMessage()));
     }
-    @Nullable NodeName leader = division.leader();
+
     if (leader == null) {
       return refused("no leader is known");
     }
@@ -48,19 +62,28 @@ final class LogRoute {
     @Nullable HostPort address = division.voters().get(leader);
     return address == null
         ? refused("the address of leader %s is not known yet".formatted(leader))
-        : send(leader, address, encoded, timeoutMillis);
+        : send(leader, address, encoded, timeoutMillis, addClocks);
   }
 
   private CompletableFuture<Submission> send(
-      NodeName leader, HostPort address, byte[] entry, long timeoutMillis) {
-    Propose.Request request = new Propose.Request(division.clusterId(), entry, timeoutMillis);
+      NodeName leader, HostPort address, byte[] entry, long timeoutMillis, boolean addClocks) {
+    Propose.Request request =
+        new Propose.Request(division.clusterId(), entry, timeoutMillis, addClocks);
     return pending.track(
         leader,
         client
             .call(leader, address, PeerRpc.PROPOSE, request, timeoutMillis)
             .thenApply(Propose.Response::toSubmission)
+            .thenApply(this::learnCommit)
             .exceptionally(thrown -> Propose.failed("leader " + leader, thrown)),
         timeoutMillis);
+  }
+
+  private Submission learnCommit(Submission submission) {
+    if (submission instanceof Submission.Committed committed) {
+      var _ = division.learnCommit(committed.position());
+    }
+    return submission;
   }
 
   private static CompletableFuture<Submission> refused(String detail) {

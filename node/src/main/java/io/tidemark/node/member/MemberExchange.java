@@ -39,6 +39,7 @@ import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MemberChange;
 import io.tidemark.node.peer.MemberHealth;
 import io.tidemark.node.peer.SnapshotResult;
+import io.tidemark.node.process.LeaderClocks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,7 @@ final class MemberExchange implements PeerExchange {
   record Running(
       Division division,
       Submitter submitter,
+      LeaderClocks clocks,
       ReadIndexes indexes,
       CatchUp catchUp,
       Leadership leadership,
@@ -119,9 +121,11 @@ final class MemberExchange implements PeerExchange {
                   "node %s of cluster %s can't accept an entry for cluster %s now"
                       .formatted(identity().node(), identity().clusterId(), request.clusterId()))));
     }
-    return now.submitter()
-        .submit(request.entry(), request.timeoutMillis())
-        .thenApply(Propose.Response::of);
+    CompletableFuture<Submission> submission =
+        request.addClocks()
+            ? now.clocks().submit(request.entry(), request.timeoutMillis())
+            : now.submitter().submit(request.entry(), request.timeoutMillis());
+    return submission.thenApply(Propose.Response::of);
   }
 
   @Override
@@ -145,7 +149,9 @@ final class MemberExchange implements PeerExchange {
     if (now == null || !request.clusterId().equals(identity().clusterId())) {
       return CompletableFuture.completedFuture(new ReadIndex.Response(ReadIndexes.UNCONFIRMED));
     }
-    return now.indexes().confirm(request.timeoutMillis()).thenApply(ReadIndex.Response::new);
+    return now.indexes()
+        .confirm(request.timeoutMillis())
+        .thenApply(index -> new ReadIndex.Response(index, now.division().term()));
   }
 
   @Override

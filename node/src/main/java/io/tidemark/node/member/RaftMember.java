@@ -5,6 +5,7 @@ import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.issuer.IssuerRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
@@ -33,6 +34,8 @@ import io.tidemark.node.peer.EncryptionKeyReporter;
 import io.tidemark.node.peer.MembershipChanger;
 import io.tidemark.node.peer.Peers;
 import io.tidemark.node.process.DiskWatch;
+import io.tidemark.node.process.LeaderClocks;
+import io.tidemark.node.process.VoterClocks;
 import io.tidemark.node.tls.PeerTransport;
 import io.tidemark.replica.DataKeyStatus;
 import io.tidemark.replica.ReplicaStateMachine;
@@ -45,6 +48,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -116,7 +120,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             division::catchUp);
     ReadIndexes indexes = new ReadIndexes(new ReadIndexQuorum(division, survey));
     ReadRounds rounds = new ReadRounds(division, client, indexes, catchUp, stateMachine::applied);
-    this.readPoints = new ReadPoints(rounds::round);
+    this.readPoints = ReadPoints.overlapping(rounds::round);
     InstantSource wall = () -> Instant.ofEpochMilli(setup.ports().self().clockMillis());
     this.watches = new MemberWatches(setup, division, stateMachine, peerHealth, wall);
     this.changes =
@@ -168,11 +172,15 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.ports().masterKeys(),
             wall,
             setup.ports().random());
+    LongSupplier nanos = setup.ports().nanoTicker();
+    VoterClocks clocks =
+        new VoterClocks(division.self(), survey::voterClocks, survey::heartbeatClocks, wall, nanos);
     raft.exchange()
         .open(
             new MemberExchange.Running(
                 division,
                 submitter,
+                new LeaderClocks(division.self(), clocks, submitter::submit, wall, nanos),
                 indexes,
                 catchUp,
                 leadership,
@@ -319,6 +327,16 @@ public final class RaftMember implements LocalMember, AutoCloseable {
         ? CompletableFuture.completedFuture(
             new Submission.Refused("node %s is not a member yet".formatted(self())))
         : raft.archive().guard().watch(entry, route.submit(entry, timeoutMillis));
+  }
+
+  @Override
+  public Optional<CompletableFuture<Submission>> submitWithLeaderClocks(
+      Entry entry, long timeoutMillis) {
+    return isJoining() || read(view -> view.cluster().featureLevel()) < FeatureLevel.LEADER_CLOCKS
+        ? Optional.empty()
+        : route
+            .submitWithLeaderClocks(entry, timeoutMillis)
+            .map(submission -> raft.archive().guard().watch(entry, submission));
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.tidemark.node.log.ReplicatedLog.ReadPoint;
 import io.tidemark.node.member.read.CatchUp;
 import io.tidemark.node.member.read.ReadIndexes;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ReadRounds {
 
   private static final long PART_MILLIS_MAX = 2_000;
+  private static final long LEARN_MILLIS_MAX = 20;
 
   private final Division division;
   private final ExchangeClient client;
@@ -64,7 +66,18 @@ final class ReadRounds {
                 PeerRpc.READ_INDEX,
                 new ReadIndex.Request(division.clusterId(), PART_MILLIS_MAX),
                 PART_MILLIS_MAX)
-            .thenApply(ReadIndex.Response::index);
+            .thenCompose(this::learnCommit);
+  }
+
+  /** Saves the round trip in which {@link CatchUp} would request the commit index. */
+  private CompletableFuture<Long> learnCommit(ReadIndex.Response response) {
+    if (response.index() == ReadIndexes.UNCONFIRMED || response.term() <= 0) {
+      return CompletableFuture.completedFuture(response.index());
+    }
+    return division
+        .learnCommit(new LogPosition(response.term(), response.index()))
+        .completeOnTimeout(null, LEARN_MILLIS_MAX, TimeUnit.MILLISECONDS)
+        .thenApply(_ -> response.index());
   }
 
   private CompletableFuture<ReadPoint> reach(long index) {

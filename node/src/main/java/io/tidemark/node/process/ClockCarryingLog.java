@@ -10,7 +10,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Adds the voters' clocks to every entry, so that replicated time is current when the entry is
- * applied. An entry waits only if there are no recent readings.
+ * applied. Without recent readings, it leaves that to the leader if it can, and otherwise waits. It
+ * requests readings in both cases, so that the leader need not rewrite every entry of a busy node.
  */
 public final class ClockCarryingLog implements LogWriter {
 
@@ -39,6 +40,13 @@ public final class ClockCarryingLog implements LogWriter {
     if (recent.isDone()) {
       return withClocks(entry, timeoutMillis);
     }
+    return log.submitWithLeaderClocks(
+            new Entry(entry.envelopes(), clocks.readings()), timeoutMillis)
+        .orElseGet(() -> submitAfter(recent, entry, timeoutMillis));
+  }
+
+  private CompletableFuture<Submission> submitAfter(
+      CompletableFuture<Void> recent, Entry entry, long timeoutMillis) {
     long begun = nanos.getAsLong();
     return recent.thenCompose(
         _ -> {

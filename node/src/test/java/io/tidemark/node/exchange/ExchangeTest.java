@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
@@ -21,6 +22,7 @@ import io.tidemark.node.peer.PendingMember;
 import io.tidemark.node.peer.SnapshotResult;
 import io.tidemark.node.peer.Vitals;
 import io.tidemark.node.tls.PeerTransport;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -83,6 +85,20 @@ class ExchangeTest {
       assertEquals(Optional.empty(), call(PeerRpc.PENDING, new Pending.Request("c", 1)).member());
       assertEquals(VITALS, call(PeerRpc.STATUS, new Inquiry.Request("c")).vitals());
     }
+  }
+
+  @Test
+  void messagesOfEarlierVersionsAskForNoClocksAndNameNoTerm() throws IOException {
+    CBORMapper cbor = new CBORMapper();
+    byte[] request =
+        cbor.writeValueAsBytes(Map.of("clusterId", "c", "entry", new byte[1], "timeoutMillis", 9));
+    assertEquals(
+        false,
+        PeerRpc.PROPOSE.descriptor().parseRequest(new ByteArrayInputStream(request)).addClocks());
+    byte[] response = cbor.writeValueAsBytes(Map.of("index", 7));
+    assertEquals(
+        new ReadIndex.Response(7, 0),
+        PeerRpc.READ_INDEX.descriptor().parseResponse(new ByteArrayInputStream(response)));
   }
 
   @Test

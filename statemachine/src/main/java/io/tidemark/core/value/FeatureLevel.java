@@ -183,6 +183,9 @@ public final class FeatureLevel {
   /** Enables committing a dated transaction of a gapless sequence after its period has ended. */
   public static final int LATE_COMMITS = 10;
 
+  /** The leader adds the voters' clocks to a forwarded entry on request. */
+  public static final int LEADER_CLOCKS = 10;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 10;
 

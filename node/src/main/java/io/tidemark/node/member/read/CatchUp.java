@@ -7,9 +7,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * Waits until this node has applied a committed index. A follower normally learns of a commit only
- * with the leader's next entry or heartbeat, so this class polls the leader until this node knows
- * that every awaited index is committed. Thread-safe.
+ * Waits until this node has applied a committed index. Apart from its own proposals and reads, a
+ * follower learns of a commit only with the leader's next entry or heartbeat, so this class polls
+ * the leader until this node knows that every awaited index is committed. Thread-safe.
  */
 public final class CatchUp {
 
