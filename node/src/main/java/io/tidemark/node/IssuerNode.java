@@ -129,7 +129,8 @@ public final class IssuerNode implements NodeServices {
             new SecureRandom().nextLong() >>> 2,
             BatchTimer.SYSTEM);
     this.lease = new IssuerLease(proposer, nanos);
-    this.watch = new VoterWatch(voters, log, state, config.limits().get(Limit.REQUEST_MILLIS_MAX));
+    this.watch =
+        new VoterWatch(voters, log, state, config.limits().get(Limit.REQUEST_MILLIS_MAX), nanos);
   }
 
   /** Starts to register, retrying indefinitely, and then to serve. Never blocks. */

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   private final RemoteLog log;
   private final CachedState state;
   private final long requestMillisMax;
+  private final LeaderPreference preference;
   private final VoterAddresses addresses =
       new VoterAddresses(host -> Optional.ofNullable(new InetSocketAddress(host, 0).getAddress()));
   private volatile Supplier<Set<TokenIssuerName>> staleTokenIssuers = Set::of;
@@ -83,11 +85,13 @@ public final class VoterWatch implements Forwarding, Runnable {
 
   private record Chosen(Voters.Voter voter, Target target) {}
 
-  public VoterWatch(Voters voters, RemoteLog log, CachedState state, long requestMillisMax) {
+  public VoterWatch(
+      Voters voters, RemoteLog log, CachedState state, long requestMillisMax, LongSupplier nanos) {
     this.voters = voters;
     this.log = log;
     this.state = state;
     this.requestMillisMax = requestMillisMax;
+    this.preference = new LeaderPreference(nanos, this::watchInBackground);
   }
 
   /** Passes on the token issuers whose keys a voter should fetch again. */
@@ -140,7 +144,22 @@ public final class VoterWatch implements Forwarding, Runnable {
       return false;
     }
     choose(new Chosen(voter, target));
+    if (!leader.equals(voter.name().value())) {
+      voters.named(new NodeName(leader)).ifPresent(this::considerLeader);
+    }
     return current;
+  }
+
+  private void considerLeader(Voters.Voter leader) {
+    var _ =
+        preference
+            .shouldMoveTo(leader)
+            .thenAccept(
+                move -> {
+                  if (move) {
+                    voters.moveTo(leader);
+                  }
+                });
   }
 
   /** Resolves the address here, because the threads that forward requests must not block. */
@@ -203,9 +222,13 @@ public final class VoterWatch implements Forwarding, Runnable {
     CompletableFuture.delayedExecutor(PROBE_MILLIS, TimeUnit.MILLISECONDS)
         .execute(() -> probed.remove(name));
     var _ =
-        CompletableFuture.completedFuture(voter)
-            .thenComposeAsync(to -> watch(to, 0), Thread::startVirtualThread)
+        watchInBackground(voter)
             .handle((_, thrown) -> thrown == null ? silent.remove(name) : silent.add(name));
+  }
+
+  private CompletableFuture<IssuerWatch.Response> watchInBackground(Voters.Voter voter) {
+    return CompletableFuture.completedFuture(voter)
+        .thenComposeAsync(to -> watch(to, 0), Thread::startVirtualThread);
   }
 
   private void choose(Chosen next) {
@@ -221,6 +244,7 @@ public final class VoterWatch implements Forwarding, Runnable {
   @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   @Override
   public CompletableFuture<Result<Target>> target() {
+    preference.forwarded();
     Chosen known = chosen;
     if (known != null) {
       return CompletableFuture.completedFuture(Result.of(known.target()));

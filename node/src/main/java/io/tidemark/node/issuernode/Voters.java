@@ -15,6 +15,7 @@ import io.tidemark.node.failure.Causes;
 import io.tidemark.node.tls.PeerTransport;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The voters that an issuer knows, and the one that it currently uses. It starts with a random one,
- * and moves to the next whenever a call fails. Thread-safe.
+ * and moves to the next whenever a call fails; see also {@link LeaderPreference}. Thread-safe.
  */
 public final class Voters implements AutoCloseable {
   private final List<Voter> configured;
@@ -57,6 +58,14 @@ public final class Voters implements AutoCloseable {
 
   Voter current() {
     return current;
+  }
+
+  synchronized Optional<Voter> named(NodeName name) {
+    return known.stream().filter(voter -> voter.name().equals(name)).findFirst();
+  }
+
+  synchronized void moveTo(Voter voter) {
+    current = voter;
   }
 
   /** Moves on to the next voter, unless that has happened since this one was chosen. */
