@@ -21,6 +21,15 @@ public record CorrectsCheck(ClusterState state, SequencePrinting printing) {
    * @param isRetry whether the request is already recorded; the document may have expired since
    */
   public DocumentId resolve(TenantId tenant, DocumentId typed, Predicate<View> isRetry) {
+    boolean known =
+        state.featureLevel() >= FeatureLevel.CHECKED_CORRECTIONS
+            && IdLookup.findLocal(state, printing, tenant, typed.namespace(), typed.id())
+                .isPresent();
+    return known ? typed : resolveCurrent(tenant, typed, isRetry);
+  }
+
+  /** Like {@link #resolve}, but always with a linearizable read. */
+  DocumentId resolveCurrent(TenantId tenant, DocumentId typed, Predicate<View> isRetry) {
     DocumentService.requireLevel(state, FeatureLevel.CORRECTIONS, "correcting a document");
     NamespaceName name = typed.namespace();
     String id =

@@ -21,6 +21,7 @@ import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,10 +72,22 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
   private Result<IssuedIds> issueCorrection(
       IssueRequest request, NamespaceName name, DocumentId typed) {
     try {
-      DocumentId target =
-          new CorrectsCheck(state, printing)
-              .resolve(request.tenant(), typed, view -> isRetry(view, request, name));
-      return issuing.issue(request.correcting(target), BlockingRunner.CALLING_THREAD).join();
+      CorrectsCheck check = new CorrectsCheck(state, printing);
+      Predicate<View> isRetry = view -> isRetry(view, request, name);
+      DocumentId target = check.resolve(request.tenant(), typed, isRetry);
+      Result<IssuedIds> result =
+          issuing.issue(request.correcting(target), BlockingRunner.CALLING_THREAD).join();
+      if (result instanceof Result.Failure<IssuedIds>(Problem problem)
+          && problem.effect() == Problem.Effect.REFUSED
+          && state
+              .ungated()
+              .readLocal(
+                  view ->
+                      StoredNamespaces.find(view, request.tenant(), typed.namespace()) == null)) {
+        // Issuing has caught up with the deletion, but would blame the request's own namespace.
+        var _ = check.resolveCurrent(request.tenant(), typed, isRetry);
+      }
+      return result;
     } catch (ProblemException e) {
       return Result.failure(e.problem());
     }

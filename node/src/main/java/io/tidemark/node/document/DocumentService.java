@@ -12,6 +12,7 @@ import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -31,7 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Finds, lists and cancels documents in the replicated state. */
@@ -89,16 +90,22 @@ public final class DocumentService {
   public Document cancel(RequestContext context, NamespaceName name, String ref, String reason) {
     requireLevel(state, FeatureLevel.REGISTER, "cancelling documents");
     NamespaceRecord namespace =
-        read(context, name, (view, stored) -> cancellable(view, stored, ref));
-    var command = new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason);
-    RefRecord cancelled =
-        commands.untilDecided(context, command, IdempotentOutcome.RefBound.class).outcome().ref();
-    return afterCommit(
-        () ->
-            state.readLocal(
+        state
+            .ungated()
+            .readLocal(
                 view ->
-                    new DocumentPrinting(view, namespace, printing, context.caller())
-                        .ofRef(ref, cancelled)));
+                    IdLookup.usable(view, context.tenant(), name)
+                        .filter(stored -> Register.byRef(view, stored, ref) != null))
+            .orElseGet(() -> read(context, name, (view, stored) -> cancellable(view, stored, ref)));
+    var command = new IdempotentCommand.CancelRef(name, RefKey.hashOf(ref), reason);
+    var cancelled = commands.untilDecided(context, command, IdempotentOutcome.RefBound.class);
+    return afterCommit(
+        cancelled.position(),
+        view -> {
+          NamespaceRecord latest = IdLookup.usable(view, context.tenant(), name).orElse(namespace);
+          return new DocumentPrinting(view, latest, printing, context.caller())
+              .ofRef(ref, cancelled.outcome().ref());
+        });
   }
 
   /** Refuses a ref that is also the ID of another document, as order and invoice numbers can be. */
@@ -122,10 +129,14 @@ public final class DocumentService {
       RequestContext context, NamespaceName name, String typed, String reason) {
     requireLevel(state, FeatureLevel.CANCEL_BY_ID, "cancelling by ID");
     IdLookup.Found found =
-        read(
-            context,
-            name,
-            (view, namespace) -> new IdLookup(view, namespace, printing).require(typed));
+        IdLookup.findLocal(state, printing, context.tenant(), name, typed)
+            .orElseGet(
+                () ->
+                    read(
+                        context,
+                        name,
+                        (view, namespace) ->
+                            new IdLookup(view, namespace, printing).require(typed)));
     var entry = found.entry();
     RegisterCommand command =
         entry.ids().isEmpty()
@@ -136,18 +147,21 @@ public final class DocumentService {
                 entry.range().valueAt(found.index()),
                 reason)
             : new RegisterCommand.CancelId(name, found.id(), reason);
-    commands.untilDecided(context, command, RegisterOutcome.Amended.class);
     return afterCommit(
-        () ->
-            read(
-                context,
-                name,
-                (view, namespace) -> byId(view, namespace, context.caller(), found.id())));
+        commands.untilDecided(context, command, RegisterOutcome.Amended.class).position(),
+        view ->
+            byId(
+                view,
+                StoredNamespaces.require(view, context.tenant(), name),
+                context.caller(),
+                found.id()));
   }
 
-  private static Document afterCommit(Supplier<Document> read) {
+  /** Reads a document once its change is applied, so that none of its corrections is missing. */
+  private Document afterCommit(LogPosition position, Function<View, Document> query) {
     try {
-      return read.get();
+      state.catchUpTo(position);
+      return state.readLocal(query);
     } catch (ProblemException e) {
       // The command is committed, so this must not look like a refusal.
       throw ProblemException.unknown(e.problem().code(), e.problem().detail(), true);

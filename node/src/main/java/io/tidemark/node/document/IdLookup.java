@@ -3,11 +3,17 @@ package io.tidemark.node.document;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.Lines;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
 import io.tidemark.core.register.Register;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.IdRange;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
+import io.tidemark.node.issue.StoredNamespaces;
+import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.support.SequencePrinting;
+import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.template.UnreadableIdException;
@@ -18,6 +24,32 @@ record IdLookup(View view, NamespaceRecord namespace, SequencePrinting printing)
 
   /** One of the IDs of an entry in the register. */
   record Found(String id, Document entry, int index) {}
+
+  /**
+   * Looks for an ID in what this node has applied. Only the exact spelling counts, because a newer
+   * template could give any other a different meaning.
+   */
+  static Optional<Found> findLocal(
+      ClusterState state,
+      SequencePrinting printing,
+      TenantId tenant,
+      NamespaceName name,
+      String id) {
+    return state
+        .ungated()
+        .readLocal(
+            view ->
+                usable(view, tenant, name)
+                    .flatMap(stored -> new IdLookup(view, stored, printing).find(id)));
+  }
+
+  /** Returns a namespace, unless it is deleted or this node doesn't know its time zone. */
+  static Optional<NamespaceRecord> usable(View view, TenantId tenant, NamespaceName name) {
+    NamespaceRecord stored = StoredNamespaces.find(view, tenant, name);
+    SequenceRule rule = stored == null ? null : stored.rule().sequence();
+    return Optional.ofNullable(stored)
+        .filter(_ -> rule == null || PeriodCalendar.of(rule).isPresent());
+  }
 
   /** Returns a typed ID as the namespace prints it. Refuses one that is ambiguous or mistyped. */
   String printed(String text) {

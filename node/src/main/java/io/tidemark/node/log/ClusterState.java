@@ -2,9 +2,11 @@ package io.tidemark.node.log;
 
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.LogPosition;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -20,6 +22,9 @@ import java.util.function.Supplier;
  * query returns or refuses. That includes local reads. {@link #ungated} makes an exception.
  */
 public final class ClusterState {
+  private static final int APPLY_POLLS_MAX = 10;
+  private static final long APPLY_POLL_NANOS = 1_000_000;
+
   private final StateReader applied;
   private final LeaderTracker leaderTracker;
   private final QuorumRead quorumRead;
@@ -80,6 +85,20 @@ public final class ClusterState {
     if (unconfirmed != null) {
       throw new ProblemException(unconfirmed);
     }
+  }
+
+  /**
+   * Waits until local reads see a committed entry. The leader has applied it, and a follower is
+   * about to, so only a node that lags needs a linearizable read.
+   */
+  public void catchUpTo(LogPosition committed) {
+    for (int polls = 0; polls < APPLY_POLLS_MAX; polls++) {
+      if (applied.read(view -> view.cluster().applied().index() >= committed.index())) {
+        return;
+      }
+      LockSupport.parkNanos(APPLY_POLL_NANOS);
+    }
+    catchUp();
   }
 
   /** Like {@link #catchUp}, but returns false if there is no quorum. */

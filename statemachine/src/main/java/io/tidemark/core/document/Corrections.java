@@ -90,6 +90,17 @@ public record Corrections(List<Item> items) {
                 .formatted(target.id(), COUNT_MAX, known));
   }
 
+  /** Like {@link #refusal}, for a request whose node may not have seen a deletion yet. */
+  public static @Nullable Rejected refusalOfNew(
+      View view, TenantId tenant, @Nullable DocumentId target, long count) {
+    NamespaceRecord namespace = target == null ? null : namespaceOf(view, tenant, target);
+    return namespace != null
+            && namespace.deleted()
+            && view.cluster().featureLevel() >= FeatureLevel.CHECKED_CORRECTIONS
+        ? NamespaceRules.notFound(namespace.name())
+        : refusal(view, tenant, target, count);
+  }
+
   /** Adds a correction that has no {@link #refusal}. Does nothing without a target. */
   public static void add(
       Transition transition,

@@ -58,7 +58,8 @@ final class RefRules {
             reservation.countMin() == 1 && reservation.countWanted() == 1);
     if (refusal == null) {
       refusal =
-          Corrections.refusal(transition.view(), key.tenant(), reservation.details().corrects(), 1);
+          Corrections.refusalOfNew(
+              transition.view(), key.tenant(), reservation.details().corrects(), 1);
     }
     Outcome outcome =
         refusal != null ? refusal : LineRules.reserveForOne(transition, envelope, reservation);
@@ -91,7 +92,7 @@ final class RefRules {
     }
     Rejected refusal = refusal(transition, command.ref(), true);
     if (refusal == null) {
-      refusal = Corrections.refusal(transition.view(), key.tenant(), command.corrects(), 1);
+      refusal = Corrections.refusalOfNew(transition.view(), key.tenant(), command.corrects(), 1);
     }
     if (refusal == null) {
       refusal =
@@ -135,7 +136,7 @@ final class RefRules {
     Rejected refusal = RefRecords.noRoom(transition);
     if (refusal == null) {
       refusal =
-          Corrections.refusal(
+          Corrections.refusalOfNew(
               transition.view(),
               namespace.tenant(),
               command.details().corrects(),

@@ -57,7 +57,8 @@ final class TransactionItems {
     TransactionItem item = TransactionItem.of(namespace, wanted);
     Place place = wanted.place();
     DocumentId corrects = place.details().corrects();
-    Rejected refusal = Corrections.refusal(transition.view(), key.tenant(), corrects, item.count());
+    Rejected refusal =
+        Corrections.refusalOfNew(transition.view(), key.tenant(), corrects, item.count());
     if (refusal != null) {
       return refusal;
     }

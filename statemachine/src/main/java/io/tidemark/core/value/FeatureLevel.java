@@ -183,6 +183,9 @@ public final class FeatureLevel {
   /** Enables committing a dated transaction of a gapless sequence after its period has ended. */
   public static final int LATE_COMMITS = 10;
 
+  /** Enables refusing a new correction of a document whose namespace is deleted. */
+  public static final int CHECKED_CORRECTIONS = 10;
+
   /** The leader adds the voters' clocks to a forwarded entry on request. */
   public static final int LEADER_CLOCKS = 10;
 
