@@ -227,6 +227,11 @@ public final class CompensationService {
 
   private CompensationStatus decided(RequestContext context, CompensationCommand command) {
     var stored = commands.untilDecided(context, command, CompensationStored.class).outcome();
+    if (command instanceof CompensationCommand.Register
+        && stored.compensation().state() == CompensationState.WAITING) {
+      // The transaction is open, even if this node hasn't applied its opening yet.
+      return status(Phase.REGISTERED, stored.key(), stored.compensation(), stored.replayed());
+    }
     return state
         .ungated()
         .readLocal(view -> status(view, stored.key(), stored.compensation(), stored.replayed()));
@@ -234,11 +239,16 @@ public final class CompensationService {
 
   private static CompensationStatus status(
       View view, CompensationKey key, CompensationRecord known, boolean replayed) {
+    return status(phase(view, key, known), key, known, replayed);
+  }
+
+  private static CompensationStatus status(
+      Phase phase, CompensationKey key, CompensationRecord known, boolean replayed) {
     return new CompensationStatus(
         key.id(),
         known.transaction(),
         key.step(),
-        phase(view, key, known),
+        phase,
         known.call(),
         known.schedule().attempts(),
         known.state() == CompensationState.PENDING && !known.schedule().underway()

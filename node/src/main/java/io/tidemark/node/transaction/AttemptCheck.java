@@ -24,14 +24,18 @@ final class AttemptCheck {
   }
 
   /**
-   * Refuses an attempt that is known to be stale. Otherwise this node has applied the opening of
-   * that attempt.
+   * Refuses an attempt that is known to be stale. Below feature level 7, this node has otherwise
+   * applied the opening of that attempt.
    *
    * @return the attempt that the command must carry
    */
   long check(RequestContext context, String id, long attempt) {
     if (attempt == TransactionAttempts.NONE || !TransactionKey.isId(id)) {
       return TransactionAttempts.NONE;
+    }
+    if (state.featureLevel() >= FeatureLevel.SCOPED_COMMANDS
+        && !TransactionIds.mayBeDeleted(id, state.replicatedMillis())) {
+      return attempt;
     }
     TransactionKey key = new TransactionKey(context.tenant(), id);
     if (isReplicated() && stored(key).filter(row -> row.attempt() == attempt).isPresent()) {

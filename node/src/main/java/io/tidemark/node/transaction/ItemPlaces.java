@@ -49,7 +49,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
       requireExtendedItems("a date, or a namespace that is not a sequence,");
     }
     if (isSequence) {
-      return ofSequence(namespace, item.date(), item.series());
+      return ofSequence(namespace, item.date(), item.series(), state.replicatedMillis());
     }
     if (item.date() != null || !item.series().isEmpty()) {
       throw new ProblemException(DatedNumbers.notASequence(namespace, item.series()));
@@ -88,6 +88,8 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
 
   /** Returns the places of a transaction's items at its commit. */
   List<Place> toCommit(RequestContext context, TransactionRecord known) {
+    // This node may not have applied the opening yet.
+    long nowMillis = Math.max(state.replicatedMillis(), known.opening().millis());
     List<Place> places = new ArrayList<>();
     for (TransactionItem item : known.items()) {
       NamespaceRecord namespace =
@@ -97,7 +99,7 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
               ? new Place(item.numbers().label(), item.numbers().period())
               : namespace.rule().sequence() == null
                   ? generated(context, namespace, item.count())
-                  : ofSequence(namespace, null, item.numbers().details().series());
+                  : ofSequence(namespace, null, item.numbers().details().series(), nowMillis);
       places.add(place);
     }
     return places;
@@ -126,9 +128,9 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
     }
   }
 
-  private Place ofSequence(NamespaceRecord namespace, @Nullable DocumentDate date, String series) {
-    Placement placement =
-        Placement.of(namespace, date, series, state.replicatedMillis(), true).orThrow();
+  private Place ofSequence(
+      NamespaceRecord namespace, @Nullable DocumentDate date, String series, long nowMillis) {
+    Placement placement = Placement.of(namespace, date, series, nowMillis, true).orThrow();
     PeriodSpan span = placement.span();
     return new Place(
         span.label(), span.proposed(), placement.details(), placement.dated(), List.of());

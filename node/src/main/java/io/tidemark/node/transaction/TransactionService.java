@@ -36,6 +36,7 @@ import io.tidemark.node.transaction.OpenRequest.Name;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -55,11 +56,20 @@ public final class TransactionService {
   /** The suggested wait at the transaction limit, after which some have probably been deleted. */
   private static final int RETRY_AFTER_SECONDS = 3_600;
 
+  /** Refusals that catching up would not change. */
+  private static final Set<Problem.Code> NOT_FROM_LAG =
+      Set.of(
+          Problem.Code.NO_QUORUM,
+          Problem.Code.NOT_READY,
+          Problem.Code.ARCHIVE_UNAVAILABLE,
+          Problem.Code.NOT_ALLOWED);
+
   private final ClientCommands commands;
   private final ClusterState state;
   private final TenantShares shares;
   private final DiskGuard disk;
   private final TransactionIds ids;
+  private final TransactionLookup lookup;
   private final AttemptCheck attempts;
   private final ScopeCheck scopes;
   private final ItemPlaces places;
@@ -86,6 +96,7 @@ public final class TransactionService {
     this.state = state;
     this.shares = shares;
     this.disk = disk;
+    this.lookup = new TransactionLookup(state.ungated());
     this.attempts = new AttemptCheck(state.ungated());
     this.scopes = new ScopeCheck(state.ungated());
     this.ids = new TransactionIds(random);
@@ -217,7 +228,9 @@ public final class TransactionService {
       RequestContext context, String id, boolean afterRestore, long attempt) {
     ScopeCheck.Checked checked = scopes.check(context, id, attempt, ScopeCheck.Action.COMMIT);
     TransactionStatus committed =
-        retryingOnPeriodEnd(() -> proposeCommit(context, id, afterRestore, checked));
+        commitLastSeen(context, id, checked)
+            .orElseGet(
+                () -> retryingOnPeriodEnd(() -> commitCurrent(context, id, afterRestore, checked)));
     // Below feature level 6 it can be opened again between the check and the commit. The caller
     // must still not take the numbers of that attempt for its own.
     if (attempt != TransactionAttempts.NONE && committed.attempt() != attempt) {
@@ -226,20 +239,51 @@ public final class TransactionService {
     return committed;
   }
 
-  private TransactionStatus proposeCommit(
+  /** Commits without a read. Returns empty if this node must catch up first. */
+  private Optional<TransactionStatus> commitLastSeen(
+      RequestContext context, String id, ScopeCheck.Checked checked) {
+    try {
+      // The command names the attempt that its places were made for, even if the request doesn't.
+      return lookup
+          .lastSeen(context.tenant(), id)
+          .filter(row -> lookup.commandsAreChecked() && row.state() != TransactionState.UNKNOWN)
+          .filter(row -> TransactionAttempts.refusal(row, checked.attempt()) == null)
+          .map(row -> proposeCommit(context, row, row.attempt(), checked.scope()));
+    } catch (ProblemException e) {
+      if (e.problem().effect() != Problem.Effect.REFUSED
+          || NOT_FROM_LAG.contains(e.problem().code())) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
+  private TransactionStatus commitCurrent(
       RequestContext context, String id, boolean afterRestore, ScopeCheck.Checked checked) {
-    TransactionRecord known = require(context, id);
+    TransactionRecord known =
+        lookup.commandsAreChecked()
+            ? lookup.requireCurrent(context, id)
+            : lookup.require(context, id);
+    Rejected stale = TransactionAttempts.refusal(known, checked.attempt());
+    if (stale != null) {
+      throw ProblemException.of(stale);
+    }
     if (known.state() == TransactionState.UNKNOWN && !afterRestore) {
       throw ProblemException.refused(
           Problem.Code.TRANSACTION_ENDED,
           "transaction %s was open when the cluster was restored, and may have got its numbers after the backup; if no document has them, commit it with after_restore, else void it"
               .formatted(id));
     }
+    return proposeCommit(context, known, checked.attempt(), checked.scope());
+  }
+
+  private TransactionStatus proposeCommit(
+      RequestContext context, TransactionRecord known, long attempt, IssueScope scope) {
     List<Item> items = ItemDates.unassigned(known);
     List<Place> found = places.toCommit(context, known);
     return decidedInPeriod(
         context,
-        new TransactionCommand.Commit(known.id(), found, checked.attempt(), checked.scope()),
+        new TransactionCommand.Commit(known.id(), found, attempt, scope),
         items,
         dates.mayClose(context, items));
   }
@@ -283,15 +327,8 @@ public final class TransactionService {
   private TransactionStatus proposeVoid(
       RequestContext context, String id, String reason, long attempt, boolean unlessShared) {
     IssueScope scope = ScopeCheck.scopeOf(context.caller());
-    Optional<TransactionRecord> known = find(context, id);
-    long now = state.replicatedMillis();
-    if (known.isEmpty() && TransactionIds.mayBeDeleted(id, now)) {
-      throw TransactionIds.missing(id, now);
-    }
-    // Below feature level 6 the command can't carry the scope.
-    Rejected denied = known.isEmpty() ? null : scope.refusal(known.get(), "voiding");
-    if (denied != null) {
-      throw ProblemException.of(denied);
+    if (!lookup.canBeSkipped(id)) {
+      lookup.requireVoidable(context, id, scope);
     }
     IssueScope stated = attempts.isReplicated() ? scope : IssueScope.UNSTATED;
     long checked = attempts.check(context, id, attempt);
@@ -303,7 +340,9 @@ public final class TransactionService {
 
   /** Cancels a committed transaction, marking its documents as void. */
   public TransactionStatus cancel(RequestContext context, String id, String reason) {
-    var _ = require(context, id);
+    if (!lookup.canBeSkipped(id)) {
+      var _ = lookup.require(context, id);
+    }
     IssueScope scope =
         scopes.check(context, id, TransactionAttempts.NONE, ScopeCheck.Action.CANCEL).scope();
     return decided(context, new TransactionCommand.Cancel(id, reason, scope));
@@ -311,17 +350,17 @@ public final class TransactionService {
 
   /** Returns the status of a transaction. */
   public TransactionStatus get(RequestContext context, String id) {
-    state.catchUp();
-    TransactionRecord known = require(context, id);
+    TransactionRecord known = lookup.requireCurrent(context, id);
     return state.readLocal(view -> printing.status(view, context.caller(), known, true));
   }
 
   /**
-   * Returns the namespaces of a transaction, or none if it doesn't exist. They are used for
-   * authorization, and change only if the transaction is reopened.
+   * Returns the namespaces in which a change of a transaction must be authorized. There are none if
+   * it doesn't exist, and may be none if the caller may issue everywhere.
    */
   public List<NamespaceName> namespaces(RequestContext context, String id) {
-    return find(context, id)
+    return lookup
+        .toAuthorize(context.caller(), id)
         .map(known -> known.items().stream().map(TransactionItem::namespace).distinct().toList())
         .orElse(List.of());
   }
@@ -349,32 +388,8 @@ public final class TransactionService {
     return state.read(view -> query.page(view, printing));
   }
 
-  /**
-   * Looks up a transaction, falling back to a linearizable read if the local state may be stale.
-   */
-  private Optional<TransactionRecord> find(RequestContext context, String id) {
-    if (!TransactionKey.isId(id)) {
-      return Optional.empty();
-    }
-    TransactionKey key = new TransactionKey(context.tenant(), id);
-    Optional<TransactionRecord> known = state.ungated().findLocal(TransactionRecord.TABLE, key);
-    if (known
-        .filter(row -> row.wasOpened() && row.state() != TransactionState.EXPIRED)
-        .isPresent()) {
-      return known;
-    }
-    // An id that is expired or only voided here may have been opened through another node.
-    state.catchUp();
-    return state.ungated().findLocal(TransactionRecord.TABLE, key);
-  }
-
-  private TransactionRecord require(RequestContext context, String id) {
-    return find(context, id)
-        .orElseThrow(() -> TransactionIds.missing(id, state.replicatedMillis()));
-  }
-
   /** Retries if a period ended between the lookup and the commit. */
-  private static TransactionStatus retryingOnPeriodEnd(Supplier<TransactionStatus> attempt) {
+  private TransactionStatus retryingOnPeriodEnd(Supplier<TransactionStatus> attempt) {
     for (int tries = 1; ; tries++) {
       try {
         return attempt.get();
@@ -382,12 +397,16 @@ public final class TransactionService {
         if (tries == ATTEMPTS_MAX || !e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS)) {
           throw e;
         }
+        state.catchUp(); // A follower may not have applied the new time yet.
       }
     }
   }
 
   private TransactionStatus decided(RequestContext context, Command command) {
     var stored = commands.untilDecided(context, command, TransactionStored.class).outcome();
+    if (command instanceof TransactionCommand.Reserve) {
+      lookup.remember(context.tenant(), stored.transaction());
+    }
     return statusOf(context, stored.transaction(), stored.replayed());
   }
 

@@ -244,11 +244,13 @@ final class NamespaceGuardTest {
     String voided = open();
     String step = steps.register(OWNER, voided, CALL, ANY).id();
     unguarded.voidTransaction(OWNER, voided, "", ANY);
-    // The lookup of a transaction needs a quorum only if this node has not seen it open.
-    assertFailsClosed(() -> transactions.commit(admin, "unseen", false, ANY));
-    assertFailsClosed(() -> transactions.voidTransaction(admin, "unseen", "", ANY));
-    assertFailsClosed(() -> transactions.cancel(admin, "unseen", ""));
-    assertFailsClosed(() -> compensations.register(admin, "unseen", CALL, ANY));
+    // The lookup of a transaction needs a quorum only if this node has not seen it open,
+    // and the caller may not issue everywhere.
+    RequestContext scoped = caller(Role.ADMIN, "inv*");
+    assertFailsClosed(() -> transactions.commit(scoped, "unseen", false, ANY));
+    assertFailsClosed(() -> transactions.voidTransaction(scoped, "unseen", "", ANY));
+    assertFailsClosed(() -> transactions.cancel(scoped, "unseen", ""));
+    assertFailsClosed(() -> compensations.register(scoped, "unseen", CALL, ANY));
     assertFailsClosed(() -> compensations.get(admin, step));
     assertFailsClosed(() -> compensations.retry(admin, step));
     assertFailsClosed(() -> compensations.dismiss(admin, step, "by hand"));
