@@ -24,13 +24,18 @@ gapless_round() {
 }
 
 start_standbys() {
-  local i bin directory=$work/postgres
+  local i bin directory=$work/postgres primary=$((port + 40))
   bin=$(postgres_bin)
+  if [ -n "$round_trip_micros" ]; then
+    start_relay $((port + 43)) $primary
+    primary=$((port + 43))
+    await "relay$primary" "$bin/pg_isready" -h 127.0.0.1 -p $primary
+  fi
   for i in 1 2; do
     "${as_postgres[@]}" "$bin/pg_basebackup" -D "$directory/standby$i" -R -c fast \
-      -d "host=127.0.0.1 port=$((port + 40)) user=postgres application_name=standby$i" >"$work/basebackup.log" 2>&1 ||
+      -d "host=127.0.0.1 port=$primary user=postgres application_name=standby$i" >"$work/basebackup.log" 2>&1 ||
       die "pg_basebackup failed: $(tail -n 5 "$work/basebackup.log")"
-    start "standby$i" "${as_postgres[@]}" "$bin/postgres" -D "$directory/standby$i" -h 127.0.0.1 -p $((port + 40 + i)) -k "$directory"
+    start "standby$i" "${on_disk[@]}" "${as_postgres[@]}" "$bin/postgres" -D "$directory/standby$i" -h 127.0.0.1 -p $((port + 40 + i)) -k "$directory"
   done
   sql -c "alter system set synchronous_standby_names = 'ANY 1 (standby1, standby2)'" -c 'select pg_reload_conf()' >/dev/null
   await standby2 has_quorum

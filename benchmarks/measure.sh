@@ -37,7 +37,8 @@ http() { # connections, url, depth, body, accept
   local count=$1 url=$2 threads=2
   shift 2
   [ $((count % 2)) = 0 ] || threads=1 # wrk drops the connections that it can't share evenly.
-  wrk -t$threads -c"$count" -d"${seconds}s" --timeout 1m --latency -s "$here/wrk/post.lua" "$url" -- "$@" |
+  wrk -t$threads -c"$count" -d"${seconds}s" --timeout 1m --latency ${api_key:+-H "Authorization: Bearer $api_key"} \
+    -s "$here/wrk/post.lua" "$url" -- "$@" |
     sed -n 's/^RESULT //p'
 }
 
@@ -54,10 +55,10 @@ redis_benchmark() { # connections, port, depth, requests
     tr -d '"' | awk -F, 'END { printf "%.1f %d %d 0\n", $2, $5 * 1000, $7 * 1000 }'
 }
 
-pgbench_of() { # connections, script
+pgbench_of() { # connections, script, options...
   local bin
   bin=$(postgres_bin)
-  "$bin/pgbench" -h 127.0.0.1 -p $((port + 40)) -U postgres -n -M prepared -f "$2" \
+  "$bin/pgbench" -h 127.0.0.1 -p $((port + 40)) -U postgres -n -M prepared -f "$2" "${@:3}" \
     -c "$1" -j $(($1 < 2 ? 1 : 2)) -T "$seconds" postgres >"$work/pgbench.log" 2>&1 ||
     die "pgbench failed: $(tail -n 5 "$work/pgbench.log")"
   sed -n 's/^tps = \([0-9.]*\).*/\1 0 0 0/p' "$work/pgbench.log" # This tool reports no percentiles.

@@ -35,6 +35,9 @@ redis_port_of() { printf '%d' $((port + 22 + $1)); }
 
 size=3                              # of the cluster
 launch=("$root/tidemark" server)    # what starts one of its nodes
+on_disk=()                          # what runs a server with a simulated disk
+certs=                              # the directory of certificates, if servers use TLS
+api_key=                            # if nodes require one
 
 cluster_peers() { # as --peers takes them
   local i peers=
@@ -43,10 +46,16 @@ cluster_peers() { # as --peers takes them
 }
 
 start_node() { # number
-  local redis=()
+  local redis=() tls=() raft=$((port + 50 + $1))
   if wants incr; then redis=(--redis "127.0.0.1:$(redis_port_of "$1")"); fi
-  start "n$1" "${launch[@]}" --name "n$1" --data-dir "$work/n$1" \
-    --http "$(http_of "$1")" "${redis[@]}" --raft "127.0.0.1:$((port + 50 + $1))" --peers "$(cluster_peers)"
+  if [ -n "$round_trip_micros" ]; then
+    start_relay $raft $((port + 43 + $1))
+    raft=$((port + 43 + $1))
+  fi
+  [ -z "$certs" ] || tls=(--peer-tls-mode required --peer-tls-authority "$certs/n$1/authority.crt"
+    --peer-tls-certificate "$certs/n$1/node.crt" --peer-tls-key "$certs/n$1/node.key")
+  start "n$1" "${on_disk[@]}" "${launch[@]}" "${tls[@]}" --name "n$1" --data-dir "$work/n$1" \
+    --http "$(http_of "$1")" "${redis[@]}" --raft "127.0.0.1:$raft" --peers "$(cluster_peers)"
 }
 
 start_cluster() { # `leader` is the number of the leader node
@@ -70,20 +79,25 @@ start_redis() { # name, port, settings...
 }
 
 start_etcd() { # three members; `etcd` is the leader's write address
-  local i members= id
-  for i in 1 2 3; do members+=",e$i=http://127.0.0.1:$((port + 33 + i))"; done
+  local i members= id peer host=http${certs:+s}://127.0.0.1
+  for i in 1 2 3; do members+=",e$i=$host:$((port + 33 + i))"; done
   for i in 1 2 3; do
-    start "e$i" etcd --name "e$i" --data-dir "$work/e$i" --initial-cluster "${members#,}" \
-      --listen-client-urls "http://127.0.0.1:$((port + 30 + i))" \
-      --advertise-client-urls "http://127.0.0.1:$((port + 30 + i))" \
-      --listen-peer-urls "http://127.0.0.1:$((port + 33 + i))" \
-      --initial-advertise-peer-urls "http://127.0.0.1:$((port + 33 + i))"
+    peer=$((port + 33 + i))
+    if [ -n "$round_trip_micros" ]; then
+      start_relay $peer $((port + 36 + i))
+      peer=$((port + 36 + i))
+    fi
+    start "e$i" "${on_disk[@]}" etcd --name "e$i" --data-dir "$work/e$i" --initial-cluster "${members#,}" \
+      --listen-client-urls "$host:$((port + 30 + i))" \
+      --advertise-client-urls "$host:$((port + 30 + i))" \
+      --listen-peer-urls "$host:$peer" \
+      --initial-advertise-peer-urls "$host:$((port + 33 + i))"
   done
-  for i in 1 2 3; do await "e$i" responds "127.0.0.1:$((port + 30 + i))/health"; done
+  for i in 1 2 3; do await "e$i" responds "$host:$((port + 30 + i))/health"; done
   for i in 1 2 3; do
-    id=$(curl -sf "127.0.0.1:$((port + 30 + i))/v3/maintenance/status" -d '{}')
+    id=$(curl -sf "$host:$((port + 30 + i))/v3/maintenance/status" -d '{}')
     if [ "$(field member_id "$id")" = "$(field leader "$id")" ]; then
-      etcd=http://127.0.0.1:$((port + 30 + i))/v3/kv/put
+      etcd=$host:$((port + 30 + i))/v3/kv/put
     fi
   done
 }
@@ -105,6 +119,10 @@ start_postgres() {
     as_postgres=(setpriv --reuid=postgres --regid=postgres --clear-groups)
   fi
   "${as_postgres[@]}" "$bin/initdb" -D "$directory/data" -A trust -U postgres >"$work/initdb.log" 2>&1 || die "initdb failed: $(tail -n 5 "$work/initdb.log")"
-  start postgres "${as_postgres[@]}" "$bin/postgres" -D "$directory/data" -h 127.0.0.1 -p $((port + 40)) -k "$directory"
+  if [ -n "$certs" ]; then
+    install -m 600 -o "$(stat -c %u "$directory")" "$certs"/server.{crt,key} "$directory/data"
+    echo 'ssl = on' >>"$directory/data/postgresql.conf"
+  fi
+  start postgres "${on_disk[@]}" "${as_postgres[@]}" "$bin/postgres" -D "$directory/data" -h 127.0.0.1 -p $((port + 40)) -k "$directory"
   await postgres "$bin/pg_isready" -h 127.0.0.1 -p $((port + 40))
 }
