@@ -268,6 +268,11 @@ public final class TransactionService {
     if (stale != null) {
       throw ProblemException.of(stale);
     }
+    // The request may have been authorized by an earlier attempt, and placing generates IDs.
+    Rejected denied = checked.scope().refusal(known, "committing");
+    if (denied != null) {
+      throw ProblemException.of(denied);
+    }
     if (known.state() == TransactionState.UNKNOWN && !afterRestore) {
       throw ProblemException.refused(
           Problem.Code.TRANSACTION_ENDED,

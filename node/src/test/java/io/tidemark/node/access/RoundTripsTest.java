@@ -189,6 +189,18 @@ final class RoundTripsTest {
   }
 
   @Test
+  void noCommitIsPreparedForAnAttemptOutsideTheScope() {
+    transactions.reserve(ANYONE, opening("a", INVOICES));
+    lagging = true;
+    pass(Duration.ofDays(1));
+    elsewhere.reserve(ANYONE, opening("a", CREDITS));
+
+    Problem problem =
+        costs(1, 1, () -> problemOf(() -> transactions.commit(adminOf("inv*"), "a", false, NONE)));
+    assertEquals(Problem.Code.NOT_ALLOWED, problem.code());
+  }
+
+  @Test
   void aLaggingNodeDatesACommitByTheDayOfTheCommit() {
     lagging = true;
     pass(Duration.ofDays(1).minusSeconds(10));
