@@ -20,10 +20,12 @@ final class BatchPace {
   /** Each entry lowers {@link #concurrency} by one part in this many. */
   private static final int DECAY_PARTS = 16;
 
-  private static final long WAIT_MILLIS_MIN = 4;
+  private static final long WAIT_MILLIS_MIN = 2;
+  private static final long BUSY_WAIT_MILLIS_MAX = 12;
 
   private int entriesInFlight;
   private int commandsInFlight;
+  private long lastEntryMillis;
 
   /** The highest recent number of commands that were queued or in flight at once. */
   private int concurrency;
@@ -41,7 +43,8 @@ final class BatchPace {
    * Returns how long a smaller batch waits. It grows when the log is slow, so batches still form.
    */
   long waitMillis() {
-    return WAIT_MILLIS_MIN + 2L * entriesInFlight;
+    long refillMillis = concurrency >= BUSY_COMMANDS ? 2 * lastEntryMillis : 0;
+    return Math.clamp(refillMillis, WAIT_MILLIS_MIN, BUSY_WAIT_MILLIS_MAX) + 2L * entriesInFlight;
   }
 
   void queued(int queueSize) {
@@ -59,7 +62,8 @@ final class BatchPace {
     concurrency = Math.max(commandsInFlight, concurrency - concurrency / DECAY_PARTS);
   }
 
-  void returned(int commands) {
+  void returned(int commands, long entryMillis) {
+    lastEntryMillis = entryMillis;
     entriesInFlight--;
     commandsInFlight -= commands;
   }

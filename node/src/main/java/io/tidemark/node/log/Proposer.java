@@ -324,7 +324,7 @@ public final class Proposer {
         submitted(batch, as, now)
             .whenComplete(
                 (submission, thrown) -> {
-                  makeRoom(batch);
+                  makeRoom(batch, wall.millis() - now);
                   completeBatch(
                       batch,
                       as,
@@ -359,9 +359,9 @@ public final class Proposer {
         pending.command);
   }
 
-  private void makeRoom(List<Pending> returned) {
+  private void makeRoom(List<Pending> returned, long entryMillis) {
     synchronized (lock) {
-      pace.returned(returned.size());
+      pace.returned(returned.size(), entryMillis);
       lock.notifyAll();
     }
     flush();
