@@ -45,14 +45,16 @@ final class MovingInTest extends SharedServer {
   }
 
   @Test
-  void bothRoutesAskTheSameAndTakeTheSameAnswers() throws Exception {
+  void aComparisonAsksOnlyAboutTheMarkAndTakesTheImportsAnswers() throws Exception {
     String file = "id,ref,date,Void\n1,a,1975-01-01,x\n2,b,,x\n3,c,,x\n4,d,,ONWAAR";
     String confirmed = "?allow_unusual_dates=true&allow_mostly_cancelled=true";
     String answered = confirmed + "&state=ONWAAR=issued";
 
     JsonNode problems = upload("import-file", file).path("problems");
     assertEquals(3, problems.size());
-    assertEquals(problems, upload("reconcile", file).path("problems"));
+    JsonNode asked = upload("reconcile", file).path("problems");
+    assertEquals(1, asked.size());
+    assertEquals(problems.get(2), asked.get(0));
     assertTrue(
         upload("import-file" + confirmed, file)
             .at("/suggested_options/0/needs_answer")
