@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** TLC checks the formal model exhaustively, and finds a violation when any one rule is removed. */
-@Tag("slow")
+@Tag("release")
 class SpecificationTest {
 
   private static final Path SPECIFICATIONS = Path.of("spec").toAbsolutePath();
@@ -46,7 +46,6 @@ class SpecificationTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("release")
   void removingARuleCausesAViolation(BrokenModel model) throws Exception {
     ModelVerdict verdict = measured(model, model.module(), broken(model));
 
