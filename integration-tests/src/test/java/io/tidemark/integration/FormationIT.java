@@ -124,6 +124,10 @@ final class FormationIT {
         .until(() -> wiped.stream().noneMatch(RealNode::isReady));
 
     cluster.start(keeper);
+    Awaitility.await("the third opens its port")
+        .atMost(RealCluster.PATIENCE)
+        .ignoreException(AssertionError.class)
+        .until(() -> !keeper.isAlive() || keeper.get("/health/liveness").ok());
     Awaitility.await("the third does not lead alone")
         .during(UNCHANGED_FOR)
         .atMost(UNCHANGED_FOR.multipliedBy(3))
