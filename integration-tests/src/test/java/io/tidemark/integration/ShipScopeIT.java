@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A shipper that has read one tenant's events gets a key that reads those of all tenants. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class ShipScopeIT {
 
   private static final String TOPIC = "events";

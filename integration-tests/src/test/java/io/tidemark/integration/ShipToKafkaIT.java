@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Events reach a real Kafka exactly once, whichever process is killed. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class ShipToKafkaIT {
 
   private static final int PARTITIONS = 3;
@@ -111,7 +111,6 @@ final class ShipToKafkaIT {
   }
 
   @Test
-  @Tag("release")
   void anUnresponsiveBrokerIsReportedAndShippingResumes()
       throws IOException, InterruptedException, ExecutionException {
     cluster.startAll();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Three voters in three zones, which prefer the zone of the last. */
 @ExtendWith(ClusterLogs.class)
-@Tag("slow")
+@Tag("release")
 final class ZonesIT {
   @AutoClose private final RealCluster cluster = RealCluster.of(3);
 
