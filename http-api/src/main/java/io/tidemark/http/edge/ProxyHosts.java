@@ -6,9 +6,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The addresses of the trusted proxies that are listed by name. Thread-safe; readers never wait.
@@ -20,6 +23,8 @@ import java.util.stream.Collectors;
  * </ol>
  */
 final class ProxyHosts {
+  private static final Logger LOG = LoggerFactory.getLogger(ProxyHosts.class);
+  static final long WARNING_INTERVAL_NANOS = Duration.ofMinutes(1).toNanos();
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   static final long AGE_NANOS_MAX = Duration.ofSeconds(10).toNanos();
 
@@ -29,6 +34,7 @@ final class ProxyHosts {
   private final Function<String, List<InetAddress>> resolver;
   private final LongSupplier nanos;
   private final AtomicBoolean requested = new AtomicBoolean(true);
+  private final AtomicLong nextWarningNanos;
   private volatile Found found = new Found(Set.of(), 0, 0);
   private volatile boolean stopped;
 
@@ -36,6 +42,7 @@ final class ProxyHosts {
     this.names = List.copyOf(names);
     this.resolver = resolver;
     this.nanos = nanos;
+    this.nextWarningNanos = new AtomicLong(nanos.getAsLong());
   }
 
   static ProxyHosts start(List<String> names, LongSupplier nanos) {
@@ -59,8 +66,18 @@ final class ProxyHosts {
     return last.generation() + (hasExpired(last) ? 1 : 0);
   }
 
-  void requestLookup() {
+  /** Requests a lookup, because a proxy has called from an address that no name is known for. */
+  void reportUnknown(InetAddress proxy) {
     requested.set(true);
+    long now = nanos.getAsLong();
+    long due = nextWarningNanos.get();
+    if (now - due >= 0 && nextWarningNanos.compareAndSet(due, now + WARNING_INTERVAL_NANOS)) {
+      LOG.warn(
+          "the proxy at {} is not a known address of {}, so keys with networks are refused through"
+              + " it; if this repeats, check trusted_proxies and the name server",
+          proxy.getHostAddress(),
+          names);
+    }
   }
 
   /** Waits for the name server. */

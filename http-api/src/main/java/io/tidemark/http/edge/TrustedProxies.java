@@ -101,7 +101,7 @@ public final class TrustedProxies {
     if (hosts == null || !headers.contains(MARKER)) {
       return false;
     }
-    hosts.requestLookup();
+    hosts.reportUnknown(address);
     return true;
   }
 

@@ -4,12 +4,17 @@ import static io.tidemark.node.service.request.Credential.UNKNOWN_ADDRESS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 final class ProxyHostsTest {
   private static final InetAddress PROXY = InetAddress.ofLiteral("10.0.0.1");
@@ -46,6 +51,31 @@ final class ProxyHostsTest {
     hosts.refresh();
     nanos += ProxyHosts.AGE_NANOS_MAX;
     assertEquals(UNKNOWN_ADDRESS, client(PROXY));
+  }
+
+  @Test
+  void anUnknownProxyIsLoggedOncePerMinute() {
+    Logger logger = (Logger) LoggerFactory.getLogger(ProxyHosts.class);
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    logger.setLevel(Level.WARN);
+    logger.addAppender(log);
+    try {
+      hosts.refresh();
+      assertEquals(CLIENT, client(PROXY));
+      assertEquals(0, log.list.size());
+      for (int minutes = 1; minutes <= 2; minutes++) {
+        nanos += ProxyHosts.WARNING_INTERVAL_NANOS;
+        assertEquals(UNKNOWN_ADDRESS, client(PROXY));
+        assertEquals(UNKNOWN_ADDRESS, client(PROXY));
+        assertEquals(minutes, log.list.size());
+      }
+      String message = log.list.getFirst().getFormattedMessage();
+      assertTrue(message.contains("10.0.0.1 is not a known address of [proxy]"), message);
+    } finally {
+      logger.detachAppender(log);
+      logger.setLevel(null);
+    }
   }
 
   @Test
