@@ -102,13 +102,13 @@ final class Markers implements AutoCloseable {
 
   /** Writes the fields that feature level 5 has. */
   void writeLevel5() throws IOException, JOSEException {
-    writeCommonFields();
+    writeCommonFields(/* withClaims= */ false);
     learnClusterSecret("/v1/cluster/snapshot");
   }
 
   /** Writes all fields, and fails if the API has a text field that got no marker. */
   void writeAll() throws IOException, JOSEException {
-    writeCommonFields();
+    writeCommonFields(/* withClaims= */ true);
     learnClusterSecret("/v1/cluster/snapshot?plaintext=true");
     writeSeriesAndImports();
     writeReasons();
@@ -117,11 +117,11 @@ final class Markers implements AutoCloseable {
     assertEquals(Set.of(), forgotten, "write a marker into these, or exempt them in TextFields");
   }
 
-  private void writeCommonFields() throws JOSEException {
+  private void writeCommonFields(boolean withClaims) throws JOSEException {
     writeDocuments();
     writeTransactions();
     writeLeases();
-    writeAccess();
+    writeAccess(withClaims);
   }
 
   private void writeDocuments() {
@@ -184,7 +184,7 @@ final class Markers implements AutoCloseable {
         "{\"bits\":10,\"ttl\":\"10m\"}");
   }
 
-  private void writeAccess() throws JOSEException {
+  private void writeAccess(boolean withClaims) throws JOSEException {
     JsonNode key =
         post(
             "/v1/keys",
@@ -193,22 +193,22 @@ final class Markers implements AutoCloseable {
              "grants":[{"role":"issuer","namespaces":["<Grant.namespaces>*"]}]}\
             """);
     learnApiKey("API key", key.path("key").asText());
+    String claim = "\"<name of a claim>\":\"<TokenIssuerRequest.claims>\"";
     put(
         "/v1/token-issuers/<token-issuers/{issuer}>",
         """
         {"issuer":"<TokenIssuerRequest.issuer>","audience":"<TokenIssuerRequest.audience>",
          "algorithms":["ES256"],"subjects":["<TokenIssuerRequest.subjects>*"],
-         "claims":{"<name of a claim>":"<TokenIssuerRequest.claims>"},
-         "grants":[{"role":"admin"}],"jwks_uri":"%s/<TokenIssuerRequest.jwks_uri>"}\
+         %s"grants":[{"role":"admin"}],"jwks_uri":"%s/<TokenIssuerRequest.jwks_uri>"}\
         """
-            .formatted(origin()));
+            .formatted(withClaims ? "\"claims\":{" + claim + "}," : "", origin()));
     String claims =
         """
         {"iss":"<TokenIssuerRequest.issuer>","aud":"<TokenIssuerRequest.audience>",
-         "<name of a claim>":"<TokenIssuerRequest.claims>",
-         "sub":"<TokenIssuerRequest.subjects><subject of a token>","exp":%d}\
+         %s"sub":"<TokenIssuerRequest.subjects><subject of a token>","exp":%d}\
         """
-            .formatted(Instant.now().plusSeconds(600).getEpochSecond());
+            .formatted(
+                withClaims ? claim + "," : "", Instant.now().plusSeconds(600).getEpochSecond());
     JWSObject token =
         new JWSObject(
             new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(signingKey.getKeyID()).build(),
