@@ -156,6 +156,7 @@ final class UpgradeIT {
 
   private void upgradeAndHold() {
     restart(n3, this::useThisVersion);
+    cluster.awaitAllConnected();
     String halfway = cluster.run("upgrade", "status");
     assertTrue(halfway.contains("n1 supports only feature level " + level), halfway);
     restart(n2, this::useThisVersion);
@@ -175,6 +176,7 @@ final class UpgradeIT {
     assertFinishIsRefused("n2 is not reachable");
     restart(n2, this::usePreviousVersion);
     restart(n3, this::usePreviousVersion);
+    cluster.awaitAllConnected();
     assertFinishIsRefused("n2 supports only feature level " + level);
     history.write(n2, "rolled-back");
     history.verify(n2);
@@ -186,6 +188,7 @@ final class UpgradeIT {
   }
 
   private void finishAndKillDuringTheMigration() throws IOException {
+    cluster.awaitAllConnected();
     cluster.nodes().forEach(this::takeSnapshot);
     cluster.transferLeadership(n1);
     CompletableFuture<Void> killed =
