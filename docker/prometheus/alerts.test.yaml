@@ -158,6 +158,17 @@ tests:
         eval_time: 8m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkVoterMissing", alertstate="firing", severity="warning"}', value: 1}]
 
+  - name: a rejoin that is left unfinished for 20 minutes
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_voters{job="tidemark", node="n1"}', values: '3 2x20 3x5'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="TidemarkTwoVoters", alertstate="firing"}', eval_time: 15m, exp_samples: []}
+      - expr: 'ALERTS{alertname="TidemarkTwoVoters"}'
+        eval_time: 17m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkTwoVoters", alertstate="firing", severity="warning"}', value: 1}]
+      - {expr: 'ALERTS{alertname="TidemarkTwoVoters"}', eval_time: 24m, exp_samples: []}
+
   - name: a member that applies nothing
     interval: 15s
     input_series:

@@ -41,6 +41,15 @@ groups:
           summary: "{{ $value }} of the voters report no metrics"
           action: "tidemark cluster status shows which; start them, or add them to the scrape targets."
 
+      - alert: TidemarkTwoVoters
+        # A rejoin removes the voter first, and adds it again when it has caught up.
+        expr: max(tidemark_raft_voters{job="tidemark"}) == 2
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "the cluster has only two voters: one failure stops all reservations"
+          action: "Finish the rejoin or replacement of the third voter, or add one with tidemark member add."
+
       - alert: TidemarkWrongPeer
         # DNS can be stale for a moment while a pod restarts.
         expr: rate(tidemark_peer_mismatches_total{job="tidemark"}[1m]) > 0

@@ -164,6 +164,15 @@ public final class Diagnosis {
           null,
           "%s, but %s knows no leader".formatted(responding, cluster.self()),
           "An election takes a few seconds. If this lasts, read the voters' logs");
+    } else if (voters == 2) {
+      found.add(
+          Severity.WARNING,
+          "quorum",
+          null,
+          "The cluster has only two voters, and loses its quorum if either fails",
+          Remedy.run(
+              "Finish the rejoin or replacement of the third voter, or add one",
+              "tidemark member add NEW_NAME NEW_RAFT_ADDRESS"));
     }
     found.otherwiseOk("quorum", "%s, and %s leads".formatted(responding, cluster.leader()));
   }

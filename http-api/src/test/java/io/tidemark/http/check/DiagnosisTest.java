@@ -59,13 +59,14 @@ final class DiagnosisTest {
          {'name':'n1','role':'voter','state':'up'},{'name':'n2','role':'voter',%s},{'name':'n3','role':'voter',%s}]}
         """
             .formatted(access, second, third);
-    return new Diagnosis(
-        ApiJson.MAPPER
-            .readerFor(Cluster.class)
-            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .readValue(json.replace("'", "\"")),
-        httpsEnd,
-        NOW);
+    return new Diagnosis(cluster(json.replace("'", "\"")), httpsEnd, NOW);
+  }
+
+  private static Cluster cluster(String json) throws IOException {
+    return ApiJson.MAPPER
+        .readerFor(Cluster.class)
+        .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+        .readValue(json);
   }
 
   private static List<Finding> bad(Diagnosis diagnosis) {
@@ -107,11 +108,7 @@ final class DiagnosisTest {
          {"name":"n2","role":"voter","state":"up","leader":"n2","raft_role":"leader"},
          {"name":"n3","role":"voter","state":"up","leader":"n2"}]}
         """;
-    Cluster cluster =
-        ApiJson.MAPPER
-            .readerFor(Cluster.class)
-            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .readValue(json);
+    Cluster cluster = cluster(json);
     assertEquals(List.of("warning quorum n1"), summary(new Diagnosis(cluster, null, NOW)));
   }
 
@@ -187,12 +184,18 @@ final class DiagnosisTest {
         {"self":"n1","leader":"n1","members":[
          {"name":"n1","role":"voter","state":"up","draining":false,"forms_alone":true}]}
         """;
-    Cluster single =
-        ApiJson.MAPPER
-            .readerFor(Cluster.class)
-            .without(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .readValue(json);
+    Cluster single = cluster(json);
     assertEquals(List.of(), summary(new Diagnosis(single, null, NOW)));
+  }
+
+  @Test
+  void twoVotersAreAWarningEvenWithAListener() throws IOException {
+    String json =
+        """
+        {"self":"n1","leader":"n1","members":[{"name":"n1","role":"voter","state":"up"},
+         {"name":"n2","role":"listener","state":"up"},{"name":"n3","role":"voter","state":"up"}]}
+        """;
+    assertEquals(List.of("warning quorum null"), summary(new Diagnosis(cluster(json), null, NOW)));
   }
 
   @Test
