@@ -66,11 +66,13 @@ enum Mutant {
   ENDED_KEY_TRUSTED(BrokenCore.TRUSTS_THE_NODE, Invariant.ENDED_KEY_CHANGES_NOTHING),
   /**
    * See {@link BrokenCore#SKIPS_ROLLBACK}. The next document passes over a rejected import's rows.
+   * A later import finds them unchanged.
    */
   UNDO_FORGOTTEN(
       BrokenCore.SKIPS_ROLLBACK,
       Invariant.REFUSAL_LEAVES_NOTHING,
-      Invariant.EVERY_VALUE_ACCOUNTED_FOR),
+      Invariant.EVERY_VALUE_ACCOUNTED_FOR,
+      Invariant.DOCUMENT_HAS_ONE_NUMBER),
   /** See {@link BrokenCore#DELETES_IDEMPOTENCY_RECORDS_EARLY}. */
   ANSWER_FORGOTTEN_EARLY(
       BrokenCore.DELETES_IDEMPOTENCY_RECORDS_EARLY, Invariant.REQUEST_ANSWERED_ALIKE),
