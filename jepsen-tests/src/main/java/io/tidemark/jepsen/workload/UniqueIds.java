@@ -11,16 +11,23 @@ import java.util.SplittableRandom;
 final class UniqueIds implements Workload {
   private static final List<String> FORMATS =
       List.of("uuid7", "uuid4", "ulid", "snowflake", "snowflake53", "ksuid", "nanoid", "objectid");
+  private static final String OPAQUE = "u-opaque";
   private static final List<Rule> NAMESPACES =
       List.of(
           new Rule("u-plain", "{\"kind\":\"sequence\"}"),
           new Rule("u-steps", "{\"kind\":\"sequence\",\"start\":\"7\",\"step\":\"13\"}"),
-          new Rule("u-opaque", "{\"kind\":\"sequence\",\"template\":\"{opaque:14}\"}"),
+          new Rule(OPAQUE, "{\"kind\":\"sequence\",\"template\":\"{opaque:14}\"}"),
           new Rule(
               "u-daily",
               "{\"kind\":\"sequence\",\"template\":\"{date:yyyyMMdd}-{seq:12}\",\"reset\":\"daily\"}"),
           new Rule("typeid", "{\"kind\":\"typeid\",\"prefix\":\"order\"}"));
   private static final int[] COUNTS = {1, 1, 1, 1, 10, 100, 1_000, 10_000};
+
+  /**
+   * Large enough for the node's queue of slow batches. On saturated cores, a new JVM takes seconds
+   * to encrypt 10,000 IDs, and the request can time out without any fault.
+   */
+  private static final int OPAQUE_COUNT_MAX = 1_000;
 
   @Override
   public String name() {
@@ -40,7 +47,9 @@ final class UniqueIds implements Workload {
     if (which < FORMATS.size()) {
       Calls.generateFormat(session, FORMATS.get(which), count);
     } else {
-      Calls.generate(session, NAMESPACES.get(which - FORMATS.size()).name(), count);
+      String name = NAMESPACES.get(which - FORMATS.size()).name();
+      int capped = name.equals(OPAQUE) ? Math.min(count, OPAQUE_COUNT_MAX) : count;
+      Calls.generate(session, name, capped);
     }
   }
 
