@@ -1,6 +1,7 @@
 package io.tidemark.http.file.document;
 
 import io.tidemark.http.file.table.Cells;
+import io.tidemark.http.file.table.Table;
 import io.tidemark.http.file.table.TableRow;
 import java.util.List;
 import java.util.function.Function;
@@ -29,6 +30,11 @@ final class ExportedRows {
   private ExportedRows(List<String> headings, ChosenColumns columns) {
     this.headings = headings;
     this.columns = columns;
+  }
+
+  /** Returns whether the row is the first line of an export. */
+  static boolean isHeader(Table table, TableRow row) {
+    return !table.isPrinted() && row.number() == 1 && row.cells().containsAll(COLUMNS);
   }
 
   /** Returns the reader for a file that has all columns of an export, or else null. */

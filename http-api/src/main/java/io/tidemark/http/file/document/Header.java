@@ -6,7 +6,9 @@ import io.tidemark.http.file.table.TableRow;
 import io.tidemark.http.file.table.UnreadableFileException;
 import io.tidemark.layout.CopiedText;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
  * @param score how much it looks like a header
  */
 record Header(Table table, int number, List<String> headings, List<TableRow> titles, int score) {
+
+  /** An export's header outweighs any text in its documents, however that is split. */
+  private static final int EXPORT_SCORE = 1_000_000;
 
   /** A heading that the user has named outweighs all usual ones, and those outweigh other text. */
   private static final int NAMED_SCORE = 10_000;
@@ -43,7 +48,7 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
     Header best = null;
     for (int i = 0; i < rows.size(); i++) {
       TableRow row = rows.get(i);
-      int score = row.filled().stream().distinct().mapToInt(cell -> score(cell, named)).sum();
+      int score = score(row, named) + (ExportedRows.isHeader(table, row) ? EXPORT_SCORE : 0);
       if (score > (best == null ? 0 : best.score)) {
         List<String> headings =
             row.cells().stream().map(cell -> Cells.oneLine(Cells.text(cell))).toList();
@@ -91,6 +96,15 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
   /** Returns whether this row may be a document that only has more words than the others. */
   boolean mayBeDocument(IdFormat ids) {
     return score < NAMED_SCORE && headings.stream().anyMatch(ids::fitsExactly);
+  }
+
+  /** Each heading counts once, however it is spelled. */
+  private static int score(TableRow row, Set<String> named) {
+    Map<String, Integer> scores = new HashMap<>();
+    for (String cell : row.filled()) {
+      scores.merge(Cells.folded(cell), score(cell, named), Math::max);
+    }
+    return scores.values().stream().mapToInt(Integer::intValue).sum();
   }
 
   private static int score(String cell, Set<String> named) {

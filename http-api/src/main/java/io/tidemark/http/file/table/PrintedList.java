@@ -99,6 +99,11 @@ record PrintedList(TextFile file, Function<String, List<String>> splitter) imple
   }
 
   @Override
+  public boolean isPrinted() {
+    return true;
+  }
+
+  @Override
   public Stream<TableRow> rowsFrom(int number) throws IOException {
     AtomicInteger next = new AtomicInteger(number);
     return file.rowsFrom(

@@ -34,6 +34,11 @@ public interface Table {
     return false;
   }
 
+  /** Returns whether this is a text laid out for reading, in which quotes have no meaning. */
+  default boolean isPrinted() {
+    return false;
+  }
+
   default boolean isHidden() {
     return false;
   }

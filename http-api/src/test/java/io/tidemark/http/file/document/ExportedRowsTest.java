@@ -73,6 +73,9 @@ final class ExportedRowsTest {
         "true",
         "id",
         "ref",
+        ";id;ref;date;number;status;type;",
+        "\n" + HEADER,
+        "\n--\n",
         "sep=",
         "a",
         "ü");
@@ -155,6 +158,23 @@ final class ExportedRowsTest {
                               row.state()))
                   .toList());
         });
+  }
+
+  @Test
+  void aRefThatLooksLikeAHeaderStaysARef() throws Exception {
+    String ref = ";id;ref;date;number;status;type;";
+    assertEquals(List.of(ref), refs(read(HEADER + "1," + ref + "," + REST)));
+  }
+
+  @Test
+  void aRuledLineInARefDoesNotMakeTheFileAPrintedList() throws Exception {
+    String export = HEADER + "1,\"a\n--\nb\"," + REST;
+    assertEquals(List.of("a\n--\nb"), refs(read(export.replace(',', '|'))));
+  }
+
+  @Test
+  void aRowWithTwoSpellingsOfAHeadingIsNotTakenForTheHeader() throws Exception {
+    assertEquals(List.of("ref"), refs(read("id,ref,by,country\r\n1,ref,id,ID\r\n")));
   }
 
   @Test
