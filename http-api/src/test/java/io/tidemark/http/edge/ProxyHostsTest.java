@@ -14,8 +14,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("Counts the messages of a logger that other tests also use")
 final class ProxyHostsTest {
   private static final InetAddress PROXY = InetAddress.ofLiteral("10.0.0.1");
   private static final InetAddress OTHER = InetAddress.ofLiteral("10.0.0.2");

@@ -51,7 +51,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("Changes the default locale")
 final class CompensationRulesTest {
 
   private static final long MINUTE = 60_000;
