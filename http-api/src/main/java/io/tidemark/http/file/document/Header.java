@@ -36,7 +36,8 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
   private static final int HEADING_LENGTH_MAX = 200;
 
   /** Returns the header, unless no row looks like one. */
-  static Optional<Header> find(Table table, FileOptions options) throws IOException {
+  static Optional<Header> find(Table table, FileOptions options, DocumentLines documents)
+      throws IOException {
     Set<String> named =
         Stream.of(Column.ID, Column.REF)
             .map(
@@ -49,7 +50,7 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
     for (int i = 0; i < rows.size(); i++) {
       TableRow row = rows.get(i);
       int score = score(row, named) + (ExportedRows.isHeader(table, row) ? EXPORT_SCORE : 0);
-      if (score > (best == null ? 0 : best.score)) {
+      if (score > (best == null ? 0 : best.score) && !documents.includes(row)) {
         List<String> headings =
             row.cells().stream().map(cell -> Cells.oneLine(Cells.text(cell))).toList();
         best = new Header(table, row.number(), headings, List.copyOf(rows.subList(0, i)), score);
@@ -95,7 +96,9 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
 
   /** Returns whether this row may be a document that only has more words than the others. */
   boolean mayBeDocument(IdFormat ids) {
-    return score < NAMED_SCORE && headings.stream().anyMatch(ids::fitsExactly);
+    return headings.stream()
+        .filter(ids::fitsExactly)
+        .anyMatch(id -> score < NAMED_SCORE || (IdFormat.hasDigit(id) && !CopiedText.isDigits(id)));
   }
 
   /** Each heading counts once, however it is spelled. */

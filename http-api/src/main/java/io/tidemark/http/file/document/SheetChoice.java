@@ -7,7 +7,9 @@ import io.tidemark.http.file.table.Table;
 import io.tidemark.http.file.table.UnreadableFileException;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +24,14 @@ final class SheetChoice {
     Header firstWithIds = null;
     List<String> sheetsWithIds = new ArrayList<>();
     List<Table> candidates = candidates(tables, options.sheet());
+    DocumentLines ofText =
+        names(candidates).isEmpty() ? new DocumentLines(candidates, options, ids, limits) : null;
+    Map<Table, DocumentLines> documents = new HashMap<>();
     for (Table table : candidates) {
-      Header header = Header.find(table, options).orElse(null);
+      DocumentLines lines =
+          ofText == null ? new DocumentLines(List.of(table), options, ids, limits) : ofText;
+      documents.put(table, lines);
+      Header header = Header.find(table, options, lines).orElse(null);
       if (header == null) {
         continue;
       }
@@ -45,7 +53,9 @@ final class SheetChoice {
     if (best == null) {
       throw ColumnChoice.noHeader();
     }
-    return firstWithIds == null ? best : firstWithIds;
+    Header chosen = firstWithIds == null ? best : firstWithIds;
+    Objects.requireNonNull(documents.get(chosen.table())).requireNoneAbove(chosen);
+    return chosen;
   }
 
   static List<String> names(List<Table> tables) {
