@@ -110,6 +110,9 @@ final class ColumnChoice {
   private int id() {
     List<Integer> candidates = fittingIds();
     if (candidates.isEmpty()) {
+      if (!header.positions(cell -> IdFormat.hasDigit(cell) && ids.fitsExactly(cell)).isEmpty()) {
+        throw noHeader(); // The row that looks like a header is the last document.
+      }
       // The rows' problems will say more than a refusal of the file.
       List<Integer> headed =
           withHeadings(Headings.DOCUMENT_NUMBER, Headings.NUMBER, Headings.KEY).toList();

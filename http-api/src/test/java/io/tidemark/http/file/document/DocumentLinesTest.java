@@ -46,6 +46,14 @@ final class DocumentLinesTest {
     assertTrue(message.contains("an ID in row 2, but row 4 looks like the header"), message);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Lasku,Asiakas,Maa\n"})
+  void theLastDocumentIsNotTheHeaderOfAnEmptyFile(String header) {
+    String text = header + "101,Acme,US\n102,Batik,ID\n";
+    String message = assertThrows(UnreadableFileException.class, () -> ids(text)).getMessage();
+    assertTrue(message.contains("has no header"), message);
+  }
+
   @Test
   void aListWithoutAHeaderKeepsAllItsRows() throws Exception {
     assertEquals(
