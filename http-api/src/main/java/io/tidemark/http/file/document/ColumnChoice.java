@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ final class ColumnChoice {
 
   private static final int SAMPLE_ROWS_MAX = 500;
   private static final int SAMPLE_CHARS_MAX = 500_000;
+  private static final Pattern SEPARATOR = Pattern.compile("[,;|]");
 
   private final Header header;
   private final FileOptions options;
@@ -58,6 +60,10 @@ final class ColumnChoice {
         positions.put(column, position);
       }
     }
+    if (options.heading(Column.ID) == null
+        && isHeaderADocument(positions.getOrDefault(Column.ID, -1))) {
+      throw noHeader();
+    }
     if (options.mapsStates()
         && !positions.containsKey(Column.STATE)
         && cancellations().isEmpty()
@@ -71,6 +77,21 @@ final class ColumnChoice {
         positions,
         type,
         cancellations().stream().filter(i -> !positions.containsValue(i)).toList());
+  }
+
+  /** Detects a document that was taken for the header, by the IDs that would be left out. */
+  private boolean isHeaderADocument(int idColumn) {
+    Predicate<String> isId = cell -> IdFormat.hasDigit(cell) && ids.fitsExactly(cell);
+    List<String> headings = header.headings();
+    if (count(idColumn, ids::fits) > 0) {
+      return withHeadings(Headings.DOCUMENT_NUMBER, Headings.NUMBER, Headings.KEY)
+              .noneMatch(i -> i == idColumn)
+          && header.titles().stream().map(row -> row.text(idColumn)).anyMatch(isId);
+    }
+    return headings.stream().flatMap(SEPARATOR::splitAsStream).anyMatch(isId)
+        || (!header.titles().isEmpty()
+            && IntStream.range(0, headings.size())
+                .anyMatch(i -> headings.get(i).isEmpty() && count(i, isId) > 0));
   }
 
   /** Returns whether any of the first rows has an ID. */
@@ -110,9 +131,6 @@ final class ColumnChoice {
   private int id() {
     List<Integer> candidates = fittingIds();
     if (candidates.isEmpty()) {
-      if (!header.positions(cell -> IdFormat.hasDigit(cell) && ids.fitsExactly(cell)).isEmpty()) {
-        throw noHeader(); // The row that looks like a header is the last document.
-      }
       // The rows' problems will say more than a refusal of the file.
       List<Integer> headed =
           withHeadings(Headings.DOCUMENT_NUMBER, Headings.NUMBER, Headings.KEY).toList();

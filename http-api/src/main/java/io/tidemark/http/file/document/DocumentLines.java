@@ -110,7 +110,9 @@ final class DocumentLines {
   private boolean isTitle(TableRow row) {
     List<String> cells = row.filled();
     return cells.size() < 2
-        || (cells.size() == 2 && isIdHeading(cells.getLast()) && !hasSeveralHeadings(row));
+        || (cells.size() == 2
+            && isIdHeading(cells.getLast())
+            && cells.stream().noneMatch(Headings::isUsual));
   }
 
   private boolean isId(String cell) {

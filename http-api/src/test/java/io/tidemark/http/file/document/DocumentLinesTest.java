@@ -26,6 +26,7 @@ final class DocumentLinesTest {
         "Invoice no,Customer,Country\n,Batik,ID\n101,Acme,US\n102,Acme,US\n103,Acme,US\n",
         "Invoice no,Customer,Country\n101,Acme,US\nDraft,Batik,ID\n102,Acme,US\n103,Acme,US\n",
         "id,ref\n101,a\n102,b\n103,;id;ref;date;",
+        "Customer,Invoice no\nAcme,101\n;id;ref;date;,102\nAcme,103\n",
         "Sales\n\nid,ref\n101,;id;ref;date;\n102,b\n103,c\n",
         "id,ref,note\n101,a,\n102,b,\"see\nid;ref;date;status\n7;x;;\n\"\n103,c,\n"
       })
@@ -47,9 +48,16 @@ final class DocumentLinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "Lasku,Asiakas,Maa\n"})
-  void theLastDocumentIsNotTheHeaderOfAnEmptyFile(String header) {
-    String text = header + "101,Acme,US\n102,Batik,ID\n";
+  @ValueSource(
+      strings = {
+        "101,Acme,US\n102,Batik,ID\n",
+        "Lasku,Asiakas,Maa\n101,Acme,US\n102,Batik,ID\n",
+        "Lasku,Asiakas,Maa\n103,Acme,US\nAvoin,Batik,ID\n102,Acme,US\n",
+        "Lasku,Asiakas,Maa\n103,Acme,US\n,Batik,ID\n102,Acme,US\n",
+        "Lasku,Muistio\n101,a\n102,;id;ref;date;\n",
+        "Invoice no,Customer,Country\n\n,Batik,ID\n101,Acme,US\n"
+      })
+  void aFileWhoseBestHeaderIsADocumentIsRefused(String text) {
     String message = assertThrows(UnreadableFileException.class, () -> ids(text)).getMessage();
     assertTrue(message.contains("has no header"), message);
   }
