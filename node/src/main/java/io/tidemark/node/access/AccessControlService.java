@@ -13,9 +13,12 @@ import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
@@ -240,11 +243,32 @@ public final class AccessControlService {
 
   /** Creates a tenant or changes its limits. */
   public TenantChange putTenant(RequestContext context, TenantId name, TenantLimits limits) {
+    if (state.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
+      requireNoFormerTokenIssuers(name);
+    }
     var committed =
         commands.untilDecided(
             context, new AccessCommand.PutTenant(name, limits), AccessOutcome.TenantStored.class);
     return new TenantChange(
         committed.outcome().tenant(), committed.outcome().created(), inForce(committed.position()));
+  }
+
+  /** Protects a new tenant at the feature levels where the state machine doesn't. */
+  private void requireNoFormerTokenIssuers(TenantId name) {
+    List<TokenIssuerName> former =
+        state.read(
+            view ->
+                view.cluster().featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL
+                        && TenantRecord.of(view, name) == null
+                    ? TokenIssuerRecord.namesOf(view, name)
+                    : List.of());
+    if (!former.isEmpty()) {
+      throw ProblemException.refused(
+          Problem.Code.TENANT_IN_USE,
+          ("there was a tenant %s before, whose token issuers %s would have access to the new one;"
+                  + " remove them (tidemark token distrust), or finish the upgrade")
+              .formatted(name, former));
+    }
   }
 
   /** Deletes an empty tenant. */

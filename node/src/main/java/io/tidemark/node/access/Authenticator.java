@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  *       grants apply in every access mode. An invalid key that may have belonged to another tenant
  *       never falls back to the default tenant: its owner would get IDs from a different namespace
  *       with the same name.
+ *   <li>No credential of a deleted tenant is valid, even if its token issuer is still stored.
  * </ol>
  *
  * <p>Thread-safe.
@@ -236,14 +237,24 @@ final class Authenticator {
   }
 
   private Cached ofIssuer(Verification.OfTokenIssuer token, Settings now) {
-    trackExpiry(token.endMillis());
     TenantRecord tenant = state.tenant(token.tokenIssuer().tenant());
+    if (tenant == null) {
+      return invalid(now, false, "the token's tenant was deleted");
+    }
+    // The name may have passed to a new tenant while the signature was verified.
+    if (!tokens.isStillTrusted(token.tokenIssuer())) {
+      return invalid(
+          now,
+          isOpen(now) && mayBeOfDefault(null),
+          "the token's issuer (iss) is no longer trusted");
+    }
+    trackExpiry(token.endMillis());
     return new Cached(
         caller(
             Principal.ofToken(token.tokenIssuer().name().value(), token.subject()),
             token.tokenIssuer().tenant(),
             token.grants(),
-            tenant == null ? IdQuota.UNLIMITED : allowances.of(tenant),
+            allowances.of(tenant),
             now),
         List.of(),
         now.generation(),
@@ -251,10 +262,13 @@ final class Authenticator {
   }
 
   private Cached holder(ApiKeyRecord stored, long endMillis, Settings now) {
+    TenantRecord tenant = state.tenant(stored.tenant());
+    if (tenant == null) {
+      return invalid(now, false, "the tenant of key %s was deleted".formatted(stored.id()));
+    }
     trackExpiry(endMillis);
     used.add(stored.id());
-    TenantRecord tenant = state.tenant(stored.tenant());
-    IdQuota allowance = tenant == null ? IdQuota.UNLIMITED : allowances.of(stored, tenant);
+    IdQuota allowance = allowances.of(stored, tenant);
     List<Network> networks =
         stored.terms().networks().stream()
             .flatMap(network -> Network.parse(network).stream())

@@ -1,6 +1,7 @@
 package io.tidemark.node.access;
 
 import io.tidemark.core.access.ClusterRoles;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuer;
 import io.tidemark.core.access.TokenIssuerName;
@@ -130,6 +131,9 @@ public final class TokenIssuerService {
     List<String> warnings =
         new ArrayList<>(
             ClusterRoles.warnings(tokenIssuer.tenant(), tokenIssuer.trusted().grants()));
+    if (state.readLocal(view -> TenantRecord.of(view, tokenIssuer.tenant()) == null)) {
+      warnings.add("its tenant was deleted, so its tokens are refused; remove it");
+    }
     for (String other :
         TokenIssuerOverlaps.of(
             tokenIssuer.name(), tokenIssuer.tenant(), tokenIssuer.trusted(), all)) {

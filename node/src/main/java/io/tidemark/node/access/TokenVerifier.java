@@ -113,6 +113,13 @@ final class TokenVerifier {
     return isExpired(ofKey.endMillis()) ? new Verification.Invalid("the token has expired") : ofKey;
   }
 
+  /** Returns whether an entry of this name is stored for the same tenant. */
+  boolean isStillTrusted(TokenIssuerRecord entry) {
+    return tokens.tokenIssuers().stream()
+        .anyMatch(
+            stored -> stored.name().equals(entry.name()) && stored.tenant().equals(entry.tenant()));
+  }
+
   private Verification verify(String text) {
     SignedToken token = SignedToken.parse(text);
     if (token == null) {

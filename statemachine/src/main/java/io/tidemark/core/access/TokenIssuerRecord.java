@@ -1,8 +1,10 @@
 package io.tidemark.core.access;
 
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -46,6 +48,16 @@ public record TokenIssuerRecord(
 
   public TokenIssuerRecord {
     keys = List.copyOf(keys);
+  }
+
+  /** Returns the names of a tenant's token issuers, in order. */
+  public static List<TokenIssuerName> namesOf(View view, TenantId tenant) {
+    List<TokenIssuerRecord> all = new ArrayList<>();
+    view.table(TABLE).scanAll((_, issuer) -> all.add(issuer));
+    return all.stream()
+        .filter(issuer -> issuer.tenant().equals(tenant))
+        .map(TokenIssuerRecord::name)
+        .toList();
   }
 
   /** Returns the maximum number of keys of a token issuer at this feature level. */

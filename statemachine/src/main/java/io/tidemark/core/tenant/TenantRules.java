@@ -5,6 +5,8 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRules;
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.access.TokenIssuerName;
+import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -12,6 +14,10 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.DestinationRules;
 import io.tidemark.core.document.DocumentIndex;
+import io.tidemark.core.event.EventChain;
+import io.tidemark.core.event.EventChain.Actor;
+import io.tidemark.core.event.EventRules;
+import io.tidemark.core.event.EventText;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.transaction.TransactionKey;
@@ -57,6 +63,10 @@ public final class TenantRules {
           "there was a tenant %s before, whose compensations are still on record; take another name"
               .formatted(command.tenant()));
     }
+    if (stored == null) {
+      // A tenant that was deleted at an earlier feature level has left them behind.
+      removeTokenIssuers(transition, envelope, command.tenant());
+    }
     TenantRecord changed =
         stored == null
             ? new TenantRecord(
@@ -99,6 +109,7 @@ public final class TenantRules {
     }
     CompensationsOfTenant.remove(transition, command.tenant());
     DestinationRules.deleteAll(transition, command.tenant());
+    removeTokenIssuers(transition, envelope, command.tenant());
     transition.delete(TenantRecord.TABLE, command.tenant());
     AccessRules.changed(transition);
     return new AccessOutcome.TenantDeleted(command.tenant());
@@ -126,6 +137,19 @@ public final class TenantRules {
     long count = Math.min(most - taken, command.countWanted());
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withTaken(today, taken + count));
     return new AccessOutcome.QuotaTaken(today, count);
+  }
+
+  /** Their tokens would otherwise be valid in the next tenant of this name. */
+  private static void removeTokenIssuers(
+      Transition transition, Envelope envelope, TenantId tenant) {
+    if (transition.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
+      return;
+    }
+    Actor actor = EventRules.actor(transition, envelope);
+    for (TokenIssuerName name : TokenIssuerRecord.namesOf(transition.view(), tenant)) {
+      transition.delete(TokenIssuerRecord.TABLE, name);
+      EventChain.add(transition, actor, "token_issuer.deleted", name.value(), new EventText());
+    }
   }
 
   private static @Nullable NamespaceName anyNamespace(Transition transition, TenantId tenant) {

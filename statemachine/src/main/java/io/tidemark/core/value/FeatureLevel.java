@@ -195,8 +195,11 @@ public final class FeatureLevel {
   /** Enables renewing a token issuer's keys within a minute of their last change. */
   public static final int PROMPT_KEY_RENEWAL = 10;
 
+  /** Enables removing a tenant's token issuers when it is deleted or its name is used again. */
+  public static final int TOKEN_ISSUER_REMOVAL = 11;
+
   /** The highest level that this version supports. */
-  public static final int LATEST = 10;
+  public static final int LATEST = 11;
 
   private FeatureLevel() {}
 }
