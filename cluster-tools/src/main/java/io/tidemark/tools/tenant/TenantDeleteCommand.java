@@ -32,8 +32,8 @@ final class TenantDeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String consequence =
-        ("This can't be undone: %s loses its token issuers, and its documents can't be read."
-                + " If it has issued numbers, its name can't be used again.")
+        ("This can't be undone: %s loses its token issuers, and its documents can't be read. If it"
+             + " had numbers, documents or committed transactions, its name can't be used again.")
             .formatted(name);
     if (!consent.confirmOnTerminal(consequence, name)) {
       return ExitCode.FAILED.code();

@@ -113,11 +113,14 @@ final class TokenVerifier {
     return isExpired(ofKey.endMillis()) ? new Verification.Invalid("the token has expired") : ofKey;
   }
 
-  /** Returns whether an entry of this name is stored for the same tenant. */
+  /** Returns whether an entry of this name is stored for the same tenant and provider. */
   boolean isStillTrusted(TokenIssuerRecord entry) {
     return tokens.tokenIssuers().stream()
         .anyMatch(
-            stored -> stored.name().equals(entry.name()) && stored.tenant().equals(entry.tenant()));
+            stored ->
+                stored.name().equals(entry.name())
+                    && stored.tenant().equals(entry.tenant())
+                    && stored.trusted().issuer().equals(entry.trusted().issuer()));
   }
 
   private Verification verify(String text) {

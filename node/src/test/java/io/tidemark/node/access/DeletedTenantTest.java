@@ -20,11 +20,16 @@ import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.AccessControlService.Propagation;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.cluster.peer.FakePeers;
+import io.tidemark.node.cluster.process.VoterClocks;
+import io.tidemark.node.issue.lease.LeaseService;
 import io.tidemark.node.log.StateReader;
+import io.tidemark.node.register.event.EventFilter;
+import io.tidemark.node.register.event.EventService;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
@@ -32,9 +37,12 @@ import io.tidemark.node.support.outbound.OutboundTrust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -192,6 +200,52 @@ final class DeletedTenantTest {
     assertEquals(
         "the token's issuer (iss) is no longer trusted",
         TokenCluster.caller(authorizer, token).fault());
+  }
+
+  @Test
+  void aPollForEventsEndsWithItsTenant() {
+    RequestContext former = new RequestContext(caller(), "r");
+    EventService events =
+        new EventService(
+            cluster.commands(), cluster.node.state, (_, _, _) -> "", this::reuseNameAndReadClock);
+
+    Problem refusal =
+        problemOf(
+            () ->
+                events.after(former, Optional.empty(), EventFilter.ALL, 10, Duration.ofMinutes(1)));
+
+    assertEquals(Problem.Code.TENANT_NOT_FOUND, refusal.code());
+  }
+
+  @Test
+  void aWatchOfALeaseEndsWithItsTenant() {
+    RequestContext former = new RequestContext(caller(), "r");
+    LeaseService leases =
+        new LeaseService(
+            cluster.commands(),
+            cluster.node.state,
+            cluster.node.context.shares(),
+            new VoterClocks(
+                FakePeers.N1,
+                _ -> Map.of(),
+                Optional::empty,
+                cluster.node.clock,
+                cluster.node.ticker),
+            this::reuseNameAndReadClock);
+
+    Problem refusal =
+        problemOf(() -> leases.watch(former, new NamespaceName("job"), 1, Duration.ofMinutes(1)));
+
+    assertEquals(Problem.Code.TENANT_NOT_FOUND, refusal.code());
+  }
+
+  /** A long poll reads the clock after it has begun, and before it reads its result. */
+  private long reuseNameAndReadClock() {
+    access.deleteTenant(root, SHOP);
+    cluster.passMillis(1_000);
+    create(SHOP);
+    trust(SHOP, "successor-sso");
+    return 0;
   }
 
   private Object create(TenantId tenant) {

@@ -19,6 +19,7 @@ import io.tidemark.core.value.WorkerRange;
 import io.tidemark.node.cluster.process.VoterClocks;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.log.TenantShares;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
@@ -121,9 +122,11 @@ public final class LeaseService {
   public Optional<Held> watch(
       RequestContext context, NamespaceName lease, long token, Duration wait) {
     NamespaceKey key = new NamespaceKey(context.tenant(), lease);
+    TenantCheck tenant = new TenantCheck(state, context.tenant());
     long end = nanos.getAsLong() + Math.min(wait.toNanos(), WAIT_MAX.toNanos());
     while (true) {
       Optional<Held> held = holder(context, lease);
+      tenant.requireNotDeleted();
       long now = nanos.getAsLong();
       if (held.isEmpty()
           || held.get().token() != token

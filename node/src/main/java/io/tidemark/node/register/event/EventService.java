@@ -10,6 +10,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.log.EventLines;
+import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
@@ -84,6 +85,7 @@ public final class EventService {
     if (isMalformed(after)) {
       throw notAnId(after.get());
     }
+    TenantCheck tenant = new TenantCheck(state, context.tenant());
     Position position = state.ungated().readLocal(view -> position(view, after));
     if (position.missing().isPresent()) {
       // This node may just be behind the one that served the event.
@@ -103,6 +105,7 @@ public final class EventService {
                   view ->
                       new EventSelection(view, context.caller(), filter)
                           .forwards(from, limit, scannedMax));
+      tenant.requireNotDeleted();
       next = scan.last() + 1;
       budget -= scan.scanned();
       if (!scan.events().isEmpty()
