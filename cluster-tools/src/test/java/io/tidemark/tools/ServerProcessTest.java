@@ -13,9 +13,11 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The lifecycle of a server process, with a fake member that only binds its ports. */
 @Tag("slow")
+@Isolated
 final class ServerProcessTest {
   private static final String RUNS = "fake member n1 runs";
 

@@ -27,9 +27,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Commands against a real node that serves HTTPS. */
 @Tag("slow")
+@Isolated
 final class TlsCommandsTest {
 
   @TempDir private static Path directory;

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +52,9 @@ public final class FakeNode implements AutoCloseable {
     return node;
   }
 
-  /** An endpoint where nobody listens. */
-  public static String nobody() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
-      return "http://127.0.0.1:" + socket.getLocalPort();
-    }
+  /** An endpoint where nobody listens. Unlike a freed port, no concurrent test can take it. */
+  public static String nobody() {
+    return "http://127.0.0.1:1";
   }
 
   public String url() {

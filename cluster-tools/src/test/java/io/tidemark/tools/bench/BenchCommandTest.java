@@ -20,9 +20,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures servers whose faults are known. */
 @Tag("slow")
+@Isolated
 final class BenchCommandTest {
 
   /** A server whose response is a function of the request number, counted from 0. */

@@ -28,9 +28,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The demo, with fake nodes that only listen on their ports. */
 @Tag("slow")
+@Isolated
 final class DemoProcessTest {
   private static final String SHOWN = "Ctrl-C stops all nodes.";
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -42,10 +42,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import picocli.CommandLine;
 
 /** The chart's hooks fail at every step, and are retried with the same values and with others. */
 @Tag("slow")
+@Isolated
 final class HookRetryTest {
   private static final String DOMAIN = "tm-peers";
   private static final String RECORD = "configmaps/tm-cluster";
