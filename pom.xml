@@ -16,6 +16,7 @@
   </licenses>
 
   <modules>
+    <module>packaging</module>
     <module>statemachine</module>
     <module>node</module>
     <module>http-api</module>
@@ -38,8 +39,6 @@
     <skipTests>false</skipTests>
     <!-- The fallback for builds outside a Git repository. -->
     <git.commit.id.abbrev>unknown</git.commit.id.abbrev>
-    <!-- "check" fails on a file that is not formatted; "apply" rewrites it. -->
-    <format>check</format>
     <format.skip>${skipTests}</format.skip>
 
     <!--
@@ -481,6 +480,11 @@
           <version>3.7.1</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
           <version>9.2.0</version>
@@ -564,6 +568,10 @@
               25 silently finds none.
             -->
             <argLine>${jvm.flags} ${huge-pages.flags} ${test.jvm.flags}</argLine>
+            <systemPropertyVariables>
+              <!-- Otherwise the JDK's HTTP server, which the fakes use, delays each response by 40 ms. -->
+              <sun.net.httpserver.nodelay>true</sun.net.httpserver.nodelay>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -591,80 +599,8 @@
           <version>3.15.0</version>
           <configuration>
             <parameters>true</parameters>
-            <!-- The toolchain's javac, with the exports that Error Prone needs. -->
-            <fork>true</fork>
-            <failOnWarning>true</failOnWarning>
-            <showWarnings>true</showWarnings>
             <annotationProcessorPathsUseDepMgmt>true</annotationProcessorPathsUseDepMgmt>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
-            <compilerArgs>
-              <!--
-                Two lints are disabled. "processing" complains of every annotation that no processor
-                claims, which JUnit's and JSpecify's are meant to be. "classfile" complains of
-                annotations inside other people's jars whose classes they do not ship.
-              -->
-              <arg>-Xlint:all,-processing,-classfile</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <!-- NullAway reads type-use annotations of compiled classes with it. -->
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- picocli fills the fields that carry its annotations. -->
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-              <!-- Error Prone's own libraries use sun.misc.Unsafe; the JVM's note about it is not ours. -->
-              <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
-              <!-- A javac lives for seconds: the C2 compiler would cost more time than it saves. -->
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J-Xms768m</arg>
-              <arg>-J-Xmn384m</arg>
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <!-- As in huge-pages.flags. -->
-              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-              <arg>-J-XX:+UseTransparentHugePages</arg>
-              <arg>-J-Xlog:pagesize=off</arg>
-            </compilerArgs>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-            <!--
-              A null in a test fails the test; NullAway is for what ships. Tests also drop futures,
-              yield and share on purpose.
-            -->
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:NullAway:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ThreadPriorityCheck:OFF -Xep:UnnecessaryAsync:OFF -Xep:AddressSelection:OFF</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -708,70 +644,6 @@
           </execution>
         </executions>
       </plugin>
-      <!--
-        google-java-format needs a newer JVM than Maven may run on, so the toolchain's java runs it,
-        once for the sources of all modules.
-      -->
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>fetch-formatter</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>com.google.googlejavaformat</groupId>
-                  <artifactId>google-java-format</artifactId>
-                  <version>${google-java-format.version}</version>
-                  <classifier>all-deps</classifier>
-                  <destFileName>google-java-format.jar</destFileName>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>validate</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <executable>${java.command}</executable>
-              <arguments>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
-                <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
-                <argument>-XX:+UseSerialGC</argument>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/google-java-format.jar</argument>
-                <argument>${project.basedir}/packaging/FormatSources.java</argument>
-                <argument>${format}</argument>
-                <argument>${project.basedir}</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
       </plugin>
@@ -779,6 +651,137 @@
   </build>
 
   <profiles>
+    <profile>
+      <!--
+        Linting takes three quarters of javac's time and changes no class. Builds that compile no
+        tests, such as the launcher's and the image's, go without it.
+      -->
+      <id>lint</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- The toolchain's javac, with the exports that Error Prone needs. -->
+              <fork>true</fork>
+              <failOnWarning>true</failOnWarning>
+              <showWarnings>true</showWarnings>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+              <compilerArgs>
+                <!--
+                  Two lints are disabled. "processing" complains of every annotation that no processor
+                  claims, which JUnit's and JSpecify's are meant to be. "classfile" complains of
+                  annotations inside other people's jars whose classes they do not ship.
+                -->
+                <arg>-Xlint:all,-processing,-classfile</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <!-- NullAway reads type-use annotations of compiled classes with it. -->
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
+                <!-- Error Prone's own libraries use sun.misc.Unsafe; the JVM's note about it is not ours. -->
+                <arg>-J--sun-misc-unsafe-memory-access=allow</arg>
+                <!-- A javac lives for seconds: the C2 compiler would cost more time than it saves. -->
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms768m</arg>
+                <arg>-J-Xmn384m</arg>
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <!-- As in huge-pages.flags. -->
+                <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+                <arg>-J-XX:+UseTransparentHugePages</arg>
+                <arg>-J-Xlog:pagesize=off</arg>
+              </compilerArgs>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <!-- picocli fills the fields that carry its annotations. -->
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <!--
+                A null in a test fails the test; NullAway is for what ships. Tests also drop futures,
+                yield and share on purpose.
+              -->
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:NullAway:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:ThreadPriorityCheck:OFF -Xep:UnnecessaryAsync:OFF -Xep:AddressSelection:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Maven would take a class that was compiled without linting to be up to date. -->
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>delete-unlinted-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete>
+                      <fileset dir="${project.build.directory}" includes="classes/**/*.class,generated-sources/**/*.java">
+                        <!-- Those that are newer than the file "linted", or all if it is missing. -->
+                        <depend targetdir="${project.build.directory}" granularity="0">
+                          <mapper type="merge" to="linted"/>
+                        </depend>
+                      </fileset>
+                    </delete>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>record-linting</id>
+                <phase>process-classes</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <touch file="${project.build.directory}/linted" verbose="false"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Every test. -->
       <id>full</id>

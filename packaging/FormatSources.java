@@ -30,7 +30,8 @@ final class FormatSources {
             .run(System.out, System.err, arguments.toArray(String[]::new));
     if (exit != 0 && check) {
       System.err.println(
-          "The files above are not formatted. To format them: mvn -q -N validate -Dformat=apply");
+          "The files above are not formatted. To format them: mvn -q -pl packaging validate"
+              + " -Dformat=apply");
     }
     System.exit(exit);
   }
