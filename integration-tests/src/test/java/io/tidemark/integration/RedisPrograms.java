@@ -25,7 +25,6 @@ record RedisPrograms(List<String> command) {
     return new RedisPrograms(
         present(
             "redis-tools",
-            true,
             List.of("redis-cli", "--version"),
             "sh",
             "-ec",
@@ -48,7 +47,6 @@ record RedisPrograms(List<String> command) {
     return new RedisPrograms(
         present(
             "python3-redis",
-            true,
             List.of("/usr/bin/python3", "-c", "import redis"),
             "/usr/bin/python3",
             "-c",
@@ -70,7 +68,6 @@ record RedisPrograms(List<String> command) {
     return new RedisPrograms(
         present(
             "ioredis by npm install -g",
-            false,
             List.of("node", "-e", "require('ioredis')"),
             "node",
             "-e",
@@ -84,13 +81,8 @@ record RedisPrograms(List<String> command) {
                 .formatted(script)));
   }
 
-  /**
-   * Skips the test where something is missing.
-   *
-   * @param inCi whether CI must have it, so that the test fails there
-   */
-  private static List<String> present(
-      String what, boolean inCi, List<String> trial, String... command) {
+  /** Skips the test where something is missing, except in CI. */
+  private static List<String> present(String what, List<String> trial, String... command) {
     boolean there;
     try {
       there = start(trial).waitFor() == 0;
@@ -99,7 +91,7 @@ record RedisPrograms(List<String> command) {
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
-    assumeTrue(there || (inCi && System.getenv("CI") != null), "install " + what);
+    assumeTrue(there || System.getenv("CI") != null, "install " + what);
     return List.of(command);
   }
 

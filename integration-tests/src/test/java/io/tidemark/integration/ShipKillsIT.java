@@ -18,19 +18,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Events reach PostgreSQL and Kafka once each while nodes, shippers and both targets are killed in
- * turn, for as many seconds as {@code -Dtidemark.it.ship.seconds=1200} says.
+ * turn. {@code -Dtidemark.it.ship.seconds=1200} makes it longer.
  */
-@EnabledIfSystemProperty(named = ShipKillsIT.SECONDS, matches = "[1-9][0-9]*")
 @ExtendWith(ClusterLogs.class)
 @Tag("release")
 final class ShipKillsIT {
 
-  static final String SECONDS = "tidemark.it.ship.seconds";
+  private static final long SECONDS = Long.getLong("tidemark.it.ship.seconds", 30);
   private static final long SEED = Long.getLong("tidemark.test.seed", System.nanoTime());
   private static final long PAUSE_MILLIS_MAX = 3_000;
 
@@ -118,7 +116,7 @@ final class ShipKillsIT {
   private void killInTurn(Shop shop) throws IOException, InterruptedException {
     List<Victim> victims = new ArrayList<>(shippers);
     victims.addAll(List.of(this::killNode, database::killAndStart, kafka::killAndStart));
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(Long.getLong(SECONDS, 0));
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
     while (System.nanoTime() < end) {
       Collections.shuffle(victims, random);
       for (Victim victim : victims) {
