@@ -1,0 +1,63 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * *"
+
+permissions:
+  contents: read
+
+jobs:
+  # The stages of .ci/run, or all of Maven's tests at night. The stage kubernetes needs cgroup v1, which hosted
+  # runners lack.
+  debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: ${{ fromJSON(github.event_name == 'schedule' && '["full"]' || '["verify", "clients", "end-to-end", "faults", "slow"]') }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ matrix.stage == 'full' && 180 || 60 }}
+    container:
+      image: debian:12
+      # The fault tests create network namespaces and mount file systems.
+      options: --privileged --init --shm-size 2g
+    env:
+      LANG: C.UTF-8
+    steps:
+      - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25 }
+      - uses: actions/setup-node@v5
+        with: { node-version: 20 }
+      - uses: mamba-org/setup-micromamba@v2
+        with: { init-shell: none }
+      - if: matrix.stage != 'full'
+        run: .ci/run ${{ matrix.stage }}
+      - if: matrix.stage == 'full'
+        run: .ci/install && mvn -B -ntp verify -Pfull
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs-${{ matrix.stage }}
+          path: |
+            integration-tests/target/it-logs
+            integration-tests/console/target/results
+            jepsen-tests/target/store/**/*.log
+
+  platforms:
+    if: github.event_name != 'schedule'
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-15, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with: { distribution: temurin, java-version: 25, cache: maven }
+      - run: mvn -B -ntp verify
