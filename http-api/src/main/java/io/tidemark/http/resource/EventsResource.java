@@ -120,7 +120,7 @@ final class EventsResource {
             description = "Whose events the caller reads: `cluster` or `tenant:NAME`",
             schema = @Schema(type = "string"))
       })
-  @Errors(Code.EVENT_NOT_FOUND)
+  @Errors({Code.EVENT_NOT_FOUND, Code.TENANT_NOT_FOUND})
   HttpResponse<?> listEvents(
       Exchange exchange,
       @QueryValue @Nullable String after,

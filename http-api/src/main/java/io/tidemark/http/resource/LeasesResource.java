@@ -59,7 +59,7 @@ final class LeasesResource {
    */
   @Get("/v1/leases/{name}")
   @RequiresPermission(Permission.ISSUE)
-  @Errors(Code.LEASE_NOT_FOUND)
+  @Errors({Code.LEASE_NOT_FOUND, Code.TENANT_NOT_FOUND})
   Lease getLease(
       Exchange exchange,
       @PathVariable String name,

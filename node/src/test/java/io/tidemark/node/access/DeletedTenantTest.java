@@ -218,6 +218,18 @@ final class DeletedTenantTest {
   }
 
   @Test
+  void aRequestThatWasAuthenticatedBeforeTheDeletionReadsNoEvents() {
+    RequestContext former = new RequestContext(caller(), "r");
+    EventService events =
+        new EventService(cluster.commands(), cluster.node.state, (_, _, _) -> "", () -> 0);
+    assertFalse(events.before(former, Optional.empty(), EventFilter.ALL, 10).events().isEmpty());
+
+    access.deleteTenant(root, SHOP);
+
+    assertEquals(List.of(), events.before(former, Optional.empty(), EventFilter.ALL, 10).events());
+  }
+
+  @Test
   void aWatchOfALeaseEndsWithItsTenant() {
     RequestContext former = new RequestContext(caller(), "r");
     LeaseService leases =

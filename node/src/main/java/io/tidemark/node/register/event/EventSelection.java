@@ -41,8 +41,8 @@ public final class EventSelection {
     this.caller = caller;
     this.allTenants = EventScope.isCluster(caller);
     TenantRecord tenant = TenantRecord.of(view, caller.tenant());
-    // An earlier tenant may have had the same name.
-    this.tenantCreatedMillis = tenant == null ? 0 : tenant.createdMillis();
+    // An earlier tenant may have had the same name. A deleted tenant sees nothing.
+    this.tenantCreatedMillis = tenant == null ? Long.MAX_VALUE : tenant.createdMillis();
     EventHead head = EventHead.of(view);
     this.first =
         filter.from() == null
