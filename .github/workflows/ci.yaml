@@ -28,6 +28,8 @@ jobs:
       LANG: C.UTF-8
     steps:
       - run: apt-get update -q && apt-get install -q -y --no-install-recommends ca-certificates git
+      # The checkout belongs to the runner's user, and the container runs as root.
+      - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with: { distribution: temurin, java-version: 25 }
