@@ -218,11 +218,15 @@ final class DeletedTenantTest {
   }
 
   @Test
-  void aRequestThatWasAuthenticatedBeforeTheDeletionReadsNoEvents() {
+  void aCallerReadsOnlyItsOwnEventsAndNoneAfterTheDeletion() {
     RequestContext former = new RequestContext(caller(), "r");
     EventService events =
         new EventService(cluster.commands(), cluster.node.state, (_, _, _) -> "", () -> 0);
-    assertFalse(events.before(former, Optional.empty(), EventFilter.ALL, 10).events().isEmpty());
+    create(OTHER);
+    trust(OTHER, "other-sso");
+    var own = events.before(former, Optional.empty(), EventFilter.ALL, 10).events();
+    assertEquals(1, own.size());
+    assertTrue(own.getFirst().line().contains("shop-sso"), own::toString);
 
     access.deleteTenant(root, SHOP);
 
