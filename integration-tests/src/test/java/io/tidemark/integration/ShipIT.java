@@ -101,7 +101,10 @@ final class ShipIT {
       change();
       Awaitility.await()
           .atMost(RealCluster.PATIENCE)
-          .until(() -> shipper.output().contains("doesn't answer"));
+          .untilAsserted(
+              () ->
+                  assertTrue(
+                      shipper.output().contains("Connection attempt timed out"), shipper::output));
       cable.plugIn();
       awaitShipped(database);
       shipper.kill();
