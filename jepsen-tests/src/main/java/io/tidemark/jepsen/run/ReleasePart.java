@@ -82,7 +82,7 @@ record ReleasePart(String name, String script) {
         new ReleasePart("upgrade-releases", "packaging/check-upgrade"),
         // The releases of feature levels 3, 5 and 6.
         new ReleasePart(
-            "upgrade-before-1.0", "packaging/check-upgrade af293298e0 f6032c8d24 7b41ce82"),
+            "upgrade-early-releases", "packaging/check-upgrade af293298e0 f6032c8d24 7b41ce82"),
         // The last commit of feature level 7, which no release has.
         new ReleasePart("upgrade-level-7", "packaging/check-upgrade 54d89c66"),
         new ReleasePart("packages", IN_CLONE + "packaging/test-packages"),
