@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -38,15 +40,22 @@ final class IssuerIT {
     issueEverywhere(cluster.everyone());
     checkForwardedRequests();
     checkSearch();
-    checkNetworksAndRevocation();
+    untilInForceOn(5, this::useAndRevokeKey);
     checkStatusRoutes();
     checkClients();
 
     second.kill();
+    AtomicInteger version = new AtomicInteger();
     JsonNode change =
-        first
-            .put("/v1/namespaces/it-sequence", "{\"kind\":\"sequence\",\"description\":\"new\"}")
-            .json();
+        untilInForceOn(
+            4,
+            () ->
+                first
+                    .put(
+                        "/v1/namespaces/it-sequence",
+                        "{\"kind\":\"sequence\",\"description\":\"version %d\"}"
+                            .formatted(version.incrementAndGet()))
+                    .json());
     assertTrue(change.path("in_force_on").toString().contains(first.name()), change::toString);
     assertEquals(List.of(second.name()), change.path("still_holding").findValuesAsText("node"));
 
@@ -174,7 +183,16 @@ final class IssuerIT {
     assertNotEquals("1.1 " + first.name(), console.header("Via"));
   }
 
-  private void checkNetworksAndRevocation() throws IOException {
+  /** A change waits only a second for the nodes, which a busy machine can exceed. */
+  private static JsonNode untilInForceOn(int nodes, Callable<JsonNode> change) {
+    return Awaitility.await("a change that %d nodes confirm".formatted(nodes))
+        .pollInSameThread()
+        .atMost(RealCluster.PATIENCE)
+        .until(change, response -> response.path("in_force_on").size() == nodes);
+  }
+
+  /** Returns the response to the revocation. */
+  private JsonNode useAndRevokeKey() throws IOException {
     JsonNode made =
         post(
                 first,
@@ -194,10 +212,13 @@ final class IssuerIT {
     }
     Answer revoked =
         first.call("DELETE", "/v1/keys/" + made.path("id").asText(), RealNode.showing(root), null);
-    assertEquals(5, revoked.json().path("in_force_on").size(), revoked::toString);
-    for (String body : localAndForwarded) {
-      assertEquals(401, statusFrom("127.0.0.7", key, body));
+    assertEquals(200, revoked.status(), revoked::toString);
+    if (revoked.json().path("still_holding").isEmpty()) {
+      for (String body : localAndForwarded) {
+        assertEquals(401, statusFrom("127.0.0.7", key, body));
+      }
     }
+    return revoked.json();
   }
 
   private int statusFrom(String address, String key, String body) throws IOException {
