@@ -7,10 +7,13 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Serves the peer exchange on the Raft port while Raft is not running. */
 public final class ExchangeServer implements AutoCloseable {
 
+  private static final Logger LOG = LoggerFactory.getLogger(ExchangeServer.class);
   private static final long CLOSE_MILLIS_MAX = 2_000;
 
   private final Server server;
@@ -45,14 +48,16 @@ public final class ExchangeServer implements AutoCloseable {
     return server.getPort();
   }
 
-  /** Releases the port. Calls in progress fail. */
+  /**
+   * Releases the port. Calls in progress fail. gRPC closes the listening socket first, so a
+   * connection that is slow to close doesn't keep Raft from starting.
+   */
   @Override
   public void close() {
     server.shutdownNow();
     try {
       if (!server.awaitTermination(CLOSE_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
-        throw new IllegalStateException(
-            "the exchange did not stop within %d ms".formatted(CLOSE_MILLIS_MAX));
+        LOG.info("connections to the Raft port are still closing after {} ms", CLOSE_MILLIS_MAX);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
