@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.exchange;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,6 +15,8 @@ import io.tidemark.node.config.PeerTls;
 import io.tidemark.node.config.PeerTlsMode;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +26,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -83,6 +88,25 @@ class PeerTransportTest {
             new ExchangeTest.EchoExchange(),
             new PeerTransport(settings, InstantSource.system()),
             ExchangeTest.identity("n1")));
+  }
+
+  @Test
+  void aPeerThatStallsInItsHandshakeDoesNotKeepThePortFromRaft() throws Exception {
+    serve(PeerTlsMode.REQUIRED);
+    PeerTls client = authority.issued(PeerTlsMode.REQUIRED, N2);
+    try (Socket stalled = new Socket(address.host(), address.port())) {
+      SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+      engine.setUseClientMode(true);
+      ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+      engine.wrap(ByteBuffer.allocate(0), hello);
+      stalled.getOutputStream().write(hello.array(), 0, hello.position());
+      assertNotEquals(-1, stalled.getInputStream().read());
+
+      open.removeLast().close();
+      serve(PeerTlsMode.REQUIRED);
+
+      assertEquals("n2", call(client));
+    }
   }
 
   /** The result for a client that expects n1. */
