@@ -88,6 +88,20 @@ final class UploadsTest extends SharedServer {
   }
 
   @Test
+  void aColumnThatCouldHaveTheRefsIsAQuestion() throws Exception {
+    String file = "Invoice no,Order,Due,Shop,Fee\n1,o1,2026-01-05,s1,1.50\n2,o2,2026-01-06,s1,2.50";
+    FileImportReport report = upload("", file);
+
+    assertEquals("column=ref=", suggestion(report));
+    assertTrue(report.suggestedOptions().getFirst().needsAnswer());
+    assertEquals(List.of("ref=Order"), report.suggestedOptions().getFirst().alternatives());
+    FileImportReport without = upload("column=ref=&dry_run=true", file);
+    assertEquals(2, without.imported());
+    assertTrue(without.warnings().stream().anyMatch(each -> each.contains("without a ref")));
+    assertEquals(2, upload("column=ref=Order", file).imported());
+  }
+
+  @Test
   void purchasesAndPaymentsAreLeftOutTogether() throws Exception {
     String file =
         """

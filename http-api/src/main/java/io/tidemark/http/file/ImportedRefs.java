@@ -14,13 +14,16 @@ import java.util.Map;
 /** Makes sure that each document of a file has a ref of its own. */
 final class ImportedRefs {
 
+  private static final String WITHOUT_REFS =
+      "records documents without a ref, so a request for one of them would get a new number";
+
   private ImportedRefs() {}
 
   /** Returns the rows without repeated refs, and records which of those are problems. */
   static List<DocumentRow> check(
       Collection<DocumentRow> rows, DocumentFile file, FileOptions options, FileFindings findings) {
     if (!options.allowsMissingRefs() && !file.isExport()) {
-      reportMissing(rows, file, findings);
+      reportMissing(rows, file, options, findings);
     }
     file.warnOfMissingTransactions(options);
     // The ref of a transaction is only a note, which other transactions and one document may have
@@ -45,21 +48,30 @@ final class ImportedRefs {
   }
 
   private static void reportMissing(
-      Collection<DocumentRow> rows, DocumentFile file, FileFindings findings) {
+      Collection<DocumentRow> rows, DocumentFile file, FileOptions options, FileFindings findings) {
+    List<DocumentRow> missing =
+        rows.stream().filter(row -> row.ref().isEmpty() && row.transaction().isEmpty()).toList();
+    if (missing.isEmpty()) {
+      return;
+    } else if (options.ignoresRefs()) {
+      findings.warn("the import %s", WITHOUT_REFS);
+      return;
+    }
     String detail =
         "has no ref; %s, or pass --allow-missing-refs"
             .formatted(
                 file.refHeading().isEmpty()
                     ? "name the column with your application's keys, such as --column ref=Order"
                     : "fill it in");
+    // A client may apply the first answer unseen. A missing ref can be added later; a wrong one
+    // stays.
+    List<String> answers = new ArrayList<>(List.of("ref="));
+    file.possibleRefHeadings().forEach(heading -> answers.add("ref=" + heading));
     SuggestedOption remedy =
-        SuggestedOption.of(
-            "allow_missing_refs",
-            "true",
-            "records documents without a ref, so a request for one of them would get a new number");
-    rows.stream()
-        .filter(row -> row.ref().isEmpty() && row.transaction().isEmpty())
-        .forEach(row -> findings.problem(row.row(), row.id(), detail, remedy));
+        answers.size() > 1
+            ? SuggestedOption.question("column", answers, WITHOUT_REFS)
+            : SuggestedOption.of("allow_missing_refs", "true", WITHOUT_REFS);
+    missing.forEach(row -> findings.problem(row.row(), row.id(), detail, remedy));
   }
 
   private static void reportShared(
@@ -81,7 +93,8 @@ final class ImportedRefs {
           SuggestedOption.of(
               "column",
               "ref=",
-              "ignores '%s', which doesn't identify a document".formatted(file.refHeading())));
+              "ignores '%s', which doesn't identify a document, and %s"
+                  .formatted(file.refHeading(), WITHOUT_REFS)));
     }
   }
 }

@@ -15,7 +15,7 @@ record ChosenColumns(
     Header header, Map<Column, Integer> positions, int type, List<Integer> cancellations) {
 
   /** How databases export a missing value. */
-  private static final Set<String> NULLS = Set.of("NULL", "\\N");
+  static final Set<String> NULLS = Set.of("NULL", "\\N");
 
   int position(Column column) {
     return positions.getOrDefault(column, -1);

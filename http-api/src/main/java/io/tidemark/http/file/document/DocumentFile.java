@@ -33,6 +33,7 @@ public final class DocumentFile {
       Pattern.compile("\\d(?:[.,]\\d+)?E\\+\\d\\d|#N/A|#(?:REF|VALUE|NUM|DIV/0)!|#NAME\\?|#{3,}");
 
   private final TableFile file;
+  private final ColumnChoice choice;
   private final ChosenColumns columns;
   private final FileLimits limits;
   private final FileFindings findings;
@@ -50,6 +51,7 @@ public final class DocumentFile {
 
   private DocumentFile(
       TableFile file,
+      ColumnChoice choice,
       ChosenColumns columns,
       FileOptions options,
       IdFormat ids,
@@ -57,6 +59,7 @@ public final class DocumentFile {
       PlausibleDates plausible,
       FileFindings findings) {
     this.file = file;
+    this.choice = choice;
     this.columns = columns;
     this.limits = limits;
     this.findings = findings;
@@ -89,9 +92,11 @@ public final class DocumentFile {
     Header header = SheetChoice.header(tables, options, ids, limits);
     String sheet = header.table().sheet();
     findings.setLayout(new FileLayout(sheets, sheet, header.headings(), Map.of(), List.of()));
-    ChosenColumns columns = new ColumnChoice(header, options, ids, limits).choose();
+    ColumnChoice choice = new ColumnChoice(header, options, ids, limits);
+    ChosenColumns columns = choice.choose(findings);
     DocumentFile documents =
-        new DocumentFile(file, columns, options, ids, limits, new PlausibleDates(today), findings);
+        new DocumentFile(
+            file, choice, columns, options, ids, limits, new PlausibleDates(today), findings);
     Map<String, String> chosen = new LinkedHashMap<>();
     columns
         .positions()
@@ -159,6 +164,13 @@ public final class DocumentFile {
   /** Returns the heading of the refs; empty if there is no such column. */
   public String refHeading() {
     return columns.heading(Column.REF);
+  }
+
+  /** Returns the headings that could have the refs, if neither refs nor transactions are read. */
+  public List<String> possibleRefHeadings() {
+    return (columns.has(Column.REF) || columns.has(Column.TRANSACTION))
+        ? List.of()
+        : choice.possibleRefs(columns);
   }
 
   /** Returns the heading of {@link DocumentRow#type}; empty if there is no such column. */

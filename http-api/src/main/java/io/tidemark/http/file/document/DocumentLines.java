@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -23,7 +25,9 @@ final class DocumentLines {
   private final IdFormat ids;
   private final FileLimits limits;
   private final Set<Integer> lines = new HashSet<>();
-  private int firstLineWithId = Integer.MAX_VALUE;
+  private final NavigableMap<Integer, IdRow> idsByLine = new TreeMap<>();
+
+  private record IdRow(TableRow header, TableRow row, int position, boolean hasOneId) {}
 
   /** Examines one worksheet, or all ways to split one text. */
   DocumentLines(List<Table> splits, FileOptions options, IdFormat ids, FileLimits limits)
@@ -47,12 +51,14 @@ final class DocumentLines {
   }
 
   /** Rows above the header are skipped, so the counter could issue their numbers again. */
-  void requireNoneAbove(Header header) {
-    if (firstLineWithId < header.number()) {
+  void requireNoneAbove(Header header) throws IOException {
+    List<TitleNumbers.Cell> above =
+        idsByLine.headMap(header.number()).values().stream().map(DocumentLines::cell).toList();
+    if (!above.isEmpty() && !new ColumnChoice(header, options, ids, limits).areTitles(above)) {
       throw new UnreadableFileException(
-          ("has an ID in row %d, but row %d looks like the header; save each table as its own"
-                  + " file, or remove the row that doesn't belong")
-              .formatted(firstLineWithId, header.number()));
+          ("has an ID in row %d, but row %d looks like the header; save each table as its own file."
+               + " If the rows above are only titles, remove them or pass --column id=HEADING")
+              .formatted(idsByLine.firstKey(), header.number()));
     }
   }
 
@@ -69,10 +75,11 @@ final class DocumentLines {
         // A blank line may separate titles from the real header. Worksheets omit blank rows.
         isSameBlock &= row.number() == nextLine && !row.filled().isEmpty();
         nextLine = row.number() + lineCount(row, table);
-        boolean hasId = IntStream.of(idColumns).mapToObj(row::text).anyMatch(this::isId);
+        int[] withId = IntStream.of(idColumns).filter(i -> isId(row.text(i))).toArray();
+        boolean hasId = withId.length > 0;
         if (hasId) {
           hasAnyId = true;
-          firstLineWithId = Math.min(firstLineWithId, row.number());
+          idsByLine.put(row.number(), new IdRow(header, row, withId[0], withId.length == 1));
         }
         if ((hasId || (isSameBlock && isUnnumbered(row, header, idColumns)))
             && !hasSeveralHeadings(row)) {
@@ -83,6 +90,25 @@ final class DocumentLines {
     if (hasAnyId) {
       lines.addAll(found);
     }
+  }
+
+  /** "Type, Invoice" may be a filter instead of a header, and "Status, Number" a summary. */
+  private static TitleNumbers.Cell cell(IdRow id) {
+    String heading = id.header().text(id.position());
+    List<String> cells = id.header().filled();
+    int index = cells.indexOf(heading);
+    boolean mayBeTitle = id.hasOneId() && InvoiceColumns.of(cells).customer() < 0;
+    boolean isValue =
+        index % 2 == 1
+            && cells.size() % 2 == 0
+            && (!Headings.isUsual(heading)
+                || Headings.TYPE.includes(cells.get(index - 1))
+                || cells.size() == 2);
+    return new TitleNumbers.Cell(
+        id.row(),
+        id.position(),
+        mayBeTitle && isValue,
+        mayBeTitle && Headings.NUMBER.includes(heading));
   }
 
   /** A wrong split need not be valid CSV. Reading the documents reports errors in the right one. */

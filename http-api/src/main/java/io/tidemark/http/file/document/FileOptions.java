@@ -178,6 +178,11 @@ public final class FileOptions {
     return switches.contains("allow_missing_refs");
   }
 
+  /** Returns whether the user has said that no column has the refs. */
+  public boolean ignoresRefs() {
+    return "".equals(heading(Column.REF));
+  }
+
   public boolean allowsJump() {
     return switches.contains("allow_jump");
   }

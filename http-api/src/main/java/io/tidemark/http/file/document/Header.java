@@ -155,6 +155,11 @@ record Header(Table table, int number, List<String> headings, List<TableRow> tit
         .toList();
   }
 
+  /** Returns the positions of the columns with usual headings, in the order of their kinds. */
+  List<Integer> headed(Headings... kinds) {
+    return Stream.of(kinds).flatMap(kind -> positions(kind::includes).stream()).distinct().toList();
+  }
+
   String quoted(List<Integer> positions) {
     return positions.stream()
         .map(i -> "'" + headings.get(i) + "'")

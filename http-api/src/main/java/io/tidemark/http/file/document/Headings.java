@@ -1,6 +1,8 @@
 package io.tidemark.http.file.document;
 
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -60,6 +62,11 @@ enum Headings {
 
   private static final int LENGTH_MAX = 80;
   private static final Pattern IN_UTC = Pattern.compile(" (?:utc|gmt)$");
+  private static final Pattern INVOICE =
+      Pattern.compile("\\binv(?:oice|\\b)|rechnung|fa[ckt]?tuu?r");
+  private static final Pattern PREFIX = Pattern.compile("invoice|doc|rechnungs|beleg");
+  private static final Pattern STATUS_OF =
+      Pattern.compile(" ?status$|^(?:status|statut|etat|estado|stato) (?:\\w{1,3} )*");
 
   private final Pattern pattern;
 
@@ -77,6 +84,41 @@ enum Headings {
     return !Set.of("no", "n", "invoice", "issued").contains(words)
         && Stream.of(DOCUMENT_NUMBER, NUMBER, KEY, DOCUMENT_DATE, DATE, BOOKING_DATE, STATUS, TYPE)
             .anyMatch(kind -> kind.pattern.matcher(words).matches());
+  }
+
+  /** Tells "Invoice date" from "Billing date". */
+  static boolean mentionsInvoice(String heading) {
+    return INVOICE.matcher(words(heading)).find();
+  }
+
+  /** Returns whether a {@link #KEY} or a {@link #STATUS} says that it is the document's. */
+  static boolean hasPrefix(String heading) {
+    return PREFIX.matcher(words(heading)).lookingAt();
+  }
+
+  /** Tells "Status" and "Statut de la facture" from the status of an order or a subscription. */
+  static boolean isDocumentStatus(String heading) {
+    String subject = STATUS_OF.matcher(words(heading)).replaceFirst("");
+    return STATUS.includes(heading)
+        || (DOCUMENT_NUMBER.includes(subject) && !subject.equals("billing"));
+  }
+
+  /** Recognizes "issued_at" and "Invoice created", but not "Invoice due". */
+  static boolean resemblesDocumentDate(String heading) {
+    List<String> words = List.of(words(heading).split(" "));
+    Predicate<String> isAboutDocument =
+        word ->
+            mentionsInvoice(word)
+                || Stream.of(
+                        word + " date",
+                        word + " on",
+                        "date " + word,
+                        "fecha " + word,
+                        "data " + word)
+                    .anyMatch(DOCUMENT_DATE::includes);
+    return words.stream().anyMatch(isAboutDocument)
+        && words.stream().filter(isAboutDocument.negate()).noneMatch(Vocabulary::isStatus)
+        && !ABOUT_CANCELLING.includes(heading);
   }
 
   static boolean saysUtc(String heading) {

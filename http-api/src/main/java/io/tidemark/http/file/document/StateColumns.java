@@ -39,6 +39,10 @@ final class StateColumns {
   private final StateQuestion struck = new StateQuestion();
   private final StateQuestion unused = new StateQuestion();
   private final Map<String, Optional<RowState>> meanings = new HashMap<>();
+
+  /** Whether the status may be that of something else, such as a subscription. */
+  private final boolean isStatusAssumed;
+
   private int documents;
   private int cancelled;
 
@@ -64,6 +68,10 @@ final class StateColumns {
         marked.stream().map(i -> new CancellationMarks(columns, i, options, plausible)).toList();
     this.hints = new CancellationHints(columns, marked, Set.copyOf(named.values()), findings);
     this.paidOrCancelled = new PaidOrCancelled(columns);
+    this.isStatusAssumed =
+        options.heading(Column.STATE) == null
+            && !columns.header().isMissing()
+            && !Headings.isDocumentStatus(columns.heading(Column.STATE));
   }
 
   /** Returns the marks that cancel a document, as {@code --cancelled-if} takes them. */
@@ -79,12 +87,17 @@ final class StateColumns {
     String status = columns.text(row, Column.STATE);
     RowState state = meaning(status);
     paidOrCancelled.noteRow(row.number(), id, status);
-    if (state == RowState.CANCELLED || meetsCondition(row)) {
+    boolean isDoubtful =
+        state == RowState.CANCELLED && isStatusAssumed && options.stateOf(status) == null;
+    if ((state == RowState.CANCELLED && !isDoubtful) || meetsCondition(row)) {
       return RowState.CANCELLED;
     }
     RowState marked = readMarks(row, id, state);
     if (marked != null) {
       return marked;
+    } else if (isDoubtful) {
+      reportAssumed(row, id, Cells.oneLine(status));
+      return findings.isComparison() ? state : null;
     } else if (state == RowState.SKIP) {
       return state;
     }
@@ -207,6 +220,16 @@ final class StateColumns {
             "cancelled_if",
             List.of(never, heading),
             "assumes that the status is right, and ignores this column"));
+  }
+
+  private void reportAssumed(TableRow row, String id, String status) {
+    StateQuestion question = new StateQuestion();
+    question.add(row.number(), id);
+    question.askOrWarn(
+        findings,
+        "has '%s' in the column '%s', which may not be about the document"
+            .formatted(status, columns.heading(Column.STATE)),
+        status);
   }
 
   private void reportUnknown(TableRow row, String id, String status) {

@@ -13,6 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The text of a document never becomes the header, which would hide the documents above it. */
 final class DocumentLinesTest {
 
+  private static final String TABLE =
+      "Order,Invoice no,Invoice date,Status\no1,101,2026-01-15,Paid\no2,102,2026-01-16,Open";
+
   private static List<String> ids(String text, String... options) throws Exception {
     ReadFile file = ReadFile.of(ReadFile.PLAIN, text, options);
     assertEquals(List.of(), file.problems());
@@ -60,6 +63,49 @@ final class DocumentLinesTest {
   void aFileWhoseBestHeaderIsADocumentIsRefused(String text) {
     String message = assertThrows(UnreadableFileException.class, () -> ids(text)).getMessage();
     assertTrue(message.contains("has no header"), message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Type:,Invoice\nYear:,2026",
+        "Type,Invoice\nFiscal year,2025\nMonth,12\nTotal amount,300",
+        "Belegart,Rechnung\nJahr,2026",
+        "Document type:,Invoice\nFrom:,1\nTo:,999",
+        "Document type,Invoice\nFrom,101\nTo,102",
+        "Type:,Invoice,Currency:,EUR\nCount:,2,Printed:,2026-02-01",
+        "Sorted by,Invoice no\nRows,2",
+        "Type,Invoice\nCount,2\nTotal,300",
+        "Status,Number,Amount\nPaid,1,100\nOpen,1,200\nTotal,2,300"
+      })
+  void filtersAndTotalsAboveTheHeaderAreSkipped(String titles) throws Exception {
+    for (String gap : List.of("\n", "\n\n")) {
+      assertEquals(List.of("101", "102"), ids(titles + gap + TABLE));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"From:,1\n", "From,101\n", "Year,2026\n"})
+  void aFilterMayStandAboveAnUnknownHeading(String title) throws Exception {
+    assertEquals(List.of("101", "102"), ids(title + TABLE.replace("Invoice no", "Lasku")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Type,Invoice\nSale,99",
+        "Name,Invoice no\nMegaphone,99",
+        "Name,Invoice no,Date\nOak:,99,2026-01-14",
+        "Type,Invoice\nSale,101\nCredit,103",
+        "Status,Number\nVoid,101",
+        "Customer,Invoice no\nTotal,99",
+        "Customer,Invoice no,Amount\nOak,101,5",
+        "Customer,Number\nTotal,99",
+        "Customer,No,City,Amount\nVodaphone,99,Rome,5",
+        "Type:,Invoice\nYear:,2026\n\nInvoice no,Customer\n99,Oak"
+      })
+  void aTableThatResemblesFiltersIsRefused(String first) {
+    assertThrows(UnreadableFileException.class, () -> ids(first + "\n\n" + TABLE));
   }
 
   @Test
