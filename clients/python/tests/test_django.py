@@ -177,11 +177,12 @@ def test_existing_migrations_stay_current():
     assert set(options) == {"namespace", "ref", "max_length", "unique", "blank", "editable"}
 
 
-def test_an_old_row_of_a_closed_period_is_saved_without_a_number(node, caplog):
+@pytest.mark.parametrize("code", ["period_not_open", "books_closed"])
+def test_an_old_row_of_a_closed_period_is_saved_without_a_number(node, caplog, code):
     OldInvoice(order=7).save_base(raw=True)
     row = OldInvoice.objects.get()
     row.paid = True
-    node.script(problem(403, "not_allowed"), problem(409, "period_not_open"))
+    node.script(problem(403, "not_allowed"), problem(409, code))
     with pytest.raises(RefusedError, match="not_allowed"):
         row.save()
     row.save()
@@ -189,12 +190,13 @@ def test_an_old_row_of_a_closed_period_is_saved_without_a_number(node, caplog):
     assert "stays empty" in caplog.text
 
 
-def test_a_closed_period_refuses_new_rows_and_new_numbers(node):
+@pytest.mark.parametrize("code", ["period_not_open", "books_closed"])
+def test_a_closed_period_refuses_new_rows_and_new_numbers(node, code):
     cleared = OldInvoice.objects.create(order=7)
     cleared.number = None
-    node.script(problem(409, "period_not_open"))
+    node.script(problem(409, code))
     for row in (cleared, OldInvoice(order=8), Invoice(order=9)):
-        with pytest.raises(RefusedError, match="period_not_open"):
+        with pytest.raises(RefusedError, match=code):
             row.save()
 
 

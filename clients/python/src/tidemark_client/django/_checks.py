@@ -39,6 +39,7 @@ def check_field(field: NumberField, others: list[NumberField]) -> Iterator[check
         yield from _check_repeatable(field, source)
     if not any(source.default is uuid.uuid4 for source in sources):
         yield from _check_unshared(field, others)
+    yield from _check_auto_increment(field, sources)
     if not _unique(field, sources):
         yield checks.Warning(
             f"two rows can have the same ref {field.ref!r}, and so the same number",
@@ -72,12 +73,28 @@ def _check_repeatable(field: NumberField, source: Any) -> Iterator[checks.CheckM
             obj=field,
             id="tidemark.W002",
         )
-    elif not field.after_commit and _refers_to_generated(source):
+    elif not field.after_commit and any(map(_generated, _targets(source))):
         yield checks.Warning(
             f"a rollback loses the number if the same transaction creates the {source.name}",
             hint="Use after_commit=True.",
             obj=field,
             id="tidemark.W003",
+        )
+
+
+def _check_auto_increment(field: NumberField, sources: list[Any]) -> Iterator[checks.CheckMessage]:
+    keys = [key for source in sources for key in (source, *_targets(source))]
+    counted = any(isinstance(key, models.AutoField) for key in keys)
+    # A related row's UUID doesn't help: a restored database has the same one.
+    random = any(isinstance(source, models.UUIDField) and source.unique for source in sources)
+    if counted and not random:
+        yield checks.Warning(
+            f"the ref {field.ref!r} rests on an auto-increment key, which a second or a restored "
+            "database repeats, so two rows can get the same number",
+            hint="Build it from a unique UUIDField, with after_commit=True. Number all waiting "
+            "rows before you change a ref.",
+            obj=field,
+            id="tidemark.W006",
         )
 
 
@@ -105,11 +122,11 @@ def _generated(source: Any) -> bool:
     )
 
 
-def _refers_to_generated(source: Any) -> bool:
+def _targets(source: Any) -> Iterator[Any]:
     # A related model that doesn't exist remains a string, which Django's own checks report.
-    if not source.is_relation or isinstance(source.related_model, str):
-        return False
-    return _generated(source.target_field) or _refers_to_generated(source.target_field)
+    if source.is_relation and not isinstance(source.related_model, str):
+        yield source.target_field
+        yield from _targets(source.target_field)
 
 
 def _unique(field: NumberField, sources: list[Any]) -> bool:

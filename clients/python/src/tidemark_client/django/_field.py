@@ -37,13 +37,14 @@ class NumberField(_CharField):
     they write it. After a rollback, only a retry with the same `ref` puts that number to use. So
     don't build it from a random default, or a key that the same database transaction generates.
     Cancel an abandoned number with `get_client().cancel_document`. An old row whose period isn't
-    open is saved without a number.
+    open, or whose books are closed, is saved without a number.
 
     Each row costs one request. To copy a row, clear its number, as you would any unique field.
 
     Args:
         namespace: the namespace of the numbers.
         ref: a format string over the model's fields. It must be unique, and never change.
+            Avoid auto-increment keys, which a second or a restored database repeats.
         series: another such string, if the namespace's template has a series.
         date_field: the field with the document date. A `DateTimeField` is read in `TIME_ZONE`,
             which must be the namespace's zone. If it has `auto_now_add`, declare it first.
@@ -71,7 +72,7 @@ class NumberField(_CharField):
         if when is not None and not (after_commit and isinstance(when, models.Q)):
             raise ValueError("when must be a Q object, and needs after_commit=True")
         if not _placeholders(ref):
-            raise ValueError(f'ref must name a field, as in "order-{{order_id}}", not {ref!r}')
+            raise ValueError(f'ref must name a field, as in "invoice-{{uuid}}", not {ref!r}')
         options: dict[str, Any] = {**_DEFAULTS, "null": after_commit, **kwargs}
         super().__init__(*args, **options)
 
@@ -113,7 +114,7 @@ class NumberField(_CharField):
             try:
                 number = self.request_number(model_instance)
             except RefusedError as error:
-                closed = error.code is ErrorCode.PERIOD_NOT_OPEN
+                closed = error.code in (ErrorCode.PERIOD_NOT_OPEN, ErrorCode.BOOKS_CLOSED)
                 if add or not closed or not self._stored_unnumbered(model_instance):
                     raise
                 log.warning("%s of row %s stays empty: %s", self, model_instance.pk, error)
