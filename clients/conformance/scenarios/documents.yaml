@@ -10,6 +10,10 @@
       expect: {ok: {id: "1", ref: *ref, state: issued}}
     - send: {op: generate_for, namespace: $name, ref: refund, corrects: "1"}
       expect: {ok: {id: "2"}}
+    - send: {op: generate_for, namespace: $name, ref: refund}
+      expect: {ok: {id: "2"}}
+    - send: {op: generate_for, namespace: $name, ref: refund, corrects: "2"}
+      expect: {error: {kind: refused, code: ref_conflict}}
     - send: {op: find_document, namespace: $name, ref: refund}
       expect: {ok: {corrects: "1"}}
     - faults: [{do: drop_response, times: 1}]

@@ -43,6 +43,17 @@
     - *already_ended
     - *already_ended
 
+- name: an order that is retried after midnight gets its number
+  offline: true
+  level: 11
+  numbers: 1
+  steps:
+    - send: {<<: *order, date: "2026-01-05"}
+      expect: {body: $name}
+    - *commit
+    - send: {<<: *order, date: "2026-01-06"}
+      expect: *committed
+
 - name: an order survives a crash in its body
   numbers: 1
   steps:

@@ -227,7 +227,8 @@ func (d *driver) prefetch(ctx context.Context, cmd command) ([]string, error) {
 func (d *driver) transact(ctx context.Context, cmd command) (tidemark.Transaction, error) {
 	req := tidemark.TransactionRequest{ID: cmd.ID, TTL: cmd.ttl()}
 	for _, name := range slices.Sorted(maps.Keys(cmd.Reserve)) {
-		req.Reserve = append(req.Reserve, tidemark.Reservation{Namespace: name, Count: cmd.Reserve[name]})
+		item := tidemark.Reservation{Namespace: name, Count: cmd.Reserve[name], Date: cmd.Date}
+		req.Reserve = append(req.Reserve, item)
 	}
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()

@@ -64,7 +64,7 @@ func (f *Fake) generateFor(item tidemark.Reservation, ref string) (object, *prob
 		doc = f.register(item, f.nextIDs(item)[0])
 		doc.Ref = ref
 	}
-	if doc.Series != item.Series || doc.Corrects != item.Corrects {
+	if doc.Series != item.Series || (item.Corrects != "" && doc.Corrects != item.Corrects) {
 		return nil, refuse(409, tidemark.CodeRefConflict, "ref %q has another series, or corrects another document", ref)
 	}
 	return object{"id": doc.ID, "state": doc.State}, nil

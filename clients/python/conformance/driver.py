@@ -109,7 +109,14 @@ class Driver:
         return [id for batch in batches for id in batch]
 
     async def transaction(self, request: Json) -> Json:
-        block = self.client.transaction(ttl=request.get("ttl_s"), **pick(request, "id", "reserve"))
+        options = pick(request, "id", "reserve")
+        if "date" in request:
+            date = dt.date.fromisoformat(request["date"])
+            options["reserve"] = [
+                tidemark.Reservation(name, count, date=date)
+                for name, count in request["reserve"].items()
+            ]
+        block = self.client.transaction(ttl=request.get("ttl_s"), **options)
         try:
             async with AsyncExitStack() as stack:
                 tx = await enter(stack, block)

@@ -1,9 +1,10 @@
 import asyncio
+import datetime as dt
 import uuid
 
 import pytest
 
-from tidemark_client import AlreadyCommitted, RefusedError
+from tidemark_client import AlreadyCommitted, RefusedError, Reservation
 from tidemark_client.testing import AsyncFakeClient, FakeClient
 
 
@@ -27,13 +28,36 @@ def test_documents_are_found_corrected_and_cancelled(fake):
     assert fake.find_document("invoices", ref) is None
     assert fake.generate_for("invoices", ref) == fake.generate_for("invoices", ref) == "1"
     fake.generate_for("invoices", "refund", corrects="1")
+    assert fake.generate_for("invoices", "refund") == "2"
     with pytest.raises(RefusedError, match="ref_conflict"):
-        fake.generate_for("invoices", "refund")
+        fake.generate_for("invoices", "refund", corrects="2")
     assert fake.cancel_document("invoices", ref=ref).corrected_by == ("2",)
     assert fake.generate_with_state("invoices", ref).state == "cancelled"
     assert [each.id for each in fake.documents("invoices", state="issued")] == ["2"]
     with pytest.raises(NotImplementedError, match="periods"):
         list(fake.documents("invoices", period="2026"))
+
+
+def test_arguments_that_a_cluster_refuses_are_refused(fake):
+    now = dt.datetime.now(dt.timezone.utc)
+    with pytest.raises(TypeError, match="ref must be a str"):
+        fake.generate_for("invoices", 17)
+    with pytest.raises(TypeError, match="not a datetime"):
+        fake.generate_for("invoices", "a", date=now)
+    with pytest.raises(TypeError, match="not a datetime"):
+        fake.transaction("a", [Reservation("invoices", date=now)])
+
+
+def test_an_order_that_is_retried_after_midnight_keeps_its_date(fake):
+    first, second = dt.date(2026, 12, 31), dt.date(2027, 1, 1)
+    with fake.transaction("a", [Reservation("invoices", date=first)]):
+        pass
+    retry = fake.transaction("a", [Reservation("invoices", date=second)])
+    with pytest.raises(AlreadyCommitted), retry:
+        pytest.fail("the body ran")
+    with pytest.raises(RefusedError, match="key_reused"), fake.transaction("a", {"invoices": 2}):
+        pytest.fail("the body ran")
+    assert [each.date for each in fake.documents("invoices")] == [first]
 
 
 def test_a_void_is_final_and_makes_compensations_due(fake):

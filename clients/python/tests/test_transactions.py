@@ -122,3 +122,21 @@ def test_an_id_of_none_and_ids_before_the_commit_warn():
         block = FakeClient().transaction(None, {"invoices": 1})
     with block as tx, pytest.warns(RuntimeWarning, match="after the block"):
         assert tx.ids == []
+
+
+def test_only_a_listed_exception_keeps_the_order_open_for_a_retry():
+    with FakeClient() as fake:
+
+        def pay(order, error=None):
+            with fake.transaction(order, {"invoices": 1}, keep_open_on=[TimeoutError]) as tx:
+                tx.add_compensation("https://shop.example/refund")
+                if error:
+                    raise error
+            return tx.ids
+
+        with pytest.raises(TimeoutError):
+            pay("retried", TimeoutError)
+        assert pay("retried") == ["1"]
+        with pytest.raises(KeyError):
+            pay("declined", KeyError)
+        assert [each.due for each in fake.compensations] == [False, True]

@@ -76,7 +76,10 @@ const operations: Record<string, (command: Command) => unknown> = {
     await Promise.all(Array.from({ length: workers }, work));
     return ids;
   },
-  async transaction({ id, reserve, ttl_s: ttlSeconds, compensations = [] }) {
+  async transaction({ id, reserve: counts, date, ttl_s: ttlSeconds, compensations = [] }) {
+    const reserve = date
+      ? Object.entries(counts ?? {}).map(([namespace, count]) => ({ namespace, count, date }))
+      : counts;
     const caller = new AbortController();
     const options = { ...(id && { id }), reserve, ttlSeconds, signal: caller.signal };
     const committed = await client.transaction(options, async (tx) => {

@@ -87,11 +87,13 @@ class Client:
         *,
         ttl: float | dt.timedelta | None = None,
         idempotency_key: str | None = None,
+        keep_open_on: Iterable[type[Exception]] = (),
     ) -> TransactionBlock:
         """Returns a `with` block that commits at its end, and voids if your code fails.
 
         The transaction stays open after an interruption or a `TidemarkError`, and if another
-        worker has opened it too.
+        worker has opened it too. `keep_open_on` lists further exceptions that leave it open for a
+        retry, such as Celery's `Retry`.
 
         `reserve` maps namespaces to counts, or lists `Reservation`s. `ttl` is in seconds, and is
         15 minutes by default. Without an `id`, the cluster generates one.
@@ -100,7 +102,8 @@ class Client:
         `RefusedError` if it is voided or cancelled. It runs again if the transaction is still
         open or has expired, so make its steps idempotent. A failed commit is never voided.
         """
-        return TransactionBlock(self._cluster, open_request(id, reserve, ttl, idempotency_key))
+        request = open_request(id, reserve, ttl, idempotency_key)
+        return TransactionBlock(self._cluster, request, keep_open_on)
 
     def lease(
         self, name: str, ttl: float | dt.timedelta = 30, *, holder: str | None = None
@@ -155,9 +158,11 @@ class AsyncClient(Operations):
         *,
         ttl: float | dt.timedelta | None = None,
         idempotency_key: str | None = None,
+        keep_open_on: Iterable[type[Exception]] = (),
     ) -> AsyncTransactionBlock:
         """Like `Client.transaction`, for `async with`. A cancellation leaves it open."""
-        return AsyncTransactionBlock(self._cluster, open_request(id, reserve, ttl, idempotency_key))
+        request = open_request(id, reserve, ttl, idempotency_key)
+        return AsyncTransactionBlock(self._cluster, request, keep_open_on)
 
     def lease(
         self, name: str, ttl: float | dt.timedelta = 30, *, holder: str | None = None

@@ -146,9 +146,7 @@ class FakeNode:
             ids = self._take(body)
             self._register(body, ids)
             self._refs[name, ref] = self._by_id(name, ids[0])
-        if any(
-            self._refs[name, ref].get(each) != body.get(each) for each in ("series", "corrects")
-        ):
+        if not _repeats(self._refs[name, ref], body, "series"):
             raise _Refusal(409, "ref_conflict", f"{ref} has another series or corrects another ID")
         return self._refs[name, ref]
 
@@ -185,9 +183,13 @@ class FakeNode:
         if not re.fullmatch(r"[A-Za-z0-9._-]{1,64}", id):
             detail = "a transaction's ID has 1 to 64 letters, digits, dots, dashes or underscores"
             raise _Refusal(422, "request_invalid", detail)
-        items = body.get("reserve", [])
+        items: list[Json] = body.get("reserve", [])
         if existing := self._transactions.get(id):
-            if existing.get("requested", items) != items:
+            first = existing.get("requested", items)
+            if len(first) != len(items) or not all(
+                _repeats(old, new, "namespace", "count", "number_at", "series")
+                for old, new in zip(first, items, strict=True)
+            ):
                 raise _Refusal(422, "idempotency_key_reused", f"{id} has other reservations")
             existing["shared"] = True
             return existing
@@ -264,6 +266,12 @@ class FakeNode:
         if released:
             del self._leases[name]
         return {"released": released}
+
+
+def _repeats(first: Json, retry: Json, *names: str) -> bool:
+    """A retry may have another date, and may leave out what the document corrects."""
+    same = all(first.get(name) == retry.get(name) for name in names)
+    return same and retry.get("corrects") in (None, first.get("corrects"))
 
 
 def _mark_cancelled(record: Json, body: Json) -> None:

@@ -54,9 +54,12 @@ async def end_transaction(cluster: Cluster, id: str, action: str, **fields: obje
 
 
 class _Block:
-    def __init__(self, cluster: Cluster, request: wire.Request) -> None:
+    def __init__(
+        self, cluster: Cluster, request: wire.Request, keep_open_on: Iterable[type[Exception]] = ()
+    ) -> None:
         self._cluster = cluster
         self._request = request
+        self._keep_open_on: tuple[type[Exception], ...] = (TidemarkError, *keep_open_on)
         self._transaction: Transaction | None = None
         self._process: tuple[int, int] | None = None
 
@@ -116,7 +119,7 @@ class _Block:
                 self._cluster, self.id, "commit", attempt=self.transaction.attempt
             )
         # A forked child's exit must not void.
-        elif self._process == current_process() and _is_application_failure(error):
+        elif self._process == current_process() and self._is_application_failure(error):
             # The exception's message may hold personal data.
             reason = f"the block raised {type(error).__name__}"
             await self._cluster.runtime.shield(self._void_unless_shared(reason))
@@ -136,11 +139,10 @@ class _Block:
         except TidemarkError as error:
             log.warning("couldn't void transaction %s; if open, it will expire: %s", self.id, error)
 
-
-def _is_application_failure(error: BaseException) -> bool:
-    return not any(
-        isinstance(each, TidemarkError) or is_interruption(each) for each in causes(error)
-    )
+    def _is_application_failure(self, error: BaseException) -> bool:
+        return not any(
+            isinstance(each, self._keep_open_on) or is_interruption(each) for each in causes(error)
+        )
 
 
 class TransactionBlock(_Block):

@@ -49,6 +49,11 @@ def _segment(value: str) -> str:
 
 def fields(values: Json) -> Json:
     """Omits absent values, and formats dates."""
+    for name in ("ref", "series", "corrects"):
+        if not isinstance(values.get(name), str | None):
+            raise TypeError(f"{name} must be a str, not {type(values[name]).__name__}")
+    if any(isinstance(values.get(name), dt.datetime) for name in ("date", "from", "to")):
+        raise TypeError("expected a date, not a datetime; use value.astimezone(zone).date()")
     return {
         name: value.isoformat() if isinstance(value, dt.date) else value
         for name, value in values.items()

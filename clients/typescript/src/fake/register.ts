@@ -11,7 +11,8 @@ export class FakeRegister {
     const { namespace, ref, count } = body;
     const known = ref === undefined ? undefined : this.#withRef(namespace, ref);
     if (known) {
-      if (known.series !== (body.series ?? null) || known.corrects !== (body.corrects ?? null)) {
+      const corrects = body.corrects ?? known.corrects;
+      if (known.series !== (body.series ?? null) || known.corrects !== corrects) {
         throw new Refusal(409, "ref_conflict", `${ref} has another series or corrects another ID`);
       }
       return { id: known.id, state: known.state };

@@ -78,7 +78,8 @@ final class FakeRegister {
     }
     Map<String, Object> document = byRef(nameIn(request), ref);
     for (String field : List.of("series", "corrects")) {
-      if (!request.text(field).equals(document.getOrDefault(field, ""))) {
+      boolean omitted = field.equals("corrects") && request.text(field).isEmpty();
+      if (!omitted && !request.text(field).equals(document.getOrDefault(field, ""))) {
         throw FakeProblem.of(409, "ref_conflict", ref + " has a number with another " + field);
       }
     }

@@ -122,12 +122,29 @@ final class FakeTransactions {
     if (attempt.number.isEmpty()) {
       throw ended(attempt.id, "was voided before it was opened");
     }
-    if (!attempt.request.objects("reserve").equals(request.objects("reserve"))) {
+    if (!repeats(attempt.request.objects("reserve"), request.objects("reserve"))) {
       throw FakeProblem.of(
           422, "idempotency_key_reused", attempt.id + " was opened with other items");
     }
     attempt.shared = true;
     return attempt.json();
+  }
+
+  /** A retry may have other dates, and may leave out what a document corrects. */
+  private static boolean repeats(List<JsonObject> first, List<JsonObject> retry) {
+    boolean same = first.size() == retry.size();
+    for (int i = 0; same && i < first.size(); i++) {
+      Map<String, Object> before = new HashMap<>(first.get(i).fields());
+      Map<String, Object> after = new HashMap<>(retry.get(i).fields());
+      before.remove("date");
+      after.remove("date");
+      if (!after.containsKey("corrects")) {
+        before.remove("corrects");
+        before.remove("corrects_namespace");
+      }
+      same = before.equals(after);
+    }
+    return same;
   }
 
   Object commit(String id, JsonObject request) throws MalformedResponseException {

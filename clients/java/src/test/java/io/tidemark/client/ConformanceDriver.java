@@ -174,7 +174,10 @@ final class ConformanceDriver {
     TransactionRequest order =
         id.isEmpty() ? TransactionRequest.unnamed() : TransactionRequest.named(id);
     for (Map.Entry<?, ?> item : members(request, "reserve").entrySet()) {
-      order = order.numbers((String) item.getKey(), ((Long) item.getValue()).intValue());
+      int count = ((Long) item.getValue()).intValue();
+      var numbers = TransactionRequest.Item.of((String) item.getKey()).count(count);
+      String date = request.text("date");
+      order = order.item(date.isEmpty() ? numbers : numbers.date(LocalDate.parse(date)));
     }
     if (request.number("ttl_s") > 0) {
       order = order.timeToLive(Duration.ofSeconds(request.number("ttl_s")));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,6 +59,20 @@ final class FakeTidemarkTest {
     assertEquals(
         List.of(new FakeTidemark.Compensation("https://shop.example/refund", "{}")),
         fake.compensations("a"));
+  }
+
+  @Test
+  void aRetryMayChangeTheDateAndOmitWhatItCorrects() {
+    client.generateFor("invoices", "sale");
+    LocalDate day = LocalDate.of(2026, 12, 31);
+    TransactionRequest refund = TransactionRequest.named("a");
+    TransactionRequest.Item item = TransactionRequest.Item.of("invoices");
+    client.reserve(refund.item(item.date(day).corrects("1")));
+    client.commit("a");
+
+    Transaction retried = client.reserve(refund.item(item.date(day.plusDays(1))));
+    assertEquals(List.of("2"), retried.ids("invoices"));
+    assertEquals("idempotency_key_reused", code(() -> client.reserve(refund.item(item.count(2)))));
   }
 
   @Test
