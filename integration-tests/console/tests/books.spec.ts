@@ -43,7 +43,7 @@ test('a reader uploads the books and sees the differences', async ({ page }) => 
   await screenshot(page, 'reconcile-differences');
 
   await field(page, 'To date').fill('2025-01-31');
-  await expect(card(page, 'Result')).toContainText('Your books and the register agree');
+  await expect(card(page, 'Result')).toContainText('2 rows were not compared');
   await expect(fact(page, 'Matching')).toHaveText('1');
   await field(page, 'To date').fill('2024-01-31');
   await expect(card(page, 'Result')).toContainText('Nothing was compared');
@@ -182,6 +182,24 @@ test('a second import fills in what the first one lacked', async ({ page }) => {
   await answer(page, 'Import documents');
   await expect(fact(card(page, 'Result'), 'Updated')).toHaveText('1');
   expect(await documentsOf(name)).toMatchObject([{ date: '2025-03-14' }]);
+});
+
+test('overwriting repairs the dates and cancellations of an earlier import', async ({ page }) => {
+  const name = await newSequence('repaired');
+  await importDocuments(name, [
+    { id: `${name}-0001`, ref: 'a', date: '2025-03-13' },
+    { id: `${name}-0002`, ref: 'b', date: '2025-03-14', state: 'cancelled' },
+  ]);
+  await open(page, `/documents/${name}/import`);
+  await upload(page, ['id,ref,date,state', `${name}-0001,a,2025-03-14,issued`, `${name}-0002,b,2025-03-14,issued`]);
+  await button(page, 'Overwrite recorded values').click();
+  await expect(fact(page, 'Updated')).toHaveText('2');
+  await button(page, 'Import…').click();
+  await expect(dialog(page)).toContainText('replace the recorded ones');
+  expect(await documentsOf(name)).toMatchObject([{ date: '2025-03-13' }, { state: 'cancelled' }]);
+  await answer(page, 'Import documents');
+  await expect(card(page, 'Result')).toContainText('The file was imported');
+  expect(await documentsOf(name)).toMatchObject([{ date: '2025-03-14' }, { state: 'issued' }]);
 });
 
 test('a file that is empty or too large says so', async ({ page }) => {

@@ -115,9 +115,13 @@ test('documents without a ref are cancelled by their number', async ({ page }) =
   await importDocuments(name, [{ id: `${name}-0001` }, { id: `${name}-0002` }]);
   await open(page, `/documents/${name}`);
   await button(page, 'Cancel by number').click();
-  await answer(page, 'Cancel document', { Number: `${name}-0009`, Reason: 'Wrong address' });
-  await expect(dialog(page).getByRole('alert')).toBeVisible();
-  await answer(page, 'Cancel document', { Number: `${name}-0001` });
+  await answer(page, 'Find document', { Number: `${name}-0001` });
+  const found = card(page, `Document ${name}-0001`);
+  await expect(fact(found, 'Document date')).toBeVisible();
+  await button(found, `Cancel ${name}-0001`).click();
+  await answer(page, 'Cancel document', { Reason: 'Wrong address' });
+  await expect(found).toContainText('Wrong address');
+  await page.goBack();
   await button(page, `Cancel ${name}-0002`).click();
   await answer(page, 'Cancel document', { Reason: 'Wrong amount' });
   await expect(rows(page, 'Documents', 'Cancelled')).toContainText(['Wrong amount', 'Wrong address']);

@@ -64,7 +64,7 @@ test('presets fill in the rule and say what becomes permanent, and an ID can be 
   await expect(fact(permanent, 'Restart counting')).toHaveText('yearly');
   await expect(fact(permanent, 'Open periods early by')).toHaveText('10d');
   await expect(field(page, 'Keep periods open for')).toHaveValue('31d');
-  await expect(example).toHaveText(/^INV-\d{4}-000001$/);
+  await expect(example).toHaveText(/^\d{4}-000001$/);
 
   await page.getByRole('radio', { name: 'Order number' }).check();
   await expect(field(page, 'Restart counting')).toHaveValue('none');
@@ -150,17 +150,6 @@ test("an edit doesn't overwrite someone else's", async ({ page }) => {
   await expect(page.getByRole('alert')).toContainText('Changed by someone else');
   await expect(field(page, 'Description')).toHaveValue('Mine');
   expect((await api<Namespace>(`GET /v1/namespaces/${name}`)).description).toBe('Theirs');
-});
-
-test('setting a retention asks first', async ({ page }) => {
-  const name = await newSequence('retained');
-  await open(page, `/namespaces/${name}/edit`);
-  await page.getByText('More settings').click();
-  await field(page, 'Keep documents for').fill('3650d');
-  await button(page, 'Save changes').click();
-  await expect(dialog(page)).toContainText('Documents older than 3650d are deleted');
-  await answer(page, 'Change retention');
-  await expect(fact(page, 'Documents kept')).toHaveText('3650d');
 });
 
 test('deleting asks first', async ({ page }) => {

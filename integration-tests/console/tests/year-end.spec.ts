@@ -14,6 +14,7 @@ import {
   rows,
   screenshot,
   test,
+  upload,
   visit,
 } from './support/console';
 
@@ -26,7 +27,7 @@ async function oldYear() {
     name,
     [1, 4].map((n) => ({ id: `${prefix}-2024-0${n}`, ref: `sale-${n}`, date: `2024-12-0${n}` })),
   );
-  return { name, invoice: `${prefix}-2024-01` };
+  return { name, prefix, invoice: `${prefix}-2024-01` };
 }
 
 test("an old year's unexplained numbers stay visible", async ({ page }) => {
@@ -43,6 +44,19 @@ test("an old year's unexplained numbers stay visible", async ({ page }) => {
   await screenshot(page, 'unexplained-overview');
   await missing.click();
   await expect(rows(page, 'Gaps')).toContainText(['Unexplained']);
+});
+
+test('a comparison covers all years, and is not green if it leaves rows out', async ({ page }) => {
+  const { name, prefix, invoice } = await oldYear();
+  await importDocuments(name, [{ id: `${prefix}-2025-01`, ref: 'january', date: '2025-01-02' }]);
+  await open(page, `/documents/${name}/reconcile`);
+  await expect(field(page, 'Period')).toHaveValue('all');
+  await upload(page, ['id', invoice, `${prefix}-2024-04`, `${prefix}-2025-01`]);
+  await expect(card(page, 'Result')).toContainText('Your books and the register agree');
+
+  await field(page, 'Period').selectOption('2025');
+  await expect(card(page, 'Result')).toContainText('2 rows were not compared');
+  await expect(card(page, 'Result')).not.toContainText('Your books and the register agree');
 });
 
 test('closing shows what is unfinished first, and can be undone', async ({ page }) => {
@@ -83,5 +97,6 @@ test('a transaction that closing would strand must end first', async ({ page }) 
   await expect(rows(page, 'Open transactions', id)).toContainText(date);
   await expect(page.getByRole('alert')).toContainText(id);
   await expect(button(page, `Close through ${date}…`)).toHaveCount(0);
+  await expect(card(page, 'Open transactions')).toContainText('tidemark tx commit');
   await screenshot(page, 'close-refused');
 });

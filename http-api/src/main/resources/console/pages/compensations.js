@@ -111,7 +111,7 @@ export function compensationButtons({ id, state, url }, reload) {
   async function dismiss() {
     const dismissed = await ask({
       title: 'Dismiss this compensation?',
-      text: html`Tidemark stops calling ${code(url)}. Do this once the step has been undone in another way.`,
+      text: html`Tidemark stops calling ${code(url)}. Do this once the step has been undone in another way. You can't retry it afterwards.`,
       fields: [{ name: 'reason', label: 'Reason', required: true }],
       confirm: 'Dismiss compensation',
       destructive: true,

@@ -9,11 +9,12 @@ import { repeat } from 'lit-html/directives/repeat.js';
 import { ApiError, call, path } from '../core/api.js';
 import { href, navigate } from '../core/router.js';
 import { can, grantedPatterns } from '../core/session.js';
-import { ask, toast } from '../ui/dialog.js';
+import { toast } from '../ui/dialog.js';
 import { field, onSubmit } from '../ui/form.js';
 import { code } from '../ui/format.js';
 import { card, empty, facts, failure, loaded } from '../ui/parts.js';
 import { previewedIds } from './namespace.js';
+import { saveWithRetention } from './retention.js';
 import { applicableFields, isFixed, PRESETS, patchOf, ruleOf, shownValue, valuesOfRule } from './rule-fields.js';
 
 const TYPING_PAUSE_MILLIS = 250;
@@ -228,8 +229,9 @@ class Editor {
     this.#saving = true;
     this.view.redraw();
     try {
+      const request = this.#saveRequest();
       /** @type {Namespace | undefined} */
-      const saved = await (this.#mayDeleteDocuments() ? this.#saveAfterAsking() : call(this.#saveRequest()));
+      const saved = await (this.#mayDeleteDocuments() ? saveWithRetention(request, this.view.signal) : call(request));
       if (saved) {
         navigate(href(path`/namespaces/${saved.name}`));
         toast(`Saved namespace ${saved.name}.`);
@@ -241,20 +243,10 @@ class Editor {
     this.view.redraw();
   };
 
+  /** Even a new namespace has documents, if one of that name was deleted. */
   #mayDeleteDocuments() {
     const { retention } = this.values;
-    return this.stored && retention && retention !== this.stored.retention;
-  }
-
-  /** @returns {Promise<Namespace | undefined>} */
-  #saveAfterAsking() {
-    return ask({
-      title: 'Change how long documents are kept?',
-      text: `Documents older than ${this.values.retention} are deleted from the register, and can't be brought back.`,
-      confirm: 'Change retention',
-      destructive: true,
-      request: () => this.#saveRequest(),
-    });
+    return retention && retention !== this.stored?.retention;
   }
 
   /** @param {ApiError} error */

@@ -10,6 +10,7 @@ import { ask, inform, toast } from '../ui/dialog.js';
 import { code, count, counted, time } from '../ui/format.js';
 import { card, copyable, facts, loaded, notice } from '../ui/parts.js';
 import { exhaustion, kindOf, rateOf } from './namespaces.js';
+import { retentionNotice } from './retention.js';
 
 const REFRESH_MILLIS = 5000;
 
@@ -32,6 +33,7 @@ export function namespacePage(view, name) {
         (value) => html`
           ${value.description ? html`<p class="muted">${value.description}</p>` : nothing}
           ${value.held ? notice('bad', 'On hold after a restore', html`It issues nothing until you run ${code(`tidemark namespace resume ${name}`)}.`) : nothing}
+          ${retentionNotice(value)}
           <div class="columns wide-first">
             <div class="stack">${usage(value)}${card('Rule', rule(value))}${howToUse(value, preview.reload)}</div>
             ${card('Preview', loaded(preview, previewedIds))}

@@ -122,7 +122,7 @@ const FIELDS = [
     frozen: true,
     advanced: true,
   },
-  { name: 'retention', label: 'Keep documents for', placeholder: 'for ever, or such as 3650d', advanced: true },
+  { name: 'retention', label: 'Keep documents for', placeholder: 'for ever, or such as 10y', advanced: true },
   { name: 'labels', label: 'Labels', type: 'lines', hint: 'One name=value per line.', advanced: true },
 ];
 
@@ -144,7 +144,7 @@ export const PRESETS = [
     values: {
       kind: 'sequence',
       mode: 'gapless',
-      template: 'INV-{date:yyyy}-{seq:6}',
+      template: '{date:yyyy}-{seq:6}',
       reset: 'yearly',
       zone: Intl.DateTimeFormat().resolvedOptions().timeZone,
       late: '31d',

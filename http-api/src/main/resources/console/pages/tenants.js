@@ -115,7 +115,7 @@ function wholeNumber(label, text) {
 async function remove({ name }) {
   const deleted = await ask({
     title: `Delete tenant ${name}?`,
-    text: "Its applications can no longer get IDs. You can't undo this.",
+    text: "Its applications can no longer get IDs, its documents can never be read again, and its token issuers and destinations are removed. If it had numbers or documents, its name can't be used again. You can't undo this.",
     confirm: 'Delete tenant',
     destructive: true,
     request: () => ({ method: 'DELETE', path: path`/v1/tenants/${name}` }),

@@ -135,7 +135,10 @@ function endButton({ id, state, attempt, reserved }, reload) {
   const allowed = can('issue') && reserved.every(({ namespace }) => can('issue', namespace));
   if (!allowed || (state !== 'open' && state !== 'committed')) return nothing;
   const [verb, route, extra] = state === 'open' ? ['Void', 'void', { attempt }] : ['Cancel', 'cancel', {}];
-  const undoing = state === 'open' ? 'Its compensations are called.' : CANCEL_UNDOES_NOTHING;
+  const undoing =
+    state === 'open'
+      ? "Its compensations are called, and your application can't commit or reopen it."
+      : CANCEL_UNDOES_NOTHING;
 
   async function end() {
     const ended = await ask({

@@ -5,7 +5,7 @@
 import { html, nothing, render } from 'lit-html';
 import { ApiError, call } from '../core/api.js';
 import { field, onSubmit, valuesOf } from './form.js';
-import { failure } from './parts.js';
+import { failure, notice } from './parts.js';
 
 const TOAST_MILLIS = 6000;
 
@@ -45,13 +45,14 @@ export function inform(title, content) {
  * @param {object} question
  * @param {string} question.title
  * @param {unknown} [question.text] the consequences
+ * @param {string[]} [question.warnings] from a dry run
  * @param {Field[] | ((values: FormValues) => Field[])} [question.fields] a function if they depend on a choice
  * @param {string} question.confirm the label of the button
  * @param {boolean} [question.destructive]
  * @param {(values: FormValues) => ApiRequest} question.request may throw an ApiError
  * @returns {Promise<T | undefined>} the response, unless the user declined
  */
-export async function ask({ title, text, fields = [], confirm, destructive, request }) {
+export async function ask({ title, text, warnings = [], fields = [], confirm, destructive, request }) {
   /** @type {Promise<T> | undefined} */
   let response;
   /** @type {FormValues} */
@@ -79,6 +80,7 @@ export async function ask({ title, text, fields = [], confirm, destructive, requ
         <form @change=${onChange} @submit=${onSubmit(submit)}>
           <h2 id="dialog-title">${title}</h2>
           ${text ? html`<p>${text}</p>` : nothing}
+          ${warnings.map((warning) => notice('warning', 'Warning', warning))}
           ${(Array.isArray(fields) ? fields : fields(entered)).map((each) => field(each, 'dialog'))}
           ${failure(error)}
           <div class="actions">

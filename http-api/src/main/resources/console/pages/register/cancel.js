@@ -1,9 +1,10 @@
 // Cancels a document, from its row or by its number.
 
-/** @import { ListedDocument } from '#api' */
+/** @import { ListedDocument, SearchResult } from '#api' */
 /** @import { ApiRequest } from '../../core/api.js' */
 import { html, nothing } from 'lit-html';
 import { path } from '../../core/api.js';
+import { href, navigate } from '../../core/router.js';
 import { can } from '../../core/session.js';
 import { ask, toast } from '../../ui/dialog.js';
 import { CANCEL_UNDOES_NOTHING } from '../compensations.js';
@@ -38,35 +39,30 @@ export function cancelButton(namespace, document, reload) {
 }
 
 /**
+ * Leads to the document first, because a mistyped number is usually another customer's invoice.
  * @param {string} namespace
- * @param {() => void} reload
  */
-export function cancelByNumberButton(namespace, reload) {
+export function cancelByNumberButton(namespace) {
   if (!can('issue', namespace)) return nothing;
 
-  async function cancel() {
-    /** @type {ListedDocument | undefined} */
-    const cancelled = await ask({
+  async function find() {
+    /** @type {SearchResult | undefined} */
+    const found = await ask({
       title: 'Cancel a document',
-      text: `${IF_SENT} ${STAYS} No payment is refunded. You can't undo this.`,
-      fields: [
-        { name: 'id', label: 'Number', required: true, hint: "As printed on the document, not the order's." },
-        REASON,
-      ],
-      confirm: 'Cancel document',
-      destructive: true,
-      request: ({ id, reason }) => cancellation(namespace, { id }, reason),
+      text: 'You see its order and its date before you cancel it.',
+      fields: [{ name: 'q', label: 'Number', required: true, hint: "As printed on the document, not the order's." }],
+      confirm: 'Find document',
+      request: ({ q }) => ({ path: '/v1/search', query: { q, namespace } }),
     });
-    if (cancelled) toast(`Cancelled ${cancelled.id}.`);
-    reload();
+    if (found) navigate(href('/search', { q: found.query, namespace }));
   }
-  return html`<button type="button" @click=${cancel}>Cancel by number</button>`;
+  return html`<button type="button" @click=${find}>Cancel by number</button>`;
 }
 
 /**
  * Prefers the ref, which works for every kind of ID and during an upgrade.
  * @param {string} namespace
- * @param {Partial<Pick<ListedDocument, 'id' | 'ref' | 'transaction'>>} document
+ * @param {Pick<ListedDocument, 'id' | 'ref' | 'transaction'>} document
  * @param {string | undefined} reason
  * @returns {ApiRequest}
  */

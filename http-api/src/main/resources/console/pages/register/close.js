@@ -7,7 +7,7 @@ import { ApiError, path } from '../../core/api.js';
 import { here, href, navigate } from '../../core/router.js';
 import { ask, toast } from '../../ui/dialog.js';
 import { field, onSubmit } from '../../ui/form.js';
-import { counted, relativeTime, time } from '../../ui/format.js';
+import { code, counted, relativeTime, time } from '../../ui/format.js';
 import { transactionLink } from '../../ui/links.js';
 import { card, loaded, notice } from '../../ui/parts.js';
 import { table } from '../../ui/table.js';
@@ -99,7 +99,8 @@ function openTransactions(name, { transactions, next_page_token: more }) {
       .join(', ');
   return html`
     <p class="muted">
-      Commit or void those that are dated up to the last day to close. Later ones can stay open.
+      Those dated up to the last day to close must end first. If an order was paid, let your application commit it, or
+      run ${code('tidemark tx commit ID')}. Otherwise, select it and void it. Later ones can stay open.
       ${more ? html`<a href=${href('/transactions', { namespace: name })}>There may be more.</a>` : nothing}
     </p>
     ${table('Open transactions', transactions, [

@@ -76,7 +76,7 @@ export function continuePage(view, name) {
     view,
     name,
     '/continue',
-    ({ template, step, series_counter: counter }) =>
+    ({ template, step, period, series_counter: counter }) =>
       () =>
         html`
     <div class="columns">
@@ -84,6 +84,7 @@ export function continuePage(view, name) {
         <p>
           Stop your previous system from numbering, then enter its last number.
           ${counter === 'separate' ? 'Do this once for each series.' : nothing}
+          ${period ? 'Repeat it for each open period that it has used, such as the old year in January.' : nothing}
         </p>
         ${field({ name: 'after', label: 'Last number of the previous system', required: true, hint: template ? `As printed, in the format ${template}` : undefined })}
         ${field({ name: 'reason', label: 'Note for auditors', placeholder: 'optional' })}

@@ -61,7 +61,8 @@ function issue(own, invoice, registers) {
     title: `Issue a credit note for ${invoice.id}?`,
     text: html`
       ${earlier ? html`<strong>It is already corrected by ${earlier}.</strong>` : nothing}
-      The invoice stays valid, and the register links the two. This only issues the number: no payment is refunded.`,
+      The invoice stays valid, and the register links the two. This only issues the number: no payment is refunded.
+      You can cancel the credit note later, but its number stays used, and the link stays.`,
     // A second credit note must be intended, so no ref is proposed for it.
     fields: (values) => fields(registers, earlier ? '' : `credit-${invoice.id}`, values),
     confirm: 'Issue credit note',

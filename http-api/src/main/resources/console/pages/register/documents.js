@@ -93,7 +93,7 @@ function register(view, namespace) {
     ${card(
       'Register',
       loaded(documents, (value) => documentsTable(namespace, value, reload)),
-      html`${namespace.closed_through ? badge(`closed through ${namespace.closed_through}`) : nothing}${cancelByNumberButton(name, reload)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}`,
+      html`${namespace.closed_through ? badge(`closed through ${namespace.closed_through}`) : nothing}${cancelByNumberButton(name)}${downloadButton('documents', documentsRequest, [name, ...selection, state])}`,
     )}`;
 }
 

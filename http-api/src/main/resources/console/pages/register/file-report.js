@@ -16,12 +16,17 @@ import { SIZE_MIB_MAX } from './upload.js';
 
 const ROW_NUMBERS_MAX = 8;
 
-/** Doubts that the user can overrule. An import can't be undone, so each needs a click of its own. */
+/** Doubts that the user can overrule. Imported numbers are final, so each needs a click of its own. */
 const OVERRIDES = [
   { code: 'jump', name: 'allow_jump', condition: 'that number really is one of your documents' },
   { code: 'unusual_date', name: 'allow_unusual_dates', condition: 'the documents really have these dates' },
   { code: 'mostly_cancelled', name: 'allow_mostly_cancelled', condition: 'these documents really are cancelled' },
 ];
+
+const OVERWRITE = {
+  name: 'overwrite',
+  condition: 'this file is right, and the recorded dates, reasons or imported cancellations are wrong',
+};
 
 /** @param {AnyUpload} upload */
 export function fileField(upload) {
@@ -69,7 +74,7 @@ export function fileReport(upload, result, question = nothing) {
  * @param {FileReport} report
  */
 function refusal(upload, { problems, suggested_options: suggested }) {
-  const suggestions = suggested.filter((each) => !OVERRIDES.some(({ name }) => name === each.name));
+  const suggestions = suggested.filter((each) => ![...OVERRIDES, OVERWRITE].some(({ name }) => name === each.name));
   const overrides = OVERRIDES.filter((each) => problems.some((problem) => problem.code === each.code));
   return card(
     'The file needs your attention',
@@ -80,13 +85,22 @@ function refusal(upload, { problems, suggested_options: suggested }) {
         ['Problem', (problem) => inWords(problem.row === 0 ? `the file ${problem.detail}` : problem.detail), 'text'],
       ])}
       ${suggestions.length === 0 ? html`<p>Change how the file is read, or correct the file and choose it again.</p>` : keyed(suggested, remedies(upload, suggestions))}
-      ${overrides.map((each) => overrideButton(upload, each))}`,
+      ${overrides.map((each) => overrideButton(upload, each))}
+      ${overwriteOffer(upload, suggested)}`,
   );
 }
 
 /**
  * @param {AnyUpload} upload
- * @param {(typeof OVERRIDES)[number]} override
+ * @param {SuggestedOption[]} suggested
+ */
+export function overwriteOffer(upload, suggested) {
+  return suggested.some(({ name }) => name === OVERWRITE.name) ? overrideButton(upload, OVERWRITE) : nothing;
+}
+
+/**
+ * @param {AnyUpload} upload
+ * @param {{ name: string, condition: string }} override
  */
 function overrideButton(upload, { name, condition }) {
   const allow = () => upload.set({ name, value: 'true' });

@@ -29,6 +29,7 @@ export const LABELS = {
   allow_mostly_cancelled: 'Accept a mostly cancelled file',
   allow_jump: 'Let the counter jump far ahead',
   update: 'Also update documents that are already here',
+  overwrite: 'Overwrite recorded values',
 };
 
 /**

@@ -8,6 +8,7 @@ import { path } from '../../core/api.js';
 import { href } from '../../core/router.js';
 import { can } from '../../core/session.js';
 import { empty, failure, loaded, tabs } from '../../ui/parts.js';
+import { retentionNotice } from '../retention.js';
 
 export const ALL_PERIODS = 'all';
 export const CHOICES_MAX = 1000;
@@ -49,7 +50,7 @@ export function registerTab(view, name, current, open) {
     const draw = links.some((link) => link.current)
       ? open(namespace)
       : () => empty('Not available here', "This kind of namespace doesn't support it, or your key may not manage it.");
-    return () => html`${links.length > 1 ? tabs(links) : nothing}${draw()}`;
+    return () => html`${links.length > 1 ? tabs(links) : nothing}${retentionNotice(namespace)}${draw()}`;
   }
 
   /** @type {Resource<() => unknown>} */
@@ -65,13 +66,19 @@ export function registerTab(view, name, current, open) {
 }
 
 /**
- * Returns what the URL selects. Without a period or dates, that is the current period.
+ * Returns what the URL selects. Without a period or dates, that is the default period.
  * @param {View} view
  * @param {Namespace} namespace
+ * @param {string} [defaultPeriod] the current one, unless given
  * @returns {FormValues}
  */
-export function scopeOf({ query: { period, series, from, to } }, { period: current }) {
-  return { period: current ? (period ?? (from || to ? ALL_PERIODS : current)) : undefined, series, from, to };
+export function scopeOf({ query: { period, series, from, to } }, { period: current }, defaultPeriod) {
+  return {
+    period: current ? (period ?? (from || to ? ALL_PERIODS : (defaultPeriod ?? current))) : undefined,
+    series,
+    from,
+    to,
+  };
 }
 
 /**

@@ -9,7 +9,7 @@ import { ask } from '../../ui/dialog.js';
 import { code, count, counted, longDate, NONE, prose } from '../../ui/format.js';
 import { badge, card, facts, figures, notice } from '../../ui/parts.js';
 import { table } from '../../ui/table.js';
-import { fileField, fileReport, orderCell } from './file-report.js';
+import { fileField, fileReport, orderCell, overwriteOffer } from './file-report.js';
 import { COLUMNS, LABELS } from './file-words.js';
 import { ALL_PERIODS, registerTab } from './frame.js';
 import { orderQuestion } from './order-question.js';
@@ -55,6 +55,7 @@ function preview(upload, report, unanswered) {
     'Preview',
     html`
       ${report.updatable === 0 ? nothing : notice('info', `${counted(report.updatable, 'document')} could be updated`, update)}
+      ${overwriteOffer(upload, report.suggested_options)}
       ${effects(report)}
       ${asRead(report.preview)}`,
     report.imported + report.updated === 0
@@ -77,11 +78,15 @@ async function confirm(upload, { imported, updated, cancelled, lines }) {
       ? 'No counter moves.'
       : `The next number will be ${next.slice(0, LINES_CONFIRMED_MAX).join(', ')}${more}. A counter can never go back.`;
   const cancellations = `The file marks ${cancelled === 0 ? 'no document' : counted(cancelled, 'document')} as cancelled.`;
+  const overwriting = upload.value('overwrite')
+    ? "The file's dates and reasons replace the recorded ones, and imported cancellations that it contradicts are reversed."
+    : '';
+  const updating = updated > 0 ? "Cancelling a document that is already here can't be undone." : '';
   const previewed = upload.request();
   /** @type {FileImportReport | undefined} */
   const result = await ask({
     title: `Import ${counted(imported, 'new document')}${updated > 0 ? ` and update ${count(updated)}` : ''}?`,
-    text: html`<strong>${cancellations}</strong> ${moves} Documents can't be removed, cancellations can't be undone, and the format becomes permanent.`,
+    text: html`<strong>${cancellations}</strong> ${overwriting} ${updating} ${moves} Documents can't be removed, their numbers and orders can't change, and the format becomes permanent.`,
     confirm: 'Import documents',
     destructive: true,
     request: () => ({ ...previewed, query: { ...previewed.query, dry_run: null } }),

@@ -18,7 +18,7 @@ import { table } from '../../ui/table.js';
 import { comparisonRows } from './comparison-rows.js';
 import { fileField, fileReport, orderCell } from './file-report.js';
 import { COLUMNS } from './file-words.js';
-import { changedScope, registerTab, scopeChoices, scopeOf, scopeQuery, scopeWords } from './frame.js';
+import { ALL_PERIODS, changedScope, registerTab, scopeChoices, scopeOf, scopeQuery, scopeWords } from './frame.js';
 import { Upload } from './upload.js';
 
 /** @type {Column<Discrepancy>} */
@@ -70,7 +70,7 @@ function comparison(view, namespace) {
   const { name } = namespace;
   const choices = scopeChoices(view, namespace);
   // Changes stay out of the URL, because a navigation would drop the file.
-  let scope = scopeOf(view, namespace);
+  let scope = scopeOf(view, namespace, ALL_PERIODS);
   /** @type {Upload<ReconciliationReport>} */
   const upload = new Upload(view, () => ({
     path: path`/v1/namespaces/${name}/documents/reconcile`,
@@ -146,7 +146,7 @@ function result(namespace, report, selection) {
       ? nothing
       : html`<span class="muted">Rows of the file outside this selection are not compared.</span>`;
   return html`
-    ${card(['Result', ...selection].join(' · '), html`${verdict(matching, here + inFile + differing)}${totals}`, html`${limited}${here + inFile + differing === 0 ? nothing : downloadButton(namespace, report, selection)}`)}
+    ${card(['Result', ...selection].join(' · '), html`${verdict(report, here + inFile + differing)}${totals}`, html`${limited}${here + inFile + differing === 0 ? nothing : downloadButton(namespace, report, selection)}`)}
     ${list('Only in the register', report.only_here, here, DETAILS)}
     ${list('Only in your books', report.only_in_file, inFile, [...DETAILS, ROW])}
     ${list('Different', report.differing, differing, [ORDER, ...DIFFERENCES, ROW])}`;
@@ -164,16 +164,23 @@ function downloadButton(namespace, report, selection) {
 }
 
 /**
- * @param {number} matching
+ * @param {ReconciliationReport} report
  * @param {number} others
  */
-function verdict(matching, others) {
+function verdict({ matching, skipped }, others) {
   if (others > 0) return notice('bad', `Your books and the register disagree on ${counted(others, 'document')}`);
   if (matching === 0)
     return notice(
       'warning',
       'Nothing was compared',
       'Neither has a document in this selection. Check the period and the dates.',
+    );
+  const outside = skipped.find((group) => group.reason === 'out_of_range');
+  if (outside)
+    return notice(
+      'warning',
+      `${counted(outside.count, 'row was', 'rows were')} not compared`,
+      'Only the selected documents agree. To compare the whole file, select all periods and series, and no dates.',
     );
   return notice('good', 'Your books and the register agree');
 }
