@@ -62,7 +62,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  tidemark namespace put orders kind=sequence start=1000",
       "  tidemark namespace put invoices kind=sequence mode=gapless reset=yearly \\",
-      "    'template=INV-{date:yyyy}-{seq:6}' zone=Europe/Berlin late=31d early=10d",
+      "    'template={date:yyyy}-{seq:6}' zone=Europe/Berlin late=31d early=10d",
       "  tidemark namespace put users kind=typeid prefix=user",
       "  tidemark namespace put tweets kind=snowflake layout:='{\"preset\":\"twitter\"}'",
       "  tidemark namespace put tickets kind=ulid description='support tickets'"
