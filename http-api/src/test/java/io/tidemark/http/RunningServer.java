@@ -160,6 +160,10 @@ final class RunningServer implements AutoCloseable {
     return sendText("PUT", path, body, headers);
   }
 
+  Reply patch(String path, String body, String... headers) throws Exception {
+    return sendText("PATCH", path, body, headers);
+  }
+
   Reply delete(String path, String... headers) throws Exception {
     return send("DELETE", path, BodyPublishers.noBody(), headers);
   }

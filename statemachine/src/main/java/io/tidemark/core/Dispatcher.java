@@ -34,7 +34,6 @@ import io.tidemark.core.limit.LimitRules;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineRules;
 import io.tidemark.core.line.RangeHistory;
-import io.tidemark.core.line.ReservedCapacity;
 import io.tidemark.core.line.SkipRules;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
@@ -149,7 +148,8 @@ final class Dispatcher {
       Transition transition, Envelope envelope, NamespaceCommand command) {
     return switch (command) {
       case NamespaceCommand.PutNamespace c -> {
-        Outcome outcome = NamespaceRules.put(transition, envelope, c, ReservedCapacity::leftUnder);
+        Outcome outcome =
+            NamespaceRules.put(transition, envelope, c, new NamespaceContents(transition));
         if (outcome instanceof NamespaceOutcome.NamespacePut put) {
           RetentionSweep.ruleChanged(transition, put.namespace());
         }

@@ -167,7 +167,8 @@ final class CommandEncoding {
                 f.field(NAME, PutNamespace::namespace),
                 f.field(RuleEncoding.RULE, PutNamespace::rule),
                 f.field(PRECONDITION, PutNamespace::precondition),
-                f.optional(FLAG, PutNamespace::neverIssued, false)));
+                f.optional(FLAG, PutNamespace::neverIssued, false),
+                f.optional(FLAG, PutNamespace::immediateRetention, false)));
     union.add(
         "delete",
         DeleteNamespace.class,

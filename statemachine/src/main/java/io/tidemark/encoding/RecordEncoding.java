@@ -23,6 +23,7 @@ import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeRecord;
+import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRecord.PastUse;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -52,6 +53,12 @@ public final class RecordEncoding {
    * don't support exact floors from applying the cluster's log.
    */
   private static final int CLUSTER_VERSION = 2;
+
+  private static final Codec<FormerRetention> FORMER_RETENTION =
+      array(
+          f ->
+              new FormerRetention(
+                  f.number(FormerRetention::millis), f.number(FormerRetention::untilMillis)));
 
   static final Codec<NamespaceRecord> NAMESPACE_RECORD = versioned(RecordEncoding::namespace);
 
@@ -164,7 +171,16 @@ public final class RecordEncoding {
             f.optional(FLAG, row -> row.pastUse().neverIssued(), false),
             f.optional(TEXTS, row -> row.pastUse().formerTemplates(), List.of()));
     return new NamespaceRecord(
-        tenant, name, number, generation, rule, pastUse, deleted, lastChange, changedMillis);
+        tenant,
+        name,
+        number,
+        generation,
+        rule,
+        pastUse,
+        deleted,
+        lastChange,
+        changedMillis,
+        f.optional(FORMER_RETENTION, NamespaceRecord::formerRetention, FormerRetention.NONE));
   }
 
   private static ClusterRecord cluster(Fields<ClusterRecord> f) {

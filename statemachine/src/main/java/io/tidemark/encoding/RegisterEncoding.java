@@ -48,6 +48,8 @@ import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.IssueScope;
+import io.tidemark.core.transaction.OpenDateKey;
+import io.tidemark.core.transaction.OpenDates;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.NamespaceKey;
 
@@ -179,6 +181,9 @@ final class RegisterEncoding {
           RowKeys.REF,
           versioned(f -> new Corrections(f.list(CORRECTION, Corrections::items))));
 
+  static final TableEncoding<OpenDateKey, Long> OPEN_DATES =
+      new TableEncoding<>(OpenDates.TABLE, RowKeys.OPEN_DATE, ONE_NUMBER);
+
   private RegisterEncoding() {}
 
   static void addCommands(Union<Command> union) {
@@ -191,7 +196,8 @@ final class RegisterEncoding {
                 f.number(Import::generation),
                 f.list(ROW, Import::rows),
                 f.optional(FLAG, Import::update, false),
-                f.optional(TransactionEncoding.SCOPE, Import::scope, IssueScope.UNSTATED)));
+                f.optional(TransactionEncoding.SCOPE, Import::scope, IssueScope.UNSTATED),
+                f.optional(FLAG, Import::overwrite, false)));
     union.add(
         "resume",
         Resume.class,

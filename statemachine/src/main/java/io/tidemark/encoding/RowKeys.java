@@ -19,6 +19,7 @@ import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.transaction.OpenDateKey;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.value.IncarnationNumber;
@@ -137,6 +138,12 @@ final class RowKeys {
               unsigned(4).of(ReservedKey::minute),
               LINE.of(ReservedKey::line),
               ASCII.of(ReservedKey::by)));
+  static final RowKeyCodec<OpenDateKey> OPEN_DATE =
+      concat(
+          OpenDateKey::new,
+          NAMESPACE.of(OpenDateKey::namespace),
+          BOOLEAN.of(OpenDateKey::dated),
+          LONG.of(OpenDateKey::time));
   static final RowKeyCodec<SweepKey> SWEEP =
       clusterWide(
           concat(SweepKey::new, LONG.of(SweepKey::dueMillis), NAMESPACE.of(SweepKey::namespace)));

@@ -66,7 +66,8 @@ public final class Schema {
               RegisterEncoding.UNUSED,
               RegisterEncoding.CORRECTIONS,
               ArchiveEncoding.ARCHIVE,
-              TimeEncoding.STEP));
+              TimeEncoding.STEP,
+              RegisterEncoding.OPEN_DATES));
 
   private static final int ABSENT = -1;
 

@@ -259,6 +259,7 @@ final class GoldenFilesTest {
     addTransactions(goldens);
     addLeases(goldens);
     addLimits(goldens);
+    addRepairs(goldens);
     addClosings(goldens);
     addEncryption(goldens);
     addIssuers(goldens);
@@ -480,6 +481,12 @@ final class GoldenFilesTest {
         replies(
             "reply-books-closed",
             List.of(Outcome.Rejected.of(RejectionReason.BOOKS_CLOSED, "no"))));
+  }
+
+  private static void addRepairs(List<Golden<?>> goldens) throws IOException {
+    goldens.add(entry("entry-put-immediate-retention", 11, RegisterSamples.IMMEDIATE_RETENTION));
+    goldens.add(entry("entry-registry-import-overwrite", 11, RegisterSamples.OVERWRITE));
+    goldens.add(extended(RegisterSamples.SHORTENED));
   }
 
   private static void addLimits(List<Golden<?>> goldens) throws IOException {

@@ -1,7 +1,5 @@
 package io.tidemark.encoding;
 
-import static io.tidemark.core.TestRules.withRetention;
-
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
@@ -25,6 +23,7 @@ import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.namespace.Closing;
+import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -45,6 +44,7 @@ import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.transaction.IssueScope;
+import io.tidemark.core.transaction.OpenDateKey;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionItem.Numbers;
@@ -82,13 +82,12 @@ final class RegisterSamples {
       new TransactionCommand.Place(LABEL, PERIOD, DETAILS, true, List.of(ID));
 
   private static final NamespaceRule RULE =
-      withRetention(
-          NamespaceRule.of(
+      NamespaceRule.of(
               SequenceRule.DEFAULT
                   .withMode(SequenceMode.GAPLESS)
                   .withTemplate("{series}/{date:yyyy}/{seq:4+}", Reset.YEARLY, "UTC")
-                  .withNumbering(new Numbering(864_000_000, true, false))),
-          315_360_000_000L);
+                  .withNumbering(new Numbering(864_000_000, true, false)))
+          .withRetention(315_360_000_000L);
 
   private static final DocumentId CORRECTED = new DocumentId(Samples.ORDERS, "INV-2026-0031");
   private static final DocumentDetails CORRECTING =
@@ -101,6 +100,34 @@ final class RegisterSamples {
   record Extended<V>(String name, TableEncoding<?, V> table, V value) {}
 
   static final Closing IN_BERLIN = new Closing("2026-12-31", 1_798_758_000_000L);
+
+  static final Command IMMEDIATE_RETENTION =
+      new NamespaceCommand.PutNamespace(Samples.ORDERS, RULE, Precondition.none(), false, true);
+
+  static final Command OVERWRITE =
+      new RegisterCommand.Import(
+          Samples.ORDERS,
+          4,
+          List.of(new ImportRow(VALUE, 0, "order-17", "", ImportRow.State.ISSUED)),
+          true,
+          IssueScope.ALL,
+          true);
+
+  static final Extended<NamespaceRecord> SHORTENED =
+      new Extended<>(
+          "with-former-retention",
+          TableEncoding.NAMESPACES,
+          new NamespaceRecord(
+              Samples.TENANT,
+              Samples.ORDERS,
+              11,
+              4,
+              RULE,
+              PastUse.NONE,
+              false,
+              ProposalId.NONE,
+              1_800_000_000_000L,
+              new FormerRetention(630_720_000_000L, 1_800_604_800_000L)));
 
   private RegisterSamples() {}
 
@@ -235,6 +262,7 @@ final class RegisterSamples {
                 List.of(
                     new Corrections.Item(
                         DocumentLink.toTransaction(Samples.ORDERS, "t-1", 2), 3)))),
+        new Row<>(RegisterEncoding.OPEN_DATES, new OpenDateKey(NAMESPACE, true, 20_833), 2L),
         new Row<>(RegisterEncoding.UNUSED, NAMESPACE, 3L),
         new Row<>(RegisterEncoding.SERIALS, NAMESPACE, 41L),
         new Row<>(

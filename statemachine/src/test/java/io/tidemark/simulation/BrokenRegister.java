@@ -10,6 +10,7 @@ import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.namespace.Closing;
+import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.ResumeRecord;
@@ -17,6 +18,7 @@ import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.TenantId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -85,6 +87,23 @@ final class BrokenRegister {
                         row.pastUse())));
         List<Reply> replies = Decider.REAL.apply(tables, position, entry);
         closed.forEach(namespaces::put);
+        return replies;
+      };
+
+  /** Applies a shorter retention at once. */
+  static final Decider SKIPS_RETENTION_WAIT =
+      (tables, position, entry) -> {
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        Table<NamespaceKey, NamespaceRecord> namespaces = tables.table(NamespaceRecord.TABLE);
+        List<NamespaceRecord> waiting = new ArrayList<>();
+        namespaces.scanAll(
+            (_, row) -> row.formerRetention().equals(FormerRetention.NONE) || waiting.add(row));
+        for (NamespaceRecord row : waiting) {
+          namespaces.put(
+              row.key(),
+              NamespaceRecord.of(
+                  row.key(), row.number(), row.generation(), row.rule(), row.pastUse()));
+        }
         return replies;
       };
 

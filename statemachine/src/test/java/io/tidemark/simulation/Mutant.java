@@ -95,6 +95,8 @@ enum Mutant {
   DATE_IGNORED(BrokenRegister.IGNORES_DATES, Invariant.DATES_IN_ORDER),
   /** See {@link BrokenRegister#IGNORES_CLOSING}. */
   CLOSING_IGNORED(BrokenRegister.IGNORES_CLOSING, Invariant.CLOSED_BOOKS_UNCHANGED),
+  /** See {@link BrokenRegister#SKIPS_RETENTION_WAIT}. */
+  RETENTION_WAIT_SKIPPED(BrokenRegister.SKIPS_RETENTION_WAIT, Invariant.DOCUMENT_HAS_ONE_NUMBER),
   /** See {@link BrokenRegister#KEEPS_CORRECTIONS}. */
   EXPIRED_CORRECTION_KEPT(BrokenRegister.KEEPS_CORRECTIONS, Invariant.CORRECTIONS_LINKED_BOTH_WAYS),
   /** A restore skips one value less than the lost cluster issued after the backup. */

@@ -11,19 +11,23 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.register.ImportRow;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.RequestHash;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the documents of the {@link RegisterNamespace}s, whichever system numbered them. */
@@ -57,6 +61,8 @@ final class RegisterLedger {
   private final Map<Ref, Document> documents = new HashMap<>();
   private final Map<RegisterNamespace, Long> retentions = new EnumMap<>(RegisterNamespace.class);
   private final ClosingLedger closings;
+  private final Set<Ref> importedAsCancelled = new HashSet<>();
+  private int featureLevel;
   private boolean held;
   private boolean restored;
   private long storedDocuments;
@@ -81,7 +87,14 @@ final class RegisterLedger {
   void ruleIs(Command command, NamespaceRecord stored) {
     RegisterNamespace namespace = RegisterNamespace.of(stored.name());
     if (namespace != null) {
-      retentions.put(namespace, stored.rule().retentionMillis());
+      // No run serves for seven days, so a retention that must wait never takes effect.
+      boolean waits =
+          !((NamespaceCommand.PutNamespace) command).immediateRetention()
+              && featureLevel >= FeatureLevel.DELAYED_RETENTION
+              && documents.keySet().stream().anyMatch(ref -> ref.namespace() == namespace);
+      if (!waits) {
+        retentions.put(namespace, stored.rule().retentionMillis());
+      }
       closings.put(namespace, command, stored);
     }
   }
@@ -122,6 +135,7 @@ final class RegisterLedger {
 
   /** Notices deleted documents. Only the sweep of a retention lowers their number. */
   void applied(SimulatedStore after) {
+    featureLevel = after.cluster().featureLevel();
     long stored = after.table(RefRecord.TABLE).rows();
     if (stored < storedDocuments) {
       coverage.saw(Happening.DOCUMENT_SWEPT);
@@ -297,6 +311,9 @@ final class RegisterLedger {
             foreign.value() < line.next ? Happening.IMPORTED_INTO_A_GAP : Happening.IMPORTED);
         documents.put(ref, new Document(number, now, row.state() == ImportRow.State.CANCELLED));
         take(line, foreign.value(), row.ref(), foreign.details());
+        if (row.state() == ImportRow.State.CANCELLED) {
+          importedAsCancelled.add(ref);
+        }
       } else if (known.number().equals(number)) {
         coverage.saw(Happening.IMPORT_REPEATED);
         if (row.state() == ImportRow.State.CANCELLED && !known.cancelled()) {
@@ -306,6 +323,8 @@ final class RegisterLedger {
           documents.put(ref, new Document(number, known.issuedMillis(), true));
           closings.changed(namespace, ref.hash(), isHeld(namespace));
           coverage.saw(Happening.CANCELLED_BY_IMPORT);
+        } else if (row.state() == ImportRow.State.ISSUED && known.cancelled()) {
+          reinstated(ref, known, command);
         }
       } else {
         throw changed(row, known);
@@ -316,6 +335,15 @@ final class RegisterLedger {
           Invariant.DOCUMENT_HAS_ONE_NUMBER,
           "%s has %d new rows, but returned %s".formatted(command, added, outcome));
     }
+  }
+
+  private void reinstated(Ref ref, Document known, RegisterCommand.Import command) {
+    if (!command.overwrite() || !importedAsCancelled.remove(ref)) {
+      throw changed(command, known);
+    }
+    documents.put(ref, new Document(known.number(), known.issuedMillis(), false));
+    closings.changed(ref.namespace(), ref.hash(), false);
+    coverage.saw(Happening.REINSTATED);
   }
 
   private void resumed(

@@ -1,7 +1,5 @@
 package io.tidemark.simulation;
 
-import static io.tidemark.core.TestRules.withRetention;
-
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.document.IdempotentCommand;
@@ -11,6 +9,8 @@ import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.Closing;
+import io.tidemark.core.namespace.FormerRetention;
+import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.register.ImportRow;
@@ -20,6 +20,7 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,6 +40,9 @@ final class RegisterWorkload {
 
   /** The documents that the lost cluster numbered after its backup. */
   private final List<LostCluster.Issued> books;
+
+  private final Map<RegisterNamespace, List<ImportRow>> lastImports =
+      new EnumMap<>(RegisterNamespace.class);
 
   /** The day in January on which most documents are dated. */
   private int today = 2;
@@ -73,9 +77,7 @@ final class RegisterWorkload {
   private Command ofGapless(RegisterNamespace namespace, long generation) {
     return switch (chance.between(0, 16)) {
       case 0 -> cancel(namespace);
-      case 1, 2, 3 ->
-          new RegisterCommand.Import(
-              namespace.id(), generation, rows(namespace), chance.percent(50), IssueScope.UNSTATED);
+      case 1, 2, 3 -> importing(namespace, generation);
       case 4 ->
           new LineCommand.SkipValues(
               namespace.id(),
@@ -116,6 +118,26 @@ final class RegisterWorkload {
     };
   }
 
+  /** An overwrite repeats the last import, with all its documents as issued. */
+  private Command importing(RegisterNamespace namespace, long generation) {
+    List<ImportRow> last = lastImports.get(namespace);
+    if (last != null && chance.percent(25)) {
+      List<ImportRow> issued =
+          last.stream()
+              .map(
+                  row ->
+                      new ImportRow(
+                          row.number(), row.epoch(), row.ref(), "", ImportRow.State.ISSUED))
+              .toList();
+      return new RegisterCommand.Import(
+          namespace.id(), generation, issued, true, IssueScope.UNSTATED, true);
+    }
+    List<ImportRow> rows = rows(namespace);
+    lastImports.put(namespace, rows);
+    return new RegisterCommand.Import(
+        namespace.id(), generation, rows, chance.percent(50), IssueScope.UNSTATED);
+  }
+
   private Closing closing() {
     return chance.percent(30)
         ? chance.oneOf(List.of(Closing.NONE, Closing.REOPEN))
@@ -124,11 +146,16 @@ final class RegisterWorkload {
 
   /** The retention comes late, so that the first sweep finds expired documents. */
   private Command ofExpiring(RegisterNamespace namespace, NamespaceRecord known) {
-    if (known.rule().retentionMillis() == 0 && chance.percent(25)) {
-      return TestCommands.putNamespace(
+    boolean keptForEver =
+        known.rule().retentionMillis() == 0
+            || !known.formerRetention().equals(FormerRetention.NONE);
+    if (keptForEver && chance.percent(25)) {
+      return new NamespaceCommand.PutNamespace(
           namespace.id(),
-          withRetention(namespace.rule(), chance.between(1_000L, 6_000L)),
-          new Precondition.AtGeneration(known.generation()));
+          namespace.rule().withRetention(chance.between(1_000L, 6_000L)),
+          new Precondition.AtGeneration(known.generation()),
+          false,
+          chance.percent(70));
     }
     if (chance.percent(15)) {
       return cancel(namespace);

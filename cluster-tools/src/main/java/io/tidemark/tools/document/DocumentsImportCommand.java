@@ -58,6 +58,13 @@ final class DocumentsImportCommand implements Callable<Integer> {
   private boolean update;
 
   @Option(
+      names = "--overwrite",
+      description =
+          "Update, and also correct an earlier import: replace recorded dates and reasons, and"
+              + " reverse the cancellations that came with it.")
+  private boolean overwrite;
+
+  @Option(
       names = "--allow-jump",
       description = "Accept a row that skips over 1,000 numbers. They can never be issued.")
   private boolean allowsJump;
@@ -67,6 +74,7 @@ final class DocumentsImportCommand implements Callable<Integer> {
     FileOptions options =
         file.options()
             .with("update", String.valueOf(update))
+            .with("overwrite", String.valueOf(overwrite))
             .with("allow_jump", String.valueOf(allowsJump));
     FileMessages messages = new FileMessages(spec, file.name());
     RegisterClient register = new RegisterClient(client, file.namespace(), messages::notice);
@@ -106,7 +114,10 @@ final class DocumentsImportCommand implements Callable<Integer> {
     } else if (client.output() == ClientOptions.Output.PLAIN) {
       CommandOutput.print(
           spec,
-          report.imported() + "\t" + report.unchanged() + (update ? "\t" + report.updated() : ""));
+          report.imported()
+              + "\t"
+              + report.unchanged()
+              + (update || overwrite ? "\t" + report.updated() : ""));
       report.lines().forEach(line -> messages.notice(nextId(line)));
     }
     return ExitCode.OK.code();
@@ -116,7 +127,7 @@ final class DocumentsImportCommand implements Callable<Integer> {
     String counts =
         "%s %d, unchanged %d"
             .formatted(dryRun ? "would import" : "imported", report.imported(), report.unchanged());
-    return (update || report.updated() > 0)
+    return (update || overwrite || report.updated() > 0)
         ? "%s, %s %d".formatted(counts, dryRun ? "would update" : "updated", report.updated())
         : counts;
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
       "                  objectid, snowflake, snowflake53 or sequence",
       "  description     Free text, up to 256 characters",
       "  labels          A JSON object with up to 32 string values",
-      "  retention       How long documents are kept, such as 3650d (for ever)",
+      "  retention       How long documents are kept, such as 10y (for ever)",
       "  closed_through  The last day of the closed books (unchanged if omitted)",
       "  rendering       For uuid7 and uuid4: canonical (default), no_dashes,",
       "                  upper_case, base58 or urn",
@@ -72,6 +72,7 @@ import picocli.CommandLine.Spec;
 final class NamespacePutCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private RuleOptions options;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The namespace.")
   private String name = "";
@@ -114,7 +115,7 @@ final class NamespacePutCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
-    ApiCall call = ApiCall.rawMutation("PUT", NamespacePath.of(name), rule);
+    ApiCall call = ApiCall.rawMutation("PUT", options.pathOf(name), rule);
     Condition given = condition;
     if (given != null && given.generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(given.generation));

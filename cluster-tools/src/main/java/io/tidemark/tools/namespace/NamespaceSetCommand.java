@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
 final class NamespaceSetCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private RuleOptions options;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The namespace.")
   private String name = "";
@@ -58,7 +59,7 @@ final class NamespaceSetCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
     }
-    ApiCall call = ApiCall.rawMutation("PATCH", NamespacePath.of(name), patch);
+    ApiCall call = ApiCall.rawMutation("PATCH", options.pathOf(name), patch);
     if (generation != null) {
       call = call.withHeader("If-Match", "\"%d\"".formatted(generation));
     }

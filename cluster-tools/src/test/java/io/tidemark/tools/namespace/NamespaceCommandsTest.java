@@ -48,6 +48,28 @@ final class NamespaceCommandsTest {
   }
 
   @Test
+  void putAndSetSendTheirOptionsInTheQuery() {
+    try (FakeNode node = FakeNode.answering(200, ORDERS)) {
+      run("namespace", "put", "orders", "--dry-run", "--endpoints", node.url());
+      run(
+          "namespace",
+          "set",
+          "orders",
+          "retention=1d",
+          "--dry-run",
+          "--immediate-retention",
+          "--endpoints",
+          node.url());
+
+      assertEquals(
+          List.of(
+              "/v1/namespaces/orders?dry_run=true",
+              "/v1/namespaces/orders?dry_run=true&immediate_retention=true"),
+          node.calls().stream().map(call -> call.split(" ", -1)[1]).toList());
+    }
+  }
+
+  @Test
   void listReadsEveryKindAndIgnoresWhatALaterReleaseAdds() {
     String page =
         """

@@ -70,6 +70,7 @@ final class NamespaceFindings {
     return switch (cause) {
       case HELD -> "on hold after a restore";
       case EXHAUSTED -> "out of values";
+      case RETENTION_SHORTENS -> "about to lose documents to a shorter retention";
       case FEW_VALUES -> "running out of values";
       case LAYOUT_ENDS -> "running out of time bits";
     };
@@ -85,6 +86,10 @@ final class NamespaceFindings {
           found.needingQuorum(
               "Raise max, and widen the template if it has too few digits",
               "tidemark namespace set %s max=NEW_MAX".formatted(target));
+      case RETENTION_SHORTENS ->
+          found.needingQuorum(
+              "If that is a mistake, set retention back to the value in former_retention",
+              "tidemark namespace get " + target);
       case LAYOUT_ENDS -> Remedy.of("Move its clients to a namespace with another layout");
     };
   }

@@ -95,7 +95,7 @@ public final class FileImport {
     int done = 0;
     listener.written(done, rows.size());
     for (ImportBatch batch : ImportBatch.split(rows)) {
-      switch (register.importBatch(batch.request(false, options.updates()))) {
+      switch (register.importBatch(batch.request(false, options))) {
         case RegisterAccess.Accepted(ImportResult result) -> totals.add(result);
         case RegisterAccess.Refused refusal ->
             throw new LateConflictException(batch.faults(refusal).getFirst());

@@ -6,6 +6,7 @@ import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.http.api.namespace.ImportRequest;
 import io.tidemark.http.file.document.DocumentRow;
+import io.tidemark.http.file.document.FileOptions;
 import io.tidemark.http.problem.ServerLimits;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,10 +50,13 @@ record ImportBatch(List<DocumentRow> rows) {
     return batches;
   }
 
-  /** Leaves out {@code update} unless it is set, because earlier releases refuse the field. */
-  ImportRequest request(boolean dryRun, boolean update) {
+  /** Leaves out the options that are not set, because earlier releases refuse those fields. */
+  ImportRequest request(boolean dryRun, FileOptions options) {
     return new ImportRequest(
-        rows.stream().map(ImportBatch::toRequest).toList(), dryRun, update ? true : null);
+        rows.stream().map(ImportBatch::toRequest).toList(),
+        dryRun,
+        options.updates() ? true : null,
+        options.overwrites() ? true : null);
   }
 
   List<RowFault> faults(RegisterAccess.Refused refusal) {

@@ -177,7 +177,7 @@ final class ImportPlan {
   /** A refused batch is sent again without its faulty rows, to learn about the others. */
   private void checkBatch(ImportBatch whole) {
     for (ImportBatch batch = whole; !batch.rows().isEmpty(); ) {
-      switch (register.importBatch(batch.request(true, options.updates()))) {
+      switch (register.importBatch(batch.request(true, options))) {
         case RegisterAccess.Accepted(ImportResult result) -> {
           totals.add(result);
           result.warnings().forEach(findings::passOn);
@@ -201,6 +201,15 @@ final class ImportPlan {
       case FOREIGN_ID -> {
         findings.problem(RowProblem.Kind.FOREIGN_ID, row.row(), row.id(), fault.detail());
         foreign.add(row);
+      }
+      case NEEDS_OVERWRITE -> {
+        String detail = fault.detail().replace("with overwrite", "with --overwrite");
+        findings.problem(RowProblem.Kind.NEEDS_OVERWRITE, row.row(), row.id(), detail);
+        findings.suggest(
+            SuggestedOption.of(
+                "overwrite",
+                "true",
+                "assumes that the file is right, and replaces recorded dates and cancellations"));
       }
       case NEEDS_UPDATE -> {
         String detail = fault.detail().replace("with update", "with --update");

@@ -1,5 +1,6 @@
 package io.tidemark.http.json;
 
+import io.tidemark.node.service.request.DurationText;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;

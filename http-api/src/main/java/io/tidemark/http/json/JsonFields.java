@@ -355,6 +355,11 @@ public final class JsonFields implements FieldErrors {
     }
   }
 
+  /** Accepts a field, whatever its value. */
+  public void ignore(String name) {
+    take(name);
+  }
+
   @Override
   public void addError(String name, String detail) {
     String field = prefix + name;

@@ -1,12 +1,16 @@
 package io.tidemark.http.json;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.tidemark.http.json.JsonValue.Field;
 import io.tidemark.http.json.JsonValue.Members;
 import io.tidemark.http.json.JsonValue.Null;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * A JSON merge patch (RFC 7396): its fields replace those of an object, {@code null} removes one,
@@ -56,6 +60,22 @@ public final class MergePatch {
       }
     }
     return new Members(fields);
+  }
+
+  /** Returns the patch that turns one object into another. A missing field equals a null one. */
+  public static Map<String, Object> between(JsonNode from, JsonNode to) {
+    Map<String, Object> patch = new TreeMap<>();
+    Set<String> names = new HashSet<>();
+    from.fieldNames().forEachRemaining(names::add);
+    to.fieldNames().forEachRemaining(names::add);
+    for (String name : names) {
+      JsonNode old = from.has(name) ? from.get(name) : NullNode.instance;
+      JsonNode next = to.has(name) ? to.get(name) : NullNode.instance;
+      if (!old.equals(next)) {
+        patch.put(name, old.isObject() && next.isObject() ? between(old, next) : next);
+      }
+    }
+    return patch;
   }
 
   /** Returns the fields of a nested object, or an empty list if there is no such object. */

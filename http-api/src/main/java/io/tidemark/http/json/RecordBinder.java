@@ -1,6 +1,7 @@
 package io.tidemark.http.json;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.node.service.request.DurationText;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;

@@ -45,8 +45,8 @@ record ClosingCheck(ClusterState state, ScanThread scans) {
   }
 
   /**
-   * Refuses a rule that closes a day too soon, or the date of an undecided transaction. One that
-   * opens after this check is refused when it takes its numbers.
+   * Refuses a rule that closes a day too soon, or the date of an undecided transaction. If one
+   * opens after this check, the core refuses the closing, but can't name it.
    *
    * @param wallMillis this node's clock, because replicated time lags in an idle cluster
    */

@@ -8,6 +8,7 @@ import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
@@ -83,6 +84,16 @@ public final class NamespaceService {
     this.changes = new ConditionalChanges(state.ungated());
   }
 
+  /** Creates or changes a namespace with the default {@link Options}. */
+  public Change put(
+      RequestContext context,
+      NamespaceName name,
+      NamespaceRule rule,
+      Precondition precondition,
+      boolean neverIssued) {
+    return put(context, name, rule, precondition, neverIssued, new Options(false, false));
+  }
+
   /**
    * Creates or changes a namespace. A rule that closes nothing keeps the stored closing.
    *
@@ -94,7 +105,8 @@ public final class NamespaceService {
       NamespaceName name,
       NamespaceRule rule,
       Precondition precondition,
-      boolean neverIssued) {
+      boolean neverIssued,
+      Options options) {
     SequenceForecast.requireKnownZone(name, rule);
     requireSupported(name, rule);
     EpochFloor floor = state.ungated().readLocal(view -> view.cluster().floor());
@@ -106,18 +118,63 @@ public final class NamespaceService {
     commands.requireReady();
     NamespaceRule zoned = ClosingCheck.inZone(rule);
     closings.require(context.caller(), name, zoned, wall.millis());
+    // Below that level nothing waits, and older members would not understand the flag.
+    boolean immediate =
+        options.immediateRetention() && state.featureLevel() >= FeatureLevel.DELAYED_RETENTION;
     return changes.apply(
         context,
         name,
         precondition,
-        guard -> {
-          var command = new NamespaceCommand.PutNamespace(name, zoned, guard, asserted);
-          var put = commands.untilDecided(context, command, NamespaceOutcome.NamespacePut.class);
-          List<String> warnings =
-              state.ungated().readLocal(view -> warnings(view, context, name, rule));
-          return inForce(
-              put.outcome().namespace(), put.outcome().created(), put.position(), warnings);
-        });
+        guard ->
+            execute(
+                context,
+                new NamespaceCommand.PutNamespace(name, zoned, guard, asserted, immediate),
+                options.dryRun()));
+  }
+
+  private Change execute(
+      RequestContext context, NamespaceCommand.PutNamespace command, boolean dryRun) {
+    if (dryRun) {
+      state.catchUp();
+    }
+    NamespaceRecord before = replacedBy(context, command);
+    NamespaceOutcome.NamespacePut put;
+    LogPosition position = null;
+    if (dryRun) {
+      put =
+          state.gated(() -> commands.dryRun(context, command, NamespaceOutcome.NamespacePut.class));
+    } else {
+      var committed = commands.untilDecided(context, command, NamespaceOutcome.NamespacePut.class);
+      put = committed.outcome();
+      position = committed.position();
+    }
+    Effects effects =
+        state.ungated().readLocal(view -> effects(view, context, before, put.namespace()));
+    return position == null
+        ? new Change(put.namespace(), put.created(), List.of(), List.of(), 0, effects)
+        : inForce(put.namespace(), put.created(), position, effects);
+  }
+
+  /**
+   * Returns the record that a command replaces if its precondition holds. It may be a tombstone.
+   */
+  private @Nullable NamespaceRecord replacedBy(
+      RequestContext context, NamespaceCommand.PutNamespace command) {
+    NamespaceKey key = new NamespaceKey(context.tenant(), command.namespace());
+    Optional<NamespaceRecord> local = state.ungated().findLocal(NamespaceRecord.TABLE, key);
+    if (command.precondition() instanceof Precondition.AtGeneration(long generation)
+        && local.map(NamespaceRecord::generation).orElse(0L) < generation) {
+      state.catchUp();
+      local = state.ungated().findLocal(NamespaceRecord.TABLE, key);
+    }
+    return local.orElse(null);
+  }
+
+  private Effects effects(
+      View view, RequestContext context, @Nullable NamespaceRecord before, NamespaceRecord after) {
+    List<String> warnings = new ArrayList<>(ChangeWarnings.of(view, before, after));
+    warnings.addAll(warnings(view, context, after.name(), after.rule()));
+    return new Effects(Optional.ofNullable(before), PendingRetention.of(view, after), warnings);
   }
 
   private List<String> warnings(
@@ -174,7 +231,7 @@ public final class NamespaceService {
           var command = new NamespaceCommand.DeleteNamespace(name, guard);
           var deleted =
               commands.untilDecided(context, command, NamespaceOutcome.NamespaceDeleted.class);
-          return inForce(deleted.outcome().tombstone(), false, deleted.position(), List.of());
+          return inForce(deleted.outcome().tombstone(), false, deleted.position(), Effects.NONE);
         });
   }
 
@@ -300,7 +357,7 @@ public final class NamespaceService {
   }
 
   private Change inForce(
-      NamespaceRecord namespace, boolean created, LogPosition position, List<String> warnings) {
+      NamespaceRecord namespace, boolean created, LogPosition position, Effects effects) {
     List<NodeName> applied = peers.applied(position, IN_FORCE_MILLIS_MAX).join();
     List<NodeName> holding =
         peers.nodes().stream().filter(node -> !applied.contains(node)).toList();
@@ -310,8 +367,16 @@ public final class NamespaceService {
         applied.stream().sorted().toList(),
         holding,
         wall.millis() + (holding.isEmpty() ? 0 : limits.get(Limit.HOLD_MILLIS_MAX)),
-        warnings);
+        effects);
   }
+
+  /**
+   * How a rule is put.
+   *
+   * @param dryRun whether to return or throw what the change would, and change nothing
+   * @param immediateRetention whether a shorter retention takes effect without the wait
+   */
+  public record Options(boolean dryRun, boolean immediateRetention) {}
 
   /** How fresh a read must be. */
   public enum Consistency {
@@ -332,7 +397,8 @@ public final class NamespaceService {
       NamespaceRecord namespace,
       OptionalLong highWaterMark,
       Optional<LineStatus> line,
-      boolean held) {}
+      boolean held,
+      Optional<PendingRetention> pendingRetention) {}
 
   /**
    * The remaining capacity of a line.
@@ -378,7 +444,6 @@ public final class NamespaceService {
    *     heldUntilMillis}
    * @param heldUntilMillis the Unix time by which the change is in effect everywhere, even if those
    *     nodes never respond
-   * @param warnings risks of the stored rule, each with a remedy
    */
   public record Change(
       NamespaceRecord namespace,
@@ -386,16 +451,23 @@ public final class NamespaceService {
       List<NodeName> inForceOn,
       List<NodeName> stillHolding,
       long heldUntilMillis,
-      List<String> warnings) {
+      Effects effects) {
 
-    /** Creates a change without warnings. */
-    public Change(
-        NamespaceRecord namespace,
-        boolean created,
-        List<NodeName> inForceOn,
-        List<NodeName> stillHolding,
-        long heldUntilMillis) {
-      this(namespace, created, inForceOn, stillHolding, heldUntilMillis, List.of());
+    public List<String> warnings() {
+      return effects.warnings();
     }
+  }
+
+  /**
+   * What the caller needs to judge a change, and to take it back.
+   *
+   * @param before the namespace or tombstone that it replaced
+   * @param warnings risks of the change and of the stored rule, each with a remedy
+   */
+  public record Effects(
+      Optional<NamespaceRecord> before,
+      Optional<PendingRetention> pendingRetention,
+      List<String> warnings) {
+    static final Effects NONE = new Effects(Optional.empty(), Optional.empty(), List.of());
   }
 }

@@ -1,8 +1,7 @@
 package io.tidemark.node.namespace;
 
 import io.tidemark.access.Permission;
-import io.tidemark.core.line.LineKey;
-import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceMode;
@@ -10,24 +9,23 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.core.value.PeriodLabel;
-import io.tidemark.node.issue.period.PeriodCalendar;
-import io.tidemark.node.issue.period.PeriodSpan;
+import io.tidemark.node.namespace.mark.UnusedPeriods;
 import io.tidemark.node.service.request.Caller;
+import io.tidemark.node.service.request.DurationText;
 import io.tidemark.period.Reset;
 import io.tidemark.template.MalformedTemplateException;
 import io.tidemark.template.Template;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Warns about valid rules that can run out early, skip numbers, or repeat numbers that were issued
- * elsewhere.
+ * Warns about valid rules that can run out early, forget documents, skip numbers, or repeat numbers
+ * that were issued elsewhere.
  */
 final class RuleWarnings {
 
@@ -39,6 +37,8 @@ final class RuleWarnings {
 
   /** A maximum length that leaves fewer values than this gets a warning. */
   private static final int FEW_VALUES = 100_000;
+
+  private static final long YEAR_MILLIS = Duration.ofDays(365).toMillis();
 
   private static final Template PLAIN_NUMBERS = plainNumbers();
 
@@ -55,17 +55,18 @@ final class RuleWarnings {
     if (sequence.resets() && sequence.start() != SequenceRule.DEFAULT.start()) {
       warnings.add(
           "with reset, every period starts at %d, not only the current one; to go on after the last ID of another system, remove start first, because it can't change afterwards, and run: %s"
-              .formatted(sequence.start(), continueCommand(name)));
+              .formatted(sequence.start(), UnusedPeriods.continueCommand(name)));
+    }
+    if (sequence.mode() == SequenceMode.GAPLESS
+        && FormerRetention.isShorter(rule.retentionMillis(), YEAR_MILLIS)) {
+      warnings.add(
+          "retention keeps documents for only %s, after which a retried order gets a second number; for invoices, leave it out or give years, such as 10y"
+              .formatted(DurationText.inWords(rule.retentionMillis())));
     }
     fewValues(sequence, view.cluster().epoch()).ifPresent(warnings::add);
     NamespaceRecord stored =
         view.table(NamespaceRecord.TABLE).get(new NamespaceKey(caller.tenant(), name));
-    unusedPastPeriod(view, stored, sequence, nowMillis)
-        .map(
-            label ->
-                "late opens periods from before this namespace issued IDs, back to %s, and they start at %d; if another system numbered documents in them, run this for each period to avoid duplicates: %s"
-                    .formatted(label, sequence.start(), continueCommand(name)))
-        .ifPresent(warnings::add);
+    UnusedPeriods.ofRule(view, name, stored, sequence, nowMillis).ifPresent(warnings::add);
     for (NamespaceRecord other : overlapping(view, caller, name, sequence)) {
       warnings.add(
           "%snamespace %s can print the same IDs as %s; use a different prefix or, if %s replaces it, stop using it and go on after its last ID: %s"
@@ -74,7 +75,7 @@ final class RuleWarnings {
                   other.name(),
                   name,
                   name,
-                  continueCommand(name)));
+                  UnusedPeriods.continueCommand(name)));
     }
     return List.copyOf(warnings);
   }
@@ -100,44 +101,6 @@ final class RuleWarnings {
     return Optional.of(
         "max_length ends the numbers at %d%s; if you need more, shorten the template"
             .formatted(bounded.max(), rule.hasSeries() ? where : ""));
-  }
-
-  private static String continueCommand(NamespaceName name) {
-    return "tidemark namespace continue %s --after LAST_ID".formatted(name);
-  }
-
-  /** Returns the oldest open period, if it has ended and precedes all that the namespace used. */
-  private static Optional<PeriodLabel> unusedPastPeriod(
-      View view, @Nullable NamespaceRecord stored, SequenceRule rule, long nowMillis) {
-    long openSince =
-        Math.max(
-            nowMillis - rule.periods().lateMillis(),
-            stored == null ? 0 : stored.pastUse().closedMillis());
-    return PeriodCalendar.of(rule)
-        .map(calendar -> calendar.at(openSince))
-        .filter(oldest -> oldest.window().endMillis() <= nowMillis)
-        .filter(oldest -> stored == null || !wasInUse(view, stored, oldest))
-        .map(PeriodSpan::label);
-  }
-
-  private static boolean wasInUse(View view, NamespaceRecord stored, PeriodSpan period) {
-    SequenceRule rule = stored.rule().sequence();
-    if (rule != null && rule.hasSeriesLines()) {
-      // The lines of a million series can't be searched, so go by the time of creation if known.
-      return stored.pastUse().reserved()
-          && (stored.generation() > 1 || stored.changedMillis() < period.window().endMillis());
-    }
-    LineKey last = new LineKey(stored.tenant(), stored.number(), period.label());
-    LineKey first = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);
-    boolean[] used = new boolean[1];
-    view.table(LineRecord.TABLE)
-        .scan(
-            first,
-            (key, _) -> {
-              used[0] = key.compareTo(first) >= 0 && key.compareTo(last) <= 0;
-              return false;
-            });
-    return used[0];
   }
 
   /** Returns namespaces that the caller may read and whose IDs can equal those of the rule. */

@@ -104,12 +104,13 @@ public final class SequenceForecast {
       View view, ImportEvents imports, NamespaceRecord namespace, double measuredBelowShare) {
     boolean held = RestoreHistory.isHeld(view, namespace);
     SequenceRule rule = namespace.rule().sequence();
+    Optional<PendingRetention> pending = PendingRetention.of(view, namespace);
     if (rule == null || rule.hasSeriesLines()) {
-      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held);
+      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held, pending);
     }
     Optional<PeriodSpan> span = present(view, rule);
     if (span.isEmpty()) {
-      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held);
+      return new Listed(namespace, OptionalLong.empty(), Optional.empty(), held, pending);
     }
     LineKey key = key(namespace, span.get().label());
     LineRecord line = view.table(LineRecord.TABLE).get(key);
@@ -137,7 +138,7 @@ public final class SequenceForecast {
                 .exhausted(left)
                 .filter(end -> end.toEpochMilli() < span.get().window().endMillis()),
             demand.perSecond());
-    return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held);
+    return new Listed(namespace, OptionalLong.of(mark), Optional.of(status), held, pending);
   }
 
   /**

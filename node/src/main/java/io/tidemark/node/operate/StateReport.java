@@ -25,9 +25,9 @@ public record StateReport(
     TenantReport tenants) {
 
   /**
-   * A namespace that can't issue IDs, now or soon.
+   * A namespace that can't issue IDs, now or soon, or is about to lose documents.
    *
-   * @param end when it is expected to run out, if that is known
+   * @param end when it is expected to run out or to lose them, if that is known
    */
   public record Risk(NamespaceKey namespace, Cause cause, Optional<Instant> end) {}
 
@@ -37,6 +37,8 @@ public record StateReport(
     HELD,
     /** A sequence has no values left to reserve. */
     EXHAUSTED,
+    /** A shorter retention will soon delete documents. */
+    RETENTION_SHORTENS,
     /** A sequence has few values left. */
     FEW_VALUES,
     /** The time bits of its layout run out. */

@@ -146,9 +146,24 @@ public final class StateSurvey {
     rows.stream()
         .limit(ROWS_PER_READ)
         .filter(row -> !row.deleted())
+        .map(row -> forecast.listed(view, row, FORECAST_SHARE))
         .forEach(
-            row -> riskOf(forecast.listed(view, row, FORECAST_SHARE), now).ifPresent(risks::add));
+            listed -> {
+              riskOf(listed, now).ifPresent(risks::add);
+              retentionRiskOf(listed).ifPresent(risks::add);
+            });
     return rows.size() > ROWS_PER_READ ? Optional.of(rows.getLast().key()) : Optional.empty();
+  }
+
+  private static Optional<Risk> retentionRiskOf(NamespaceService.Listed listed) {
+    return listed
+        .pendingRetention()
+        .map(
+            pending ->
+                new Risk(
+                    listed.namespace().key(),
+                    Cause.RETENTION_SHORTENS,
+                    Optional.of(pending.until())));
   }
 
   private static Optional<Risk> riskOf(NamespaceService.Listed listed, Instant now) {

@@ -282,7 +282,7 @@ final class NamespaceGuardTest {
             node.context.shares(),
             node.context.disk(),
             node.context.printing())
-        .importDocuments(OWNER, ORDERS, List.of(row), false, false);
+        .importDocuments(OWNER, ORDERS, List.of(row), false, ImportService.Mode.ADD);
     reserved = List.of(new NamespaceName("parcels"));
     OpenRequest opening = opening();
     assertEquals(

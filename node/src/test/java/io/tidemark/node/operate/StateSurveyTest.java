@@ -13,6 +13,8 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
@@ -94,6 +96,23 @@ final class StateSurveyTest {
 
     node.ticker.advanceMillis(10_000);
     assertEquals(List.of("z-none " + Cause.EXHAUSTED, "a-few " + Cause.FEW_VALUES), risks());
+  }
+
+  @Test
+  void aShorterRetentionIsARiskUntilItIsTakenBack() {
+    NamespaceRule rule = NamespaceRule.of(Kind.ULID);
+    node.put("payments", rule);
+    assertInstanceOf(
+        IdempotentOutcome.RefBound.class,
+        node.outcomeOf(
+            new IdempotentCommand.BindId("order-1", new NamespaceName("payments"), "id", null)));
+
+    node.put("payments", rule.withRetention(60_000));
+    assertEquals(List.of("payments " + Cause.RETENTION_SHORTENS), risks());
+
+    node.put("payments", rule);
+    node.ticker.advanceMillis(10_000);
+    assertEquals(List.of(), risks());
   }
 
   @Test

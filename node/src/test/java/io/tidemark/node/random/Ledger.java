@@ -160,7 +160,11 @@ final class Ledger {
         (ref, binding) ->
             cluster
                     .namespace(ref.namespace())
-                    .filter(stored -> stored.rule().hasExpired(binding.sinceMillis(), now))
+                    .filter(
+                        stored ->
+                            cluster
+                                .log()
+                                .read(view -> stored.hasExpired(view, binding.sinceMillis(), now)))
                     .isPresent()
                 ? new Binding(binding.id(), binding.sinceMillis(), true)
                 : binding);

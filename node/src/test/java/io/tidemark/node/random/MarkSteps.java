@@ -124,14 +124,15 @@ final class MarkSteps {
     };
   }
 
-  /** Imports an issued ID again with update, and with things that its document may lack. */
+  /** Imports an issued ID again, with things that its document lacks or has otherwise. */
   static Step update(Dice dice) {
     NamespaceKey key = dice.namespace();
     int choice = dice.below(1_000);
     Particulars particulars = Particulars.of(dice);
     String ref = dice.percent(30) ? dice.ref() : "";
     String date = dice.pick("", "", "2025-12-31");
-    String reason = dice.pick("", "returned");
+    String reason = dice.pick("", "returned", "sent twice");
+    ImportService.Mode mode = dice.pick(ImportService.Mode.UPDATE, ImportService.Mode.OVERWRITE);
     ImportRow.State state = dice.pick(ImportRow.State.values());
     return client -> {
       List<Ledger.Claim> claims = client.ledger().claims(key, Ledger.Status.ACKNOWLEDGED);
@@ -147,7 +148,7 @@ final class MarkSteps {
           new ImportService.Row(
               claim.id(),
               given,
-              date,
+              Objects.toString(particulars.dateIn(client.cluster(), key), date),
               state,
               transaction,
               reason,
@@ -156,12 +157,12 @@ final class MarkSteps {
       client
           .send(
               key.tenant(),
-              "update %s %s".formatted(key.name(), row),
+              "import with %s %s %s".formatted(mode, key.name(), row),
               context ->
                   client
                       .node()
                       .imports
-                      .importDocuments(context, key.name(), List.of(row), false, true))
+                      .importDocuments(context, key.name(), List.of(row), false, mode))
           .filter(_ -> !given.isEmpty())
           .ifPresent(_ -> client.ledger().named(client.cluster().issuing(key), claim.id(), given));
     };
@@ -202,7 +203,10 @@ final class MarkSteps {
                 key.tenant(),
                 "import %s %s%s".formatted(key.name(), rows, dryRun ? " dry_run" : ""),
                 context ->
-                    client.node().imports.importDocuments(context, key.name(), rows, dryRun, false))
+                    client
+                        .node()
+                        .imports
+                        .importDocuments(context, key.name(), rows, dryRun, ImportService.Mode.ADD))
             .orElse(null);
     if (result == null || dryRun || result.imported() == 0) {
       return;

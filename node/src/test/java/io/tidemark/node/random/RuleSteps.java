@@ -11,6 +11,7 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.UuidRendering;
+import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
 import java.util.LinkedHashMap;
@@ -195,15 +196,45 @@ final class RuleSteps {
 
   static void send(
       Client client, NamespaceKey key, NamespaceRule rule, Precondition condition, boolean never) {
+    send(client, key, rule, condition, never, new NamespaceService.Options(false, false));
+  }
+
+  /** Changes only the retention, sometimes without the wait or as a dry run. */
+  static Step changeRetention(Dice dice) {
+    NamespaceKey key = dice.namespace();
+    long millis = dice.pick(0L, MINUTE, MINUTE, DAY);
+    var options = new NamespaceService.Options(dice.percent(20), dice.percent(60));
+    return client -> {
+      NamespaceRecord before = client.cluster().namespace(key).orElse(null);
+      if (before == null) {
+        return;
+      }
+      send(client, key, before.rule().withRetention(millis), Precondition.none(), false, options);
+      NamespaceRule after = client.cluster().namespace(key).orElseThrow().rule();
+      if (options.dryRun() && !after.equals(before.rule())) {
+        throw new Violation("a dry run changes nothing", "%s became %s".formatted(before, after));
+      }
+    };
+  }
+
+  private static void send(
+      Client client,
+      NamespaceKey key,
+      NamespaceRule rule,
+      Precondition condition,
+      boolean never,
+      NamespaceService.Options options) {
     client.send(
         key.tenant(),
-        "put %s %s%s%s"
+        "put %s %s%s%s %s"
             .formatted(
                 key.name(),
                 describe(rule),
                 condition.equals(Precondition.none()) ? "" : " if " + condition,
-                never ? " never_issued" : ""),
-        context -> client.node().namespaces.put(context, key.name(), rule, condition, never));
+                never ? " never_issued" : "",
+                options),
+        context ->
+            client.node().namespaces.put(context, key.name(), rule, condition, never, options));
   }
 
   /** Applies the changes, and drops the options that they have made invalid. */

@@ -20,6 +20,7 @@ final class ScriptWriter {
           RuleSteps::changeField,
           RuleSteps::changeField,
           RuleSteps::putOtherKind,
+          RuleSteps::changeRetention,
           RuleSteps::putAgain,
           RuleSteps::delete);
 

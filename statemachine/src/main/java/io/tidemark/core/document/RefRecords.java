@@ -39,7 +39,7 @@ public final class RefRecords {
   public static @Nullable RefRecord live(
       View view, NamespaceRecord namespace, RefKey key, long nowMillis) {
     RefRecord stored = view.table(RefRecord.TABLE).get(key);
-    return stored == null || namespace.rule().hasExpired(stored.boundMillis(), nowMillis)
+    return stored == null || namespace.hasExpired(view, stored.boundMillis(), nowMillis)
         ? null
         : stored;
   }
@@ -117,14 +117,44 @@ public final class RefRecords {
   /** Marks a document as cancelled, and records its values as a gap. Returns what was stored. */
   public static RefRecord cancel(
       Transition transition, NamespaceRecord namespace, RefKey key, String reason, String by) {
+    long millis = transition.replicatedTimeMillis();
+    if (transition.featureLevel() >= FeatureLevel.IMPORT_OVERWRITES) {
+      // Only a cancellation that came with an import has the time of its document.
+      millis = Math.max(millis, stored(transition.view(), key).boundMillis() + 1);
+    }
+    return cancelAt(transition, namespace, key, reason, new Cancellation(millis, by));
+  }
+
+  /** Cancels a document that this command has imported. An overwrite can reverse that. */
+  public static void cancelWithImport(
+      Transition transition, NamespaceRecord namespace, RefKey key, String reason, String by) {
+    cancelAt(
+        transition,
+        namespace,
+        key,
+        reason,
+        new Cancellation(transition.replicatedTimeMillis(), by));
+  }
+
+  /** Reverses the cancellation of a sequence's document, and deletes its gap. */
+  public static void reinstate(Transition transition, NamespaceRecord namespace, RefKey key) {
+    RefRecord known = stored(transition.view(), key);
+    transition.put(RefRecord.TABLE, key, known.withEntry(known.entry().reinstated()));
+    transition.delete(
+        GapRecord.TABLE, new RangeKey(lineOf(transition.view(), namespace, known), known.value()));
+  }
+
+  private static RefRecord cancelAt(
+      Transition transition,
+      NamespaceRecord namespace,
+      RefKey key,
+      String reason,
+      Cancellation cancellation) {
     RefRecord known = stored(transition.view(), key);
     if (known.isCancelled()) {
       return known;
     }
-    Cancellation when =
-        transition.featureLevel() < FeatureLevel.CANCEL_BY_ID
-            ? null
-            : new Cancellation(transition.replicatedTimeMillis(), by);
+    Cancellation when = transition.featureLevel() < FeatureLevel.CANCEL_BY_ID ? null : cancellation;
     RefRecord cancelled = known.withEntry(known.entry().cancelled(reason, when));
     transition.put(RefRecord.TABLE, key, cancelled);
     SequenceRule rule = namespace.rule().sequence();
@@ -137,7 +167,7 @@ public final class RefRecords {
               GapRecord.Cause.CANCELLED,
               reason,
               transition.replicatedTimeMillis(),
-              by,
+              cancellation.by(),
               known.entry().transaction(),
               known.details()));
     }

@@ -39,4 +39,8 @@ public record RegisterEntry(
   RegisterEntry cancelled(String reason, @Nullable Cancellation when) {
     return new RegisterEntry(count, id, transaction, by, serial, reason, when);
   }
+
+  RegisterEntry reinstated() {
+    return new RegisterEntry(count, id, transaction, by, serial, null, null);
+  }
 }

@@ -45,6 +45,11 @@ public record LineRecord(
         highWaterMark, reservedTotal, count, raiseNonce, raiseIncarnation, period, lastDay);
   }
 
+  public LineRecord withLastDay(String day) {
+    return new LineRecord(
+        highWaterMark, reservedTotal, rangesKept, raiseNonce, raiseIncarnation, period, day);
+  }
+
   /** Returns a copy whose mark has skipped values. */
   public LineRecord withMark(long mark) {
     return new LineRecord(

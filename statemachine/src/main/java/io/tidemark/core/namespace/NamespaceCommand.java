@@ -1,6 +1,7 @@
 package io.tidemark.core.namespace;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 
 /** Commands that create, change and delete namespaces, decided by {@link NamespaceRules}. */
@@ -11,14 +12,29 @@ public sealed interface NamespaceCommand extends Command {
    *
    * @param neverIssued whether an operator asserts that the cluster from which this one was
    *     restored never issued IDs under this name; ignored unless the cluster's floor is exact
+   * @param immediateRetention whether a shorter retention takes effect without a {@linkplain
+   *     FormerRetention wait}
    */
   record PutNamespace(
-      NamespaceName namespace, NamespaceRule rule, Precondition precondition, boolean neverIssued)
+      NamespaceName namespace,
+      NamespaceRule rule,
+      Precondition precondition,
+      boolean neverIssued,
+      boolean immediateRetention)
       implements NamespaceCommand {
+
+    /** Creates a command with which a shorter retention waits. */
+    public PutNamespace(
+        NamespaceName namespace,
+        NamespaceRule rule,
+        Precondition precondition,
+        boolean neverIssued) {
+      this(namespace, rule, precondition, neverIssued, false);
+    }
 
     @Override
     public int featureLevel() {
-      return rule.featureLevel();
+      return Math.max(rule.featureLevel(), immediateRetention ? FeatureLevel.DELAYED_RETENTION : 1);
     }
   }
 

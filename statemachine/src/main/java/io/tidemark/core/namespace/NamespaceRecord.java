@@ -2,6 +2,7 @@ package io.tidemark.core.namespace;
 
 import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
@@ -25,7 +26,8 @@ public record NamespaceRecord(
     PastUse pastUse,
     boolean deleted,
     ProposalId lastChange,
-    long changedMillis) {
+    long changedMillis,
+    FormerRetention formerRetention) {
 
   /**
    * What is known of the IDs that a namespace has issued. It outlasts a deletion.
@@ -50,6 +52,30 @@ public record NamespaceRecord(
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, NamespaceRecord> TABLE = new TableId<>("namespaces", 1);
 
+  /** Creates a record whose rule is wholly in force. */
+  public NamespaceRecord(
+      TenantId tenant,
+      NamespaceName name,
+      long number,
+      long generation,
+      NamespaceRule rule,
+      PastUse pastUse,
+      boolean deleted,
+      ProposalId lastChange,
+      long changedMillis) {
+    this(
+        tenant,
+        name,
+        number,
+        generation,
+        rule,
+        pastUse,
+        deleted,
+        lastChange,
+        changedMillis,
+        FormerRetention.NONE);
+  }
+
   /** Returns a namespace that no command has created. */
   public static NamespaceRecord of(
       NamespaceKey key, long number, long generation, NamespaceRule rule, PastUse pastUse) {
@@ -63,6 +89,26 @@ public record NamespaceRecord(
    */
   public boolean isFrozen() {
     return pastUse.reserved() || rule.kind() != Kind.SEQUENCE;
+  }
+
+  /** Returns the retention that is in force at a replicated time; 0 for ever. */
+  public long retentionMillis(View view, long nowMillis) {
+    return formerRetention.isInForce(view, nowMillis)
+        ? formerRetention.millis()
+        : rule.retentionMillis();
+  }
+
+  /** Returns whether a document is past the retention that is in force. */
+  public boolean hasExpired(View view, long issuedMillis, long nowMillis) {
+    long retentionMillis = retentionMillis(view, nowMillis);
+    return retentionMillis > 0 && nowMillis - issuedMillis >= retentionMillis;
+  }
+
+  /** Returns a copy whose rule has its former retention again. */
+  public NamespaceRecord withFormerRetention() {
+    NamespaceRule former = rule.withRetention(formerRetention.millis());
+    return new NamespaceRecord(
+        tenant, name, number, generation, former, pastUse, deleted, lastChange, changedMillis);
   }
 
   /** Returns the version of the current template. */
@@ -119,6 +165,15 @@ public record NamespaceRecord(
   private NamespaceRecord withReserved(boolean vouched) {
     PastUse used = new PastUse(true, pastUse.closedMillis(), vouched, pastUse.formerTemplates());
     return new NamespaceRecord(
-        tenant, name, number, generation, rule, used, deleted, lastChange, changedMillis);
+        tenant,
+        name,
+        number,
+        generation,
+        rule,
+        used,
+        deleted,
+        lastChange,
+        changedMillis,
+        formerRetention);
   }
 }

@@ -100,9 +100,9 @@ public record NamespaceRule(
     return sequence == null ? SequenceRule.ZONE_DEFAULT : sequence.periods().zone();
   }
 
-  /** Returns whether a document of this age is past the retention. */
-  public boolean hasExpired(long issuedMillis, long nowMillis) {
-    return retentionMillis > 0 && nowMillis - issuedMillis >= retentionMillis;
+  /** Returns a copy with another retention. */
+  public NamespaceRule withRetention(long millis) {
+    return new NamespaceRule(kind, sequence, description, labels, form, millis, closing);
   }
 
   /** Validates the rule. Returns an empty list if it can be stored. */

@@ -23,11 +23,15 @@ import org.jspecify.annotations.Nullable;
 /** Decides the creation, change and deletion of namespaces. */
 public final class NamespaceRules {
 
-  /** Reads how full the number lines of a namespace are. */
-  @FunctionalInterface
-  public interface Capacity {
+  /** Reads what a namespace holds, which higher packages store. */
+  public interface Contents {
     /** Returns how many values the fullest open line would have left under a new rule. */
-    long leftUnder(Transition transition, NamespaceRecord stored, NamespaceRule next);
+    long leftUnder(NamespaceRecord stored, NamespaceRule next);
+
+    boolean hasDocuments(NamespaceRecord stored);
+
+    /** Returns whether a closing covers the date of an open transaction. */
+    boolean hasOpenTransactions(NamespaceRecord stored, Closing closing);
   }
 
   /**
@@ -50,7 +54,7 @@ public final class NamespaceRules {
       Transition transition,
       Envelope envelope,
       NamespaceCommand.PutNamespace command,
-      Capacity capacity) {
+      Contents contents) {
     List<FieldFault> faults = command.rule().faults();
     if (!faults.isEmpty()) {
       return new Rejected(
@@ -105,7 +109,7 @@ public final class NamespaceRules {
         stored == null || reservedCapacity == 0
             ? null
             : conflictWithOpenTransactions(
-                transition, stored, command.rule(), reservedCapacity, capacity);
+                transition, stored, command.rule(), reservedCapacity, contents);
     if (conflict != null) {
       return new Rejected(
           RejectionReason.NUMBERS_PROMISED,
@@ -119,13 +123,29 @@ public final class NamespaceRules {
       return closed;
     }
     NamespaceRule rule = ClosedBooks.merged(stored, command.rule());
+    if (stored != null
+        && rule.closing().exceeds(stored.rule().closing())
+        && contents.hasOpenTransactions(stored, rule.closing())) {
+      return Rejected.of(
+          RejectionReason.NUMBERS_PROMISED,
+          "namespace %s has open transactions dated up to %s; commit or void them first"
+              .formatted(command.namespace(), rule.closing().through()));
+    }
+    FormerRetention formerRetention =
+        stored == null
+            ? FormerRetention.NONE
+            : FormerRetention.after(
+                transition, stored, command, () -> contents.hasDocuments(stored));
     boolean known = stored != null && stored.pastUse().neverIssued();
     boolean declaredNeverIssued =
         command.neverIssued() && sequence != null && transition.cluster().floor().exact();
     if (declaredNeverIssued && !known && stored != null && stored.pastUse().reserved()) {
       return used(command.namespace());
     }
-    if (live != null && live.rule().equals(rule) && (known || !declaredNeverIssued)) {
+    if (live != null
+        && live.rule().equals(rule)
+        && live.formerRetention().equals(formerRetention)
+        && (known || !declaredNeverIssued)) {
       return new NamespaceOutcome.NamespacePut(live, false);
     }
     if (stored == null && transition.isNearlyFull()) {
@@ -157,7 +177,8 @@ public final class NamespaceRules {
             new PastUse(reserved, closedMillis, known || declaredNeverIssued, formerTemplates),
             /* deleted= */ false,
             ProposalId.of(envelope),
-            now);
+            now,
+            formerRetention);
     transition.put(NamespaceRecord.TABLE, changed.key(), changed);
     ClosedBooks.recordChange(transition, envelope, ClosedBooks.closingOf(stored), changed);
     return new NamespaceOutcome.NamespacePut(changed, live == null);
@@ -169,8 +190,8 @@ public final class NamespaceRules {
       NamespaceRecord stored,
       NamespaceRule next,
       long needed,
-      Capacity capacity) {
-    if (needed > capacity.leftUnder(transition, stored, next)) {
+      Contents contents) {
+    if (needed > contents.leftUnder(stored, next)) {
       return new FieldFault(
           maxLength(stored.rule()) == maxLength(next) ? "max" : "max_length",
           "leaves fewer values than the %d that open transactions need; commit or void them first"
@@ -241,7 +262,8 @@ public final class NamespaceRules {
             live.pastUse(),
             /* deleted= */ true,
             ProposalId.of(envelope),
-            transition.replicatedTimeMillis());
+            transition.replicatedTimeMillis(),
+            live.formerRetention());
     transition.put(NamespaceRecord.TABLE, tombstone.key(), tombstone);
     return new NamespaceOutcome.NamespaceDeleted(tombstone);
   }

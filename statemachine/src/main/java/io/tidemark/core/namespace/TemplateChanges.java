@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * safe if the new template can't print an old ID for another value. Old documents keep their text,
  * because the namespace keeps its former templates.
  */
-final class TemplateChanges {
+public final class TemplateChanges {
 
   private static final int CHANGES_MAX = 16;
 
@@ -24,7 +24,7 @@ final class TemplateChanges {
    * Returns whether the template may change. The new rule is valid, and equal in all other frozen
    * fields.
    */
-  static boolean isSafe(NamespaceRecord stored, NamespaceRule next) {
+  public static boolean isSafe(NamespaceRecord stored, NamespaceRule next) {
     SequenceRule sequence = Objects.requireNonNull(next.sequence());
     if (stored.sequenceAt(stored.templateVersion()).template() == null) {
       return false; // Its callers, including Redis clients, rely on getting plain numbers.

@@ -130,8 +130,9 @@ public final class ImportCheck {
     }
     Verdict verdict = number.isFree(view, namespace) ? ofFree(row) : ofTaken(row);
     Rejected closed = closed(number, verdict);
+    boolean overwrites = verdict instanceof Verdict.Known known && known.overwrites();
     // What the lost cluster issued or cancelled must be recorded, whatever its date.
-    if (closed == null || RestoreHistory.isHeld(view, namespace)) {
+    if (closed == null || (RestoreHistory.isHeld(view, namespace) && !overwrites)) {
       return verdict;
     }
     String lead =
@@ -146,27 +147,31 @@ public final class ImportCheck {
     return switch (verdict) {
       case Verdict.New _, Verdict.Settles _ ->
           ClosedBooks.refusal(namespace, number.label(), number.details(), nowMillis);
-      case Verdict.Known known -> known.changes() ? closed(known.document(), known.taken()) : null;
+      case Verdict.Known known ->
+          known.changes() ? closed(known.document(), known.taken(), known.overwrite()) : null;
       case Verdict.Conflict _, Verdict.Closed _ -> null;
     };
   }
 
-  private @Nullable Rejected closed(Document known, Amendment taken) {
-    if (known.key() == null && (taken.cancels() || !taken.reason().isEmpty())) {
-      return TransactionAmendments.closed(
-          view,
-          namespace.tenant(),
-          Register.transaction(view, namespace.tenant(), known.transaction()));
+  private @Nullable Rejected closed(Document known, Amendment taken, Overwrite overwrite) {
+    if (known.key() == null
+        && (taken.cancels() || !taken.reason().isEmpty() || !overwrite.reason().isEmpty())) {
+      Rejected ofTransaction =
+          TransactionAmendments.closed(
+              view,
+              namespace.tenant(),
+              Register.transaction(view, namespace.tenant(), known.transaction()));
+      if (ofTransaction != null) {
+        return ofTransaction;
+      }
     }
+    String date = overwrite.date().isEmpty() ? taken.date() : overwrite.date();
     Rejected closed =
         ClosedBooks.refusal(namespace, known.label(), known.details(), known.issuedMillis());
-    return closed != null || taken.date().isEmpty()
+    return closed != null || date.isEmpty()
         ? closed
         : ClosedBooks.refusal(
-            namespace,
-            known.label(),
-            known.details().withStatedDate(taken.date()),
-            known.issuedMillis());
+            namespace, known.label(), known.details().withStatedDate(date), known.issuedMillis());
   }
 
   private RowCode codeOf(ForeignValue refused) {
@@ -223,7 +228,7 @@ public final class ImportCheck {
     Document known = Register.byValue(view, namespace, line, number.value());
     if (known != null) {
       Verdict verdict = comparison.verdict(row, line, known);
-      return verdict instanceof Verdict.Known(_, Amendment taken, _)
+      return verdict instanceof Verdict.Known(_, Amendment taken, _, _)
           ? Objects.requireNonNullElse(unavailable(taken.ref(), taken.corrects()), verdict)
           : verdict;
     }

@@ -14,10 +14,13 @@ import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.Lines;
+import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.ImportedTransactions;
 import io.tidemark.core.transaction.TransactionAmendments;
 import io.tidemark.core.transaction.TransactionItem;
@@ -153,8 +156,23 @@ final class ImportRules {
     if (verdict.changes() || cancelledTransactions.contains(known.transaction())) {
       updated.add(row);
     }
-    return verdict.changes()
-        ? verdict.taken().apply(transition, envelope, namespace(), known, row.number().value())
+    long value = row.number().value();
+    if (verdict.overwrites()) {
+      Rejected full = CancelRules.noRoomToIsolate(transition, known);
+      if (full != null) {
+        return full;
+      }
+      View view = transition.view();
+      LineKey line =
+          Objects.requireNonNull(
+              Lines.key(view, namespace(), known.details().series(), known.label()));
+      verdict
+          .overwrite()
+          .apply(transition, envelope, namespace(), new RangeKey(line, value), known);
+      known = Objects.requireNonNull(Register.byValue(view, namespace(), line, value));
+    }
+    return verdict.amends()
+        ? verdict.taken().apply(transition, envelope, namespace(), known, value)
         : null;
   }
 
@@ -191,7 +209,7 @@ final class ImportRules {
     RefRecords.add(transition, namespace, key, record);
     boolean cancelled = row.state() == ImportRow.State.CANCELLED;
     if (cancelled) {
-      RefRecords.cancel(transition, namespace, key, row.reason(), envelope.principal());
+      RefRecords.cancelWithImport(transition, namespace, key, row.reason(), envelope.principal());
     }
     if (!row.transaction().isEmpty()) {
       IdRange range = record.range(namespace.sequenceAt(namespace.templateVersion()));

@@ -88,6 +88,13 @@ public final class Register {
     }
   }
 
+  /** Returns whether it stores any document, even an expired one, or an early number. */
+  public static boolean hasRows(View view, NamespaceRecord namespace) {
+    List<Position> first = new ArrayList<>(1);
+    scan(view, namespace, null, null, Position.START, (position, _) -> !first.add(position));
+    return !first.isEmpty();
+  }
+
   /** As {@link #scan}, but visits the documents at or before a position, newest first. */
   public static void scanBackward(
       View view,
@@ -239,9 +246,8 @@ public final class Register {
   private static @Nullable Document unlessExpired(
       View view, NamespaceRecord namespace, Document document) {
     return namespace.rule().retentionMillis() > 0
-            && namespace
-                .rule()
-                .hasExpired(document.issuedMillis(), view.cluster().replicatedTimeMillis())
+            && namespace.hasExpired(
+                view, document.issuedMillis(), view.cluster().replicatedTimeMillis())
         ? null
         : document;
   }

@@ -31,13 +31,16 @@ public sealed interface RegisterCommand extends Command {
    * @param update whether to also apply cancellations to recorded documents, and to fill in what
    *     they lack. A held namespace takes cancellations and reasons anyway
    * @param scope the other namespaces in which the caller may change a transaction; all if unstated
+   * @param overwrite whether an update may also replace dates and reasons, and reverse the
+   *     cancellation with which a document was imported
    */
   record Import(
       NamespaceName namespace,
       long generation,
       List<ImportRow> rows,
       boolean update,
-      IssueScope scope)
+      IssueScope scope,
+      boolean overwrite)
       implements RegisterCommand {
 
     /** The maximum number of rows. */
@@ -47,6 +50,16 @@ public sealed interface RegisterCommand extends Command {
       rows = List.copyOf(rows);
     }
 
+    /** Creates an import that replaces nothing. */
+    public Import(
+        NamespaceName namespace,
+        long generation,
+        List<ImportRow> rows,
+        boolean update,
+        IssueScope scope) {
+      this(namespace, generation, rows, update, scope, false);
+    }
+
     /** Creates an import without update, for a caller that may issue in every namespace. */
     public Import(NamespaceName namespace, long generation, List<ImportRow> rows) {
       this(namespace, generation, rows, false, IssueScope.UNSTATED);
@@ -54,6 +67,9 @@ public sealed interface RegisterCommand extends Command {
 
     @Override
     public int featureLevel() {
+      if (overwrite) {
+        return FeatureLevel.IMPORT_OVERWRITES;
+      }
       int own = update || scope.isStated() ? FeatureLevel.IMPORT_UPDATES : FeatureLevel.REGISTER;
       return rows.stream().mapToInt(ImportRow::featureLevel).reduce(own, Math::max);
     }

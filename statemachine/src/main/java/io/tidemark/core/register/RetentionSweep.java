@@ -152,9 +152,8 @@ public final class RetentionSweep {
       NamespaceRecord namespace, Position position, @Nullable Document document) {
     if (--rowsLeft <= 0
         || (document != null
-            && !namespace
-                .rule()
-                .hasExpired(document.issuedMillis(), transition.replicatedTimeMillis()))) {
+            && !namespace.hasExpired(
+                transition.view(), document.issuedMillis(), transition.replicatedTimeMillis()))) {
       stoppedAt = position;
       return false;
     }

@@ -4,6 +4,7 @@ import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecords;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares an imported row with the document that has its number. A row can cancel the document and
- * fill in what it lacks, but never changes what is recorded.
+ * fill in what it lacks. Only an {@link Overwrite} changes what is recorded.
  */
 record RowComparison(
     View view, NamespaceRecord namespace, RegisterCommand.Import command, int featureLevel) {
@@ -34,7 +35,21 @@ record RowComparison(
     boolean lacksRef =
         knowsUpdates()
             && RefRecords.keyWithoutRef(namespace, line, known.range().first()).equals(known.key());
-    Verdict conflict = contradiction(row, known, lacksRef);
+    Overwrite overwrite = command.overwrite() ? Overwrite.of(row, known) : Overwrite.NONE;
+    OverwriteCheck check =
+        new OverwriteCheck(view, namespace, new RangeKey(line, row.number().value()), known);
+    Verdict conflict = contradiction(row, known, lacksRef, overwrite);
+    if (conflict == null
+        && row.state() == ImportRow.State.ISSUED
+        && known.cancelled()
+        && !overwrite.reinstates()) {
+      conflict =
+          difference(
+              "state", "is issued, but the document is cancelled here", check.mayReinstate());
+    }
+    if (conflict == null) {
+      conflict = check.obstacle(overwrite, command.rows());
+    }
     if (conflict != null) {
       return conflict;
     }
@@ -55,13 +70,25 @@ record RowComparison(
               + (knowsUpdates() ? ", or import with update" : ""),
           knowsUpdates() ? RowCode.NEEDS_UPDATE : RowCode.INVALID_ROW);
     }
-    conflict = taken.equals(Amendment.NONE) ? null : obstacle(row, known, taken);
-    return conflict != null
-        ? conflict
-        : new Verdict.Known(known, taken, knowsUpdates() && !offered.equals(taken));
+    var verdict =
+        new Verdict.Known(known, taken, overwrite, knowsUpdates() && !offered.equals(taken));
+    conflict = verdict.changes() ? obstacle(row, known, taken) : null;
+    return conflict != null ? conflict : verdict;
   }
 
-  private @Nullable Verdict contradiction(ImportRow row, Document known, boolean lacksRef) {
+  private Verdict difference(String field, String detail, boolean canBeOverwritten) {
+    return canBeOverwritten
+            && !command.overwrite()
+            && featureLevel >= FeatureLevel.IMPORT_OVERWRITES
+        ? new Verdict.Conflict(
+            field,
+            detail + "; if the register is wrong, import with overwrite",
+            RowCode.NEEDS_OVERWRITE)
+        : new Verdict.Conflict(field, detail);
+  }
+
+  private @Nullable Verdict contradiction(
+      ImportRow row, Document known, boolean lacksRef, Overwrite overwrite) {
     DocumentDetails details = row.number().details();
     DocumentDetails recorded = known.details();
     if (!details.series().equals(recorded.series())) {
@@ -83,11 +110,13 @@ record RowComparison(
     if (!details.documentDay().isEmpty()
         && !recorded.documentDay().isEmpty()
         && !details.documentDay().equals(recorded.documentDay())
-        && !hasOnlyPrintedDate(details, recorded)) {
-      return new Verdict.Conflict(
+        && !hasOnlyPrintedDate(details, recorded)
+        && overwrite.date().isEmpty()) {
+      return difference(
           "date",
           "differs from %s, the date of the document that has this number"
-              .formatted(recorded.documentDay()));
+              .formatted(recorded.documentDay()),
+          true);
     }
     if (knowsUpdates() && !mayPrintAlike(row, known)) {
       return new Verdict.Conflict("id", DIFFERS);
@@ -97,9 +126,7 @@ record RowComparison(
         && !details.corrects().equals(recorded.corrects())) {
       return new Verdict.Conflict("corrects", DIFFERS);
     }
-    return row.state() == ImportRow.State.ISSUED && known.cancelled()
-        ? new Verdict.Conflict("state", "is issued, but the document is cancelled here")
-        : null;
+    return null;
   }
 
   /**

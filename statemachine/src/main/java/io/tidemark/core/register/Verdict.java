@@ -14,11 +14,21 @@ sealed interface Verdict {
    * It is already recorded.
    *
    * @param taken what this import adds to the document
+   * @param overwrite what it replaces
    * @param updatable whether an update would add more
    */
-  record Known(Document document, Amendment taken, boolean updatable) implements Verdict {
+  record Known(Document document, Amendment taken, Overwrite overwrite, boolean updatable)
+      implements Verdict {
     boolean changes() {
+      return amends() || overwrites();
+    }
+
+    boolean amends() {
       return !taken.equals(Amendment.NONE);
+    }
+
+    boolean overwrites() {
+      return !overwrite.equals(Overwrite.NONE);
     }
   }
 

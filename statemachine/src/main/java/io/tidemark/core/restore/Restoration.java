@@ -5,13 +5,16 @@ import io.tidemark.core.archive.ArchiveRules;
 import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.namespace.FormerRetention;
 import io.tidemark.core.namespace.NamespacePattern;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.UnusedSequences;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.EventHead;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.Transition;
@@ -23,6 +26,7 @@ import io.tidemark.core.value.Membership;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.window.WindowCommand;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -189,6 +193,7 @@ public record Restoration(
     }
     AccessRestoration.applyTo(tables, rootKey, recordedMillis(tables));
     TransactionRestoration.applyTo(tables);
+    dropPendingRetentions(tables);
     TimeStepRecord.restore(tables);
     EncryptionRules.clear(tables);
     ArchiveRules.restore(tables);
@@ -218,6 +223,20 @@ public record Restoration(
     Transition transition = new Transition(restored, tables);
     EventRules.restored(transition, backup, cutoff.millis());
     transition.finish(restored.applied());
+  }
+
+  /** A shorter retention may have been a mistake that was taken back after the backup. */
+  private static void dropPendingRetentions(Tables tables) {
+    long backupMillis = tables.cluster().replicatedTimeMillis();
+    Table<NamespaceKey, NamespaceRecord> namespaces = tables.table(NamespaceRecord.TABLE);
+    List<NamespaceRecord> shortened = new ArrayList<>();
+    namespaces.scanAll(
+        (_, row) -> row.formerRetention().equals(FormerRetention.NONE) || shortened.add(row));
+    for (NamespaceRecord row : shortened) {
+      if (row.formerRetention().isInForce(tables, backupMillis)) {
+        namespaces.put(row.key(), row.withFormerRetention());
+      }
+    }
   }
 
   private ClusterRecord restored(ClusterRecord backup, EpochFloor floor, long rows, int level) {

@@ -8,6 +8,7 @@ import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Table;
 import io.tidemark.core.state.Tables;
+import io.tidemark.core.transaction.OpenDates;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionItem;
 import io.tidemark.core.transaction.TransactionKey;
@@ -37,6 +38,7 @@ final class TransactionRestoration {
     }
     clear(tables.table(ReservedCapacityRecord.TABLE));
     clear(tables.table(SeriesRecord.RESERVED_CAPACITY));
+    clear(tables.table(OpenDates.TABLE));
     CompensationRestoration.applyTo(tables);
   }
 

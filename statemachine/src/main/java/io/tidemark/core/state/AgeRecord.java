@@ -21,7 +21,8 @@ public record AgeRecord(long lostMillis) {
     return view.cluster().replicatedTimeMillis() - lostMillis(view);
   }
 
-  static long lostMillis(View view) {
+  /** Returns how far served time is behind replicated time. */
+  public static long lostMillis(View view) {
     AgeRecord stored = view.table(TABLE).get(OneRow.KEY);
     return stored == null ? 0 : stored.lostMillis();
   }

@@ -5,6 +5,7 @@ import io.tidemark.core.compensation.CompensationRules;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecords;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.Transition;
@@ -195,6 +196,28 @@ public final class ImportedTransactions {
       List<TransactionItem> items) {
     return TransactionEnds.replace(
         transition, key, known, TransactionState.COMMITTED, items, "", envelope.principal());
+  }
+
+  /** Returns false if the number has a transaction that was cancelled other than by its rows. */
+  public static boolean mayReinstate(View view, RangeKey number) {
+    TransactionRecord known = TransactionOfValues.of(view, number.line(), number.first());
+    return known == null
+        || known.state() != TransactionState.CANCELLED
+        || isCancelledByImport(known);
+  }
+
+  /** Reverses the implied cancellation of a number's transaction, if there is one. */
+  public static void reinstate(Transition transition, Envelope envelope, RangeKey number) {
+    TransactionRecord known =
+        TransactionOfValues.of(transition.view(), number.line(), number.first());
+    if (known != null && known.state() == TransactionState.CANCELLED) {
+      commit(
+          transition,
+          envelope,
+          new TransactionKey(envelope.tenant(), known.id()),
+          known,
+          known.items());
+    }
   }
 
   /** Cancels the imported documents of a transaction, so that their refs show it too. */

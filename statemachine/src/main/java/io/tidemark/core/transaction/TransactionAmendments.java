@@ -84,6 +84,30 @@ public final class TransactionAmendments {
         known.amended(known.items(), reason));
   }
 
+  /** States the date of the item with only this number, if a transaction has it, and of its gap. */
+  public static void stateDate(Transition transition, RangeKey number, String date) {
+    TransactionRecord known =
+        TransactionOfValues.of(transition.view(), number.line(), number.first());
+    if (known == null) {
+      return;
+    }
+    TenantId tenant = number.line().tenant();
+    List<TransactionItem> items = new ArrayList<>(known.items());
+    items.replaceAll(
+        item ->
+            item.isNumbered() && item.last(tenant).equals(number)
+                ? item.withDetails(item.numbers().details().withStatedDate(date))
+                : item);
+    transition.put(
+        TransactionRecord.TABLE,
+        new TransactionKey(tenant, known.id()),
+        known.amended(items, known.ending().reason()));
+    GapRecord gap = transition.view().table(GapRecord.TABLE).get(number);
+    if (gap != null) {
+      GapRecord.amend(transition, number, gap.reason(), gap.details().withStatedDate(date));
+    }
+  }
+
   /** Records what the item with only this number corrects. */
   public static void link(
       Transition transition, TransactionRecord known, RangeKey number, DocumentId target) {
@@ -92,7 +116,7 @@ public final class TransactionAmendments {
     for (int i = 0; i < items.size(); i++) {
       TransactionItem item = items.get(i);
       if (item.isNumbered() && item.last(tenant).equals(number)) {
-        items.set(i, item.withCorrects(target));
+        items.set(i, item.withDetails(item.numbers().details().withCorrects(target)));
         Corrections.add(
             transition,
             tenant,

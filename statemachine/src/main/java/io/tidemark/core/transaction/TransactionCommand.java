@@ -117,8 +117,11 @@ public sealed interface TransactionCommand extends Command {
           && Set.copyOf(compensations).size() == compensations.size();
     }
 
-    /** Returns whether this command matches an existing transaction, ignoring the TTL. */
-    boolean matches(TransactionRecord known) {
+    /**
+     * Returns whether this command matches an existing transaction, ignoring the TTL. An
+     * application that sends today's date retries with another one after midnight.
+     */
+    boolean matches(TransactionRecord known, int featureLevel) {
       if (known.opening().origin() == TransactionRecord.Origin.IMPORTED) {
         return true; // The books don't say how it was requested.
       }
@@ -136,6 +139,7 @@ public sealed interface TransactionCommand extends Command {
                 && (place.details().corrects() == null
                     || place.details().corrects().equals(item.numbers().details().corrects()))
                 && (!place.dated()
+                    || featureLevel >= FeatureLevel.RETRIES_WITH_OTHER_DATES
                     || item.numbers().details().date().equals(place.details().date()));
       }
       return same;

@@ -128,8 +128,10 @@ public final class TransactionEnds {
             .allMatch(
                 item ->
                     TransactionItems.namespaceOf(transition, key, item)
-                        .rule()
-                        .hasExpired(known.committed().millis(), transition.replicatedTimeMillis()));
+                        .hasExpired(
+                            transition.view(),
+                            known.committed().millis(),
+                            transition.replicatedTimeMillis()));
   }
 
   private static void deleteDeadline(
@@ -186,6 +188,9 @@ public final class TransactionEnds {
       String reason,
       String by) {
     TransactionCompensations.transactionEnded(transition, key.tenant(), known, as);
+    if (known.state() == TransactionState.OPEN) {
+      OpenDates.remove(transition, key.tenant(), known);
+    }
     long now = transition.replicatedTimeMillis();
     boolean keepsCommit =
         as == TransactionState.CANCELLED

@@ -6,7 +6,6 @@ import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.DocumentDetails;
-import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.IdRange;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
@@ -94,15 +93,10 @@ public record TransactionItem(
         namespace, reserved.namespaceNumber(), count, early, assigned, ids, serial);
   }
 
-  TransactionItem withCorrects(DocumentId target) {
-    Numbers linked =
-        new Numbers(
-            numbers.label,
-            numbers.period,
-            numbers.range,
-            numbers.epoch,
-            numbers.details.withCorrects(target));
-    return new TransactionItem(namespace, namespaceNumber, count, early, linked, ids, serial);
+  TransactionItem withDetails(DocumentDetails details) {
+    Numbers amended =
+        new Numbers(numbers.label, numbers.period, numbers.range, numbers.epoch, details);
+    return new TransactionItem(namespace, namespaceNumber, count, early, amended, ids, serial);
   }
 
   TransactionItem withIds(List<String> other) {

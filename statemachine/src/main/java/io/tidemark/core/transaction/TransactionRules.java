@@ -135,6 +135,7 @@ public final class TransactionRules {
       opened = TransactionCompensations.add(transition, key, opened, call, step++);
     }
     TransactionEnds.put(transition, key, opened);
+    OpenDates.add(transition, key.tenant(), opened);
     return new TransactionOutcome.TransactionStored(opened, false);
   }
 
@@ -271,7 +272,7 @@ public final class TransactionRules {
     if (!known.wasOpened()) {
       return ended(known);
     }
-    if (!command.matches(known)) {
+    if (!command.matches(known, transition.featureLevel())) {
       return Rejected.of(
           RejectionReason.KEY_REUSED,
           "transaction %s exists already, with other numbers or another ref".formatted(known.id()));

@@ -198,6 +198,18 @@ public final class FeatureLevel {
   /** Enables removing a tenant's token issuers when it is deleted or its name is used again. */
   public static final int TOKEN_ISSUER_REMOVAL = 11;
 
+  /** Enables the wait before a shorter retention takes effect. */
+  public static final int DELAYED_RETENTION = 11;
+
+  /** Enables imports that replace dates and reasons, and reverse imported cancellations. */
+  public static final int IMPORT_OVERWRITES = 11;
+
+  /** Enables replaying a transaction that is opened again with another date. */
+  public static final int RETRIES_WITH_OTHER_DATES = 11;
+
+  /** Enables the count of open transactions by date, which closing the books checks. */
+  public static final int OPEN_DATES = 11;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 11;
 

@@ -18,6 +18,8 @@ public record FieldFault(String field, String detail, @Nullable RowCode code) {
     FOREIGN_ID,
     /** An update would accept the row. */
     NEEDS_UPDATE,
+    /** The row differs from the recorded document in a way that an overwrite can correct. */
+    NEEDS_OVERWRITE,
     /** The row must be corrected. If it were left out, its number might be issued again. */
     INVALID_ROW
   }

@@ -90,14 +90,14 @@ final class ClosedBooksTest {
     cluster.number(OLD, "a");
     accepted(open(OLD, "paid", false));
     accepted(commit(OLD, "paid"));
-    accepted(open(OLD, "racing", false));
+
     close(OLD, "2026-12-31");
 
     closed(cluster.bind(OLD, "b"));
     closed(cluster.byKey(OLD, "key", 2));
     closed(open(OLD, "t", false));
     closed(open(OLD, "t", true));
-    closed(commit(OLD, "racing"));
+
     closed(new TransactionCommand.Cancel("paid", "", IssueScope.UNSTATED));
     closed(new IdempotentCommand.CancelRef(OLD.name(), RefKey.hashOf("a"), ""));
     closed(OLD.cancel(1, ""));
@@ -109,6 +109,16 @@ final class ClosedBooksTest {
     closed(cluster.continuing(OLD, 30));
     closed(new LineCommand.RaiseHighWaterMark(OLD.name(), OLD.label(), 30, OLD.period()));
     assertEquals(1, cluster.number(NEW, "b"));
+  }
+
+  @Test
+  void belowTheCountOfOpenDatesATransactionThatWasClosedOverCannotCommit() {
+    RegisterCluster earlier = new RegisterCluster(directory, FeatureLevel.OPEN_DATES - 1);
+    earlier.create("invoices", YEARLY);
+    earlier.transaction(open(OLD, "racing", false));
+    earlier.create("invoices", YEARLY.withClosing(through("2026-12-31")));
+
+    earlier.refused(RejectionReason.BOOKS_CLOSED, commit(OLD, "racing"));
   }
 
   @Test

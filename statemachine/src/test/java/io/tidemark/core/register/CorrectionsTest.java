@@ -1,6 +1,5 @@
 package io.tidemark.core.register;
 
-import static io.tidemark.core.TestRules.withRetention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -134,7 +133,7 @@ final class CorrectionsTest {
 
   @Test
   void retentionLeavesNoTraceOfALink() {
-    cluster.create("credits", withRetention(NamespaceRule.of(RegisterCluster.GAPLESS), 60_000));
+    cluster.create("credits", NamespaceRule.of(RegisterCluster.GAPLESS).withRetention(60_000));
     cluster.granted(IdempotentOutcome.RefBound.class, bind("a", FIRST));
     cluster.granted(Amended.class, CREDITS.cancel(1, ""));
     cluster.transaction(open("t", 1, FIRST));

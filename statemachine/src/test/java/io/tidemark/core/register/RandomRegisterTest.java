@@ -1,6 +1,5 @@
 package io.tidemark.core.register;
 
-import static io.tidemark.core.TestRules.withRetention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -136,8 +135,8 @@ final class RandomRegisterTest {
               gapless
                   .withTemplate("{series}/{seq:6}", Reset.NONE, "UTC")
                   .withNumbering(new Numbering(0, false, true))));
-      cluster.create(EXPIRING, withRetention(NamespaceRule.of(gapless), 60_000));
-      cluster.create("payments", withRetention(NamespaceRule.of(Kind.UUID7), 60_000));
+      cluster.create(EXPIRING, NamespaceRule.of(gapless).withRetention(60_000));
+      cluster.create("payments", NamespaceRule.of(Kind.UUID7).withRetention(60_000));
     }
 
     void run() {

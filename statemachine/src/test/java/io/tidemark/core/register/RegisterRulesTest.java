@@ -1,6 +1,5 @@
 package io.tidemark.core.register;
 
-import static io.tidemark.core.TestRules.withRetention;
 import static io.tidemark.core.register.RegisterCluster.DAY;
 import static io.tidemark.core.register.RegisterCluster.GAPLESS;
 import static io.tidemark.core.register.RegisterCluster.gapless;
@@ -121,7 +120,7 @@ final class RegisterRulesTest {
 
   @Test
   void expiryFreesARefButNotItsNumber() {
-    cluster.create("invoices", withRetention(gapless("INV-{seq:4}"), DAY));
+    cluster.create("invoices", gapless("INV-{seq:4}").withRetention(DAY));
     cluster.number(INVOICES, "a");
 
     cluster.pass(DAY);

@@ -1,6 +1,5 @@
 package io.tidemark.core.register;
 
-import static io.tidemark.core.TestRules.withRetention;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -168,7 +167,7 @@ final class RuleRestrictionsTest {
         List.of(rule(TEMPLATE, 9), rule(TEMPLATE, 0, "A"), zoned("I-{seq}", "Asia/Tokyo"))) {
       cluster.refused(
           RejectionReason.UNKNOWN_FEATURE,
-          RegisterCluster.put("invoices", withRetention(rule, 60_000)));
+          RegisterCluster.put("invoices", rule.withRetention(60_000)));
     }
   }
 

@@ -1,10 +1,10 @@
 package io.tidemark.http.api.access;
 
 import io.tidemark.http.json.DurationString;
-import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.Validated;
 import io.tidemark.node.access.TokenService;
+import io.tidemark.node.service.request.DurationText;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

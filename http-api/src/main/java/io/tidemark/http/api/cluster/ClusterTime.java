@@ -1,7 +1,7 @@
 package io.tidemark.http.api.cluster;
 
-import io.tidemark.http.json.DurationText;
 import io.tidemark.node.operate.TimeService;
+import io.tidemark.node.service.request.DurationText;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -31,7 +31,8 @@ public record Findings(List<Finding> findings) {
    * @param namespace the namespace that it concerns
    * @param transaction the transaction that it concerns
    * @param compensationState the state of the compensations that it concerns: pending, dead
-   * @param endsAt when the namespace is expected to run out
+   * @param endsAt when the namespace is expected to run out, or when its shorter retention takes
+   *     effect
    * @param message what was found
    * @param advice what to do about it
    * @param command the command with which the advice ends; words in capitals are yours to fill in

@@ -2,9 +2,9 @@ package io.tidemark.http.api.cluster;
 
 import io.tidemark.core.time.TimeCommand.SetStepLimit;
 import io.tidemark.http.json.DurationString;
-import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.Validated;
+import io.tidemark.node.service.request.DurationText;
 
 /**
  * The request that changes the step limit of replicated time.

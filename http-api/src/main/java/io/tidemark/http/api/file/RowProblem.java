@@ -29,6 +29,8 @@ public record RowProblem(
     NEEDS_OPTION,
     /** The row would change a recorded document, which only an update does. */
     NEEDS_UPDATE,
+    /** The row has another date or state than the recorded document. */
+    NEEDS_OVERWRITE,
     /** The sequence never prints this ID. */
     FOREIGN_ID,
     /** Another row has the same number, and contradicts this one. */

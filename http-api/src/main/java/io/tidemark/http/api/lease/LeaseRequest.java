@@ -2,9 +2,9 @@ package io.tidemark.http.api.lease;
 
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.http.json.DurationString;
-import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.Validated;
+import io.tidemark.node.service.request.DurationText;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Size;
 import java.time.Duration;

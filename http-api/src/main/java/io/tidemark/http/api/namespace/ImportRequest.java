@@ -24,11 +24,14 @@ import org.jspecify.annotations.Nullable;
  * @param dryRun whether to only check them
  * @param update whether to also change recorded documents: to cancel them, and to fill in missing
  *     refs, dates, reasons and links
+ * @param overwrite whether to update, and also to replace recorded dates and reasons, and to
+ *     reverse the cancellation with which a document was imported
  */
 public record ImportRequest(
     @Size(min = 1, max = ImportRequest.ROWS_MAX) List<ImportRow> documents,
     @Nullable Boolean dryRun,
-    @Nullable Boolean update) {
+    @Nullable Boolean update,
+    @Nullable Boolean overwrite) {
 
   public static final int ROWS_MAX = RegisterCommand.Import.ROWS_MAX;
 

@@ -4,6 +4,8 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
@@ -15,18 +17,22 @@ import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.http.api.namespace.RuleRequest.SeriesCounter;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.json.ApiNames;
-import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.LongAsString;
+import io.tidemark.http.json.MergePatch;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.namespace.NamespaceService.Change;
 import io.tidemark.node.namespace.NamespaceService.LineStatus;
 import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.namespace.PendingRetention;
+import io.tidemark.node.service.request.DurationText;
 import io.tidemark.period.Reset;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param workers the worker numbers that snowflakes may use, if they are restricted
  * @param exhaustedAt when the namespace runs out of IDs
  * @param retention how long documents are kept, if not for ever
+ * @param formerRetention present while a shorter retention waits to take effect
  * @param closedThrough the date up to which the books are closed, if any
  * @param description free-form text
  * @param labels free-form key-value labels
@@ -53,6 +60,9 @@ import org.jspecify.annotations.Nullable;
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
  * @param warnings risks of the stored rule, each with a remedy; only in the response to a change
+ * @param previous the former values of the fields that a change has replaced. Send it as a PATCH to
+ *     take the change back
+ * @param dryRun present if the change was only checked
  */
 public record Namespace(
     String name,
@@ -65,6 +75,7 @@ public record Namespace(
     @JsonInclude(NON_NULL) @Nullable String workers,
     @JsonInclude(NON_NULL) @Nullable Instant exhaustedAt,
     @JsonInclude(NON_NULL) @Nullable String retention,
+    @JsonInclude(NON_NULL) @Nullable FormerRetention formerRetention,
     @JsonInclude(NON_NULL) @Nullable String closedThrough,
     String description,
     Map<String, String> labels,
@@ -74,7 +85,26 @@ public record Namespace(
     @JsonUnwrapped @Nullable SequenceUsage usage,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
-    @JsonInclude(NON_NULL) @Nullable List<String> warnings) {
+    @JsonInclude(NON_NULL) @Nullable List<String> warnings,
+    @JsonInclude(NON_NULL) @Nullable Map<String, Object> previous,
+    @JsonInclude(NON_NULL) @Nullable Boolean dryRun) {
+
+  /** The fields that change with a rule, but are not part of it. */
+  private static final List<String> STATUS_FIELDS =
+      List.of("generation", "frozen", "changed_at", "exhausted_at");
+
+  /**
+   * The retention that is still in force. Setting {@code retention} to it cancels the change.
+   *
+   * @param retention null for ever
+   * @param until when the shorter retention takes effect; an outage postpones it
+   */
+  public record FormerRetention(@Nullable String retention, Instant until) {
+
+    private static FormerRetention of(PendingRetention pending) {
+      return new FormerRetention(duration(pending.formerMillis()), pending.until());
+    }
+  }
 
   /**
    * The settings that only a sequence has.
@@ -176,7 +206,7 @@ public record Namespace(
    * Converts a stored namespace. PATCH merges into the result, so it has every field of the rule.
    */
   public static Namespace of(NamespaceRecord stored) {
-    return create(stored, null, null, null, null, List.of());
+    return create(stored, null, null, Optional.empty(), null, false);
   }
 
   /** Converts the result of a read. */
@@ -186,21 +216,36 @@ public record Namespace(
         listed.namespace(),
         new CurrentMark(mark.isPresent() ? mark.getAsLong() : null, listed.held() ? true : null),
         listed.line().map(SequenceUsage::of).orElse(null),
+        listed.pendingRetention(),
         null,
-        null,
-        List.of());
+        false);
   }
 
   /** Converts the result of a change. */
-  public static Namespace of(Change change) {
-    Instant until = Instant.ofEpochMilli(change.heldUntilMillis());
+  public static Namespace of(Change change, boolean dryRun) {
     return create(
-        change.namespace(),
-        null,
-        null,
-        change.inForceOn().stream().map(NodeName::value).toList(),
-        change.stillHolding().stream().map(node -> new HoldingNode(node.value(), until)).toList(),
-        change.warnings());
+        change.namespace(), null, null, change.effects().pendingRetention(), change, dryRun);
+  }
+
+  private static List<HoldingNode> holdingNodes(Change change) {
+    Instant until = Instant.ofEpochMilli(change.heldUntilMillis());
+    return change.stillHolding().stream()
+        .map(node -> new HoldingNode(node.value(), until))
+        .toList();
+  }
+
+  private static @Nullable Map<String, Object> previousValues(Change change) {
+    return change
+        .effects()
+        .before()
+        .map(before -> MergePatch.between(ruleOf(change.namespace()), ruleOf(before)))
+        .filter(patch -> !patch.isEmpty())
+        .orElse(null);
+  }
+
+  private static JsonNode ruleOf(NamespaceRecord stored) {
+    ObjectNode fields = ApiJson.MAPPER.valueToTree(of(stored));
+    return fields.remove(STATUS_FIELDS);
   }
 
   private static @Nullable String duration(long millis) {
@@ -211,9 +256,9 @@ public record Namespace(
       NamespaceRecord stored,
       @Nullable CurrentMark mark,
       @Nullable SequenceUsage usage,
-      @Nullable List<String> inForceOn,
-      @Nullable List<HoldingNode> stillHolding,
-      List<String> warnings) {
+      Optional<PendingRetention> pending,
+      @Nullable Change change,
+      boolean dryRun) {
     NamespaceRule rule = stored.rule();
     SequenceRule sequence = rule.sequence();
     OptionalLong exhaustion = rule.exhaustionMillis();
@@ -230,6 +275,7 @@ public record Namespace(
             : null,
         exhaustion.isPresent() ? Instant.ofEpochMilli(exhaustion.getAsLong()) : null,
         duration(rule.retentionMillis()),
+        pending.map(FormerRetention::of).orElse(null),
         rule.closing().hasDate() ? rule.closing().through() : null,
         rule.description(),
         rule.labels(),
@@ -237,8 +283,10 @@ public record Namespace(
         stored.changedMillis() > 0 ? Instant.ofEpochMilli(stored.changedMillis()) : null,
         mark,
         usage,
-        inForceOn,
-        stillHolding,
-        warnings.isEmpty() ? null : warnings);
+        change == null ? null : change.inForceOn().stream().map(NodeName::value).toList(),
+        change == null ? null : holdingNodes(change),
+        change == null || change.warnings().isEmpty() ? null : change.warnings(),
+        change == null ? null : previousValues(change),
+        dryRun ? true : null);
   }
 }

@@ -15,10 +15,10 @@ import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.namespace.SnowflakeRule;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.http.json.ApiNames;
-import io.tidemark.http.json.DurationText;
 import io.tidemark.http.json.FieldErrors;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.layout.UuidRendering;
+import io.tidemark.node.service.request.DurationText;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
 import java.util.List;
@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * @param seriesCounter whether each series has its own counter, by default {@code separate}
  * @param allowedSeries the only series that get new numbers; null or empty allows any
  * @param maxLength the most characters that a new ID may have; null for no limit
- * @param retention how long documents are kept, such as 3650d; null keeps them for ever
+ * @param retention how long documents are kept, such as 10y or 90d; null keeps them for ever. If
+ *     there are documents, a shorter one takes effect after seven days
  * @param closedThrough a past date, such as 2026-12-31, up to which documents can't be added or
  *     changed. PUT keeps the stored date if this is omitted or null. To reopen, send an earlier
  *     date, or PATCH it to null. Before closing, get the unexplained numbers from the gap report
@@ -108,8 +109,20 @@ public record RuleRequest(
         requireNonNullElse(description, ""),
         labels == null ? new TreeMap<>() : new TreeMap<>(labels),
         form(Form.standardOf(ofKind), errors),
-        millis("retention", retention, "keeps documents for ever", errors),
+        retentionMillis(errors),
         closing(errors));
+  }
+
+  private long retentionMillis(FieldErrors errors) {
+    OptionalLong millis =
+        retention == null ? OptionalLong.of(0) : DurationText.parseWithYears(retention.toString());
+    if (millis.isEmpty()) {
+      errors.addError(
+          "retention",
+          "must be a positive whole number and a unit (y, d, h, m for minutes, or s), such as"
+              + " \"10y\"; null keeps documents for ever");
+    }
+    return millis.orElse(0);
   }
 
   private Closing closing(FieldErrors errors) {

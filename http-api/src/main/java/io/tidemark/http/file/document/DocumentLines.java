@@ -57,7 +57,7 @@ final class DocumentLines {
     if (!above.isEmpty() && !new ColumnChoice(header, options, ids, limits).areTitles(above)) {
       throw new UnreadableFileException(
           ("has an ID in row %d, but row %d looks like the header; save each table as its own file."
-               + " If the rows above are only titles, remove them or pass --column id=HEADING")
+                  + " If the rows above are only titles, remove them or pass --column id=HEADING")
               .formatted(idsByLine.firstKey(), header.number()));
     }
   }

@@ -69,7 +69,8 @@ public final class FileOptions {
           "allow_jump",
           "allow_unusual_dates",
           "allow_mostly_cancelled",
-          "update" -> {
+          "update",
+          "overwrite" -> {
         if (Boolean.parseBoolean(value)) {
           switches.add(name);
         }
@@ -197,5 +198,9 @@ public final class FileOptions {
 
   public boolean updates() {
     return switches.contains("update");
+  }
+
+  public boolean overwrites() {
+    return switches.contains("overwrite");
   }
 }

@@ -60,7 +60,8 @@ final class FilesResource {
           "allow_unusual_dates",
           "allow_mostly_cancelled",
           "allow_jump",
-          "update");
+          "update",
+          "overwrite");
 
   private final Services services;
   private final Uploads uploads;
@@ -89,6 +90,8 @@ final class FilesResource {
    * @param allowMissingRefs whether to accept rows that have neither a ref nor a transaction
    * @param allowJump whether to accept a row that skips over 1,000 numbers
    * @param update whether to also cancel and complete recorded documents
+   * @param overwrite whether to update, and also to replace recorded dates and reasons, and to
+   *     reverse the cancellation with which a document was imported
    * @param dryRun whether to only check the file
    */
   @Post("/{name}/documents/import-file")
@@ -127,6 +130,7 @@ final class FilesResource {
       @QueryValue(value = "allow_missing_refs", defaultValue = "false") boolean allowMissingRefs,
       @QueryValue(value = "allow_jump", defaultValue = "false") boolean allowJump,
       @QueryValue(defaultValue = "false") boolean update,
+      @QueryValue(defaultValue = "false") boolean overwrite,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
     NamespaceName namespace = Requests.namespace(name);
     FileOptions options = options(exchange);

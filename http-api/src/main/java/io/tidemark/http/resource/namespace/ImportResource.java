@@ -54,11 +54,18 @@ final class ImportResource {
   static ImportResult importBatch(
       ServiceSet node, RequestContext context, NamespaceName name, ImportRequest body) {
     boolean dryRun = Boolean.TRUE.equals(body.dryRun());
-    boolean update = Boolean.TRUE.equals(body.update());
+
     List<ImportService.Row> rows =
         body.documents().stream().map(ImportRequest.ImportRow::toRow).toList();
 
     return ImportResult.of(
-        node.imports().importDocuments(context, name, rows, dryRun, update), dryRun);
+        node.imports().importDocuments(context, name, rows, dryRun, modeOf(body)), dryRun);
+  }
+
+  private static ImportService.Mode modeOf(ImportRequest body) {
+    if (Boolean.TRUE.equals(body.overwrite())) {
+      return ImportService.Mode.OVERWRITE;
+    }
+    return Boolean.TRUE.equals(body.update()) ? ImportService.Mode.UPDATE : ImportService.Mode.ADD;
   }
 }

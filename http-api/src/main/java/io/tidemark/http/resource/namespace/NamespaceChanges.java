@@ -37,7 +37,8 @@ final class NamespaceChanges {
   }
 
   /** Updates a namespace with compare-and-set, so that no concurrent change is lost. */
-  Change revise(Exchange exchange, NamespaceName name, Revision revision) {
+  Change revise(
+      Exchange exchange, NamespaceName name, NamespaceService.Options options, Revision revision) {
     Preconditions conditions = conditions(exchange);
     for (int attempt = 1; ; attempt++) {
       Optional<NamespaceRecord> stored = stored(exchange, name);
@@ -48,7 +49,8 @@ final class NamespaceChanges {
               ? new Precondition.AtGeneration(stored.get().generation())
               : new Precondition.Absent();
       try {
-        return node.put(exchange.context(), name, body.rule(), unchanged, body.neverIssued());
+        return node.put(
+            exchange.context(), name, body.rule(), unchanged, body.neverIssued(), options);
       } catch (ProblemException e) {
         if (!e.isRefusal(Problem.Code.PRECONDITION_FAILED) || attempt == ATTEMPTS_MAX) {
           throw e;

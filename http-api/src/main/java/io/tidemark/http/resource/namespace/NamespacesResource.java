@@ -118,6 +118,10 @@ final class NamespacesResource {
   /**
    * Create or replace a namespace's rule. Omitted fields take their defaults, except {@code
    * closed_through}, which is kept.
+   *
+   * @param dryRun whether to return the response of the change, and change nothing
+   * @param immediateRetention whether a shorter retention takes effect at once, not after seven
+   *     days
    */
   @Put("/{name}")
   @RequiresPermission(Permission.MANAGE)
@@ -140,27 +144,45 @@ final class NamespacesResource {
     Code.STATE_FULL
   })
   HttpResponse<Namespace> putNamespace(
-      Exchange exchange, @PathVariable String name, @Body byte[] body) {
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @QueryValue(value = "immediate_retention", defaultValue = "false") boolean immediateRetention,
+      @Body byte[] body) {
+    var options = new NamespaceService.Options(dryRun, immediateRetention);
     NamespaceName namespace = Requests.namespace(name);
     JsonFields fields = Requests.fields(body);
     if (!fields.has("kind")) {
       return changed(
+          options,
           changes()
               .revise(
                   exchange,
                   namespace,
+                  options,
                   stored -> NamespaceBody.withoutKind(namespace, stored, Requests.fields(body))));
     }
     NamespaceBody parsed = RuleParser.parse(namespace, fields);
     Precondition precondition = changes().precondition(exchange, namespace);
     return changed(
+        options,
         namespaces()
-            .put(exchange.context(), namespace, parsed.rule(), precondition, parsed.neverIssued()));
+            .put(
+                exchange.context(),
+                namespace,
+                parsed.rule(),
+                precondition,
+                parsed.neverIssued(),
+                options));
   }
 
   /**
    * Update fields of a namespace's rule. Omitted fields are unchanged; null restores the default
    * (RFC 7396).
+   *
+   * @param dryRun whether to return the response of the change, and change nothing
+   * @param immediateRetention whether a shorter retention takes effect at once, not after seven
+   *     days
    */
   @Patch("/{name}")
   @RequiresPermission(Permission.MANAGE)
@@ -178,11 +200,21 @@ final class NamespacesResource {
     Code.RULE_INVALID
   })
   HttpResponse<Namespace> patchNamespace(
-      Exchange exchange, @PathVariable String name, @Body byte[] body) {
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @QueryValue(value = "immediate_retention", defaultValue = "false") boolean immediateRetention,
+      @Body byte[] body) {
+    var options = new NamespaceService.Options(dryRun, immediateRetention);
     NamespaceName namespace = Requests.namespace(name);
     return changed(
+        options,
         changes()
-            .revise(exchange, namespace, stored -> NamespaceBody.patched(namespace, stored, body)));
+            .revise(
+                exchange,
+                namespace,
+                options,
+                stored -> NamespaceBody.patched(namespace, stored, body)));
   }
 
   /**
@@ -201,7 +233,7 @@ final class NamespacesResource {
     NamespaceName namespace = Requests.namespace(name);
     Precondition precondition = changes().precondition(exchange, namespace);
     Namespace deleted =
-        Namespace.of(namespaces().delete(exchange.context(), namespace, precondition));
+        Namespace.of(namespaces().delete(exchange.context(), namespace, precondition), false);
     return new Deleted(name, true, deleted.inForceOn(), deleted.stillHolding());
   }
 
@@ -279,8 +311,13 @@ final class NamespacesResource {
     return new NamespaceChanges(namespaces());
   }
 
-  private static HttpResponse<Namespace> changed(Change change) {
-    return withEtag(change.created() ? HttpStatus.CREATED : HttpStatus.OK, Namespace.of(change));
+  private static HttpResponse<Namespace> changed(NamespaceService.Options options, Change change) {
+    HttpStatus status = change.created() ? HttpStatus.CREATED : HttpStatus.OK;
+    Namespace namespace = Namespace.of(change, options.dryRun());
+    // The generation of a dry run doesn't exist, so it must not become a precondition.
+    return options.dryRun()
+        ? HttpResponse.status(status).body(namespace)
+        : withEtag(status, namespace);
   }
 
   private static HttpResponse<Namespace> withEtag(HttpStatus status, Namespace namespace) {

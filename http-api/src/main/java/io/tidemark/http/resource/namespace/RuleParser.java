@@ -65,6 +65,9 @@ final class RuleParser {
         .filter(given -> !given.equals(name.value()))
         .ifPresent(given -> fields.addError("name", "differs from the name in the path"));
     READ_ONLY_FIELDS.forEach(field -> fields.forbid(field, "can't be set; leave it out"));
+    // Programs that send back a response remove only the fields that they know.
+    fields.ignore("former_retention");
+    fields.ignore("previous");
     fields.forbid(
         "cycle",
         "is not supported, because a repeated value is a duplicate; use reset with a date"

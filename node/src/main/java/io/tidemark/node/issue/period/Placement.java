@@ -62,9 +62,9 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
         new Placement(span, new DocumentDetails(series, sent ? date.toString() : ""), true));
   }
 
-  /** Returns a problem if a new document can't be dated {@linkplain FutureDates so far ahead}. */
+  /** Returns a problem if a new document can't be dated {@linkplain MistypedDates so far ahead}. */
   public @Nullable Problem tooFarAhead(NamespaceRecord namespace, long nowMillis) {
-    return dated ? FutureDates.refusal(namespace, span, details, nowMillis) : null;
+    return dated ? MistypedDates.refusal(namespace, span, details, nowMillis) : null;
   }
 
   /** Returns the problem for a date that has no meaning in a namespace. */

@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Moves the high-water marks of sequences, and ends the holds of a restore. */
@@ -263,7 +264,12 @@ public final class MarkService {
             reason);
     LineEnd line = state.readLocal(view -> ends.after(view, namespace, last));
     List<String> warnings =
-        state.readLocal(view -> SeriesWarnings.of(view, namespace, last.series()));
+        state.readLocal(
+            view ->
+                Stream.concat(
+                        SeriesWarnings.of(view, namespace, last.series()).stream(),
+                        UnusedPeriods.ofContinuing(view, namespace, last, wall.millis()).stream())
+                    .toList());
     try {
       return new Moved(apply.apply(command).from(), line, warnings);
     } catch (ProblemException e) {

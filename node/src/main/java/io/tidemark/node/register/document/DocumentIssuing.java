@@ -6,11 +6,14 @@ import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.issue.Fingerprints;
 import io.tidemark.node.issue.StoredNamespaces;
+import io.tidemark.node.issue.period.MistypedDates;
 import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdText;
 import io.tidemark.node.service.Idempotency;
@@ -28,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the checks of ID requests that need the register: it looks up the corrected document, names
- * one that blocks a date, and warns about a mistyped series. All other requests pass through.
- * Thread-safe.
+ * one that blocks a date, and warns about a mistyped series or date. All other requests pass
+ * through. Thread-safe.
  */
 public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePrinting printing)
     implements IdIssuing {
@@ -57,11 +60,28 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
               && problem.code() == Problem.Code.DATE_OUT_OF_ORDER) {
             return withAdvice(result, () -> withBlockingDocument(request, name, problem));
           }
-          return result instanceof Result.Success<IssuedIds>(IssuedIds ids)
-                  && beginsSeries(request, name, ids)
-              ? withAdvice(result, () -> withSeriesWarning(request, name, ids))
-              : issued;
+          if (!(result instanceof Result.Success<IssuedIds>(IssuedIds plain))) {
+            return issued;
+          }
+          IssuedIds ids = withDateWarning(request, name, plain);
+          return beginsSeries(request, name, ids)
+              ? withAdvice(Result.of(ids), () -> withSeriesWarning(request, name, ids))
+              : CompletableFuture.completedFuture(Result.of(ids));
         });
+  }
+
+  /** Reads only the rule, so it doesn't block. */
+  private IssuedIds withDateWarning(IssueRequest request, NamespaceName name, IssuedIds ids) {
+    DocumentDate date = request.date();
+    if (date == null || ids.replayed()) {
+      return ids;
+    }
+    return state
+        .ungated()
+        .findLocal(NamespaceRecord.TABLE, new NamespaceKey(request.tenant(), name))
+        .flatMap(namespace -> MistypedDates.warning(namespace, date, state.replicatedMillis()))
+        .map(ids::withWarning)
+        .orElse(ids);
   }
 
   /**

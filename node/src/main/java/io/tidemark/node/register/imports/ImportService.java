@@ -62,18 +62,20 @@ public final class ImportService {
    * documents[3].id}.
    *
    * @param dryRun whether to only check the rows
-   * @param update whether to also cancel recorded documents, and to fill in what they lack
    */
   public Imported importDocuments(
-      RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun, boolean update) {
+      RequestContext context, NamespaceName name, List<Row> rows, boolean dryRun, Mode mode) {
     DocumentService.requireLevel(state, FeatureLevel.REGISTER, "importing");
-    if (update) {
+    if (mode == Mode.OVERWRITE) {
+      DocumentService.requireLevel(
+          state, FeatureLevel.IMPORT_OVERWRITES, "importing with overwrite");
+    } else if (mode == Mode.UPDATE) {
       DocumentService.requireLevel(state, FeatureLevel.IMPORT_UPDATES, "importing with update");
     }
     if (rows.stream().anyMatch(row -> !row.corrects().isEmpty())) {
       DocumentService.requireLevel(state, FeatureLevel.CORRECTIONS, "importing corrects");
     }
-    Batch batch = state.read(view -> read(view, context, name, rows, update));
+    Batch batch = state.read(view -> read(view, context, name, rows, mode));
     RegisterOutcome.Imported counts = run(context, batch, dryRun);
     List<Line> lines =
         state
@@ -92,6 +94,16 @@ public final class ImportService {
         batch.warnings());
   }
 
+  /** What an import may do to the documents that are already recorded. */
+  public enum Mode {
+    /** Nothing. */
+    ADD,
+    /** Cancel them, and fill in what they lack. */
+    UPDATE,
+    /** Also replace their dates and reasons, and reverse imported cancellations. */
+    OVERWRITE
+  }
+
   /** An import whose rows have been read. */
   private record Batch(
       NamespaceRecord namespace,
@@ -101,14 +113,14 @@ public final class ImportService {
       List<String> warnings) {}
 
   private Batch read(
-      View view, RequestContext context, NamespaceName name, List<Row> rows, boolean update) {
+      View view, RequestContext context, NamespaceName name, List<Row> rows, Mode mode) {
     NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
     Outcome.Rejected refusal = ImportCheck.refusal(namespace);
     if (refusal != null) {
       throw ProblemException.of(refusal);
     }
     requirePermissions(view, context, namespace, rows);
-    RowReader reader = new RowReader(view, namespace, printing, rows);
+    RowReader reader = new RowReader(view, namespace, printing, rows, mode == Mode.OVERWRITE);
     List<RowReader.Reading> readings = new ArrayList<>();
     List<FieldFault> faults = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {
@@ -128,7 +140,8 @@ public final class ImportService {
     List<ImportRow> parsed = readings.stream().map(RowReader.Reading::row).toList();
     return new Batch(
         namespace,
-        new RegisterCommand.Import(name, namespace.generation(), parsed, update, scope),
+        new RegisterCommand.Import(
+            name, namespace.generation(), parsed, mode != Mode.ADD, scope, mode == Mode.OVERWRITE),
         readings.stream().map(RowReader.Reading::place).toList(),
         LineMove.of(view, namespace, readings),
         reader.warnings());
@@ -146,6 +159,9 @@ public final class ImportService {
       if (checked.updated() == 0) {
         return checked;
       }
+    }
+    if (batch.command().overwrite() && !dryRun) {
+      var _ = check(batch); // The rules would let the last of two rows for one number win.
     }
     return dryRun
         ? check(batch)
@@ -218,7 +234,7 @@ public final class ImportService {
     RegisterCommand.Import all = batch.command();
     var command =
         new RegisterCommand.Import(
-            all.namespace(), all.generation(), rows, all.update(), all.scope());
+            all.namespace(), all.generation(), rows, all.update(), all.scope(), all.overwrite());
     return state.readLocal(view -> ImportCheck.faults(view, batch.namespace(), command));
   }
 

@@ -13,7 +13,7 @@ import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault.RowCode;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
-import io.tidemark.node.issue.period.FutureDates;
+import io.tidemark.node.issue.period.MistypedDates;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.support.KnownSeries;
@@ -43,6 +43,7 @@ final class RowReader {
   private final PeriodCalendar calendar;
   private final long epoch;
   private final boolean knowsUpdates;
+  private final boolean overwrites;
   private final SequenceIds ids;
   private final RowDates dates;
   private final Map<Period, PeriodSpan> spans = new HashMap<>();
@@ -60,9 +61,11 @@ final class RowReader {
       View view,
       NamespaceRecord namespace,
       SequencePrinting printing,
-      List<ImportService.Row> rows) {
+      List<ImportService.Row> rows,
+      boolean overwrites) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
     this.view = view;
+    this.overwrites = overwrites;
     this.namespace = namespace;
     this.printing = printing;
     this.calendar = PeriodCalendar.require(namespace.name(), rule);
@@ -98,12 +101,21 @@ final class RowReader {
             .orElse(PeriodSpan.ENDLESS);
     ForeignValue number = new ForeignValue(span.label(), span.proposed(), id.value(), details);
     Problem mistyped =
-        FutureDates.refusal(namespace, span, details, view.cluster().replicatedTimeMillis());
+        MistypedDates.refusal(namespace, span, details, view.cluster().replicatedTimeMillis());
     // A held namespace must be able to import what it issued before the restore.
     if (mistyped != null
         && number.isFree(view, namespace)
         && !RestoreHistory.isHeld(view, namespace)) {
       throw new InvalidRowException(row.date().isEmpty() ? "id" : "date", mistyped.detail());
+    }
+    if (overwrites && !row.date().isEmpty() && !number.isFree(view, namespace)) {
+      // Only a stated date replaces the recorded one.
+      number =
+          new ForeignValue(
+              span.label(),
+              span.proposed(),
+              id.value(),
+              details.withStatedDate(details.documentDate()));
     }
     String line = (Lines.areBySeries(namespace) ? id.series() + "/" : "") + span.label().value();
     return new Reading(

@@ -5,6 +5,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.issue.period.MistypedDates;
 import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.issue.period.PeriodSpan;
 import io.tidemark.node.issue.period.Placement;
@@ -16,8 +17,10 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the dates of a transaction's items, and explains what can keep them from committing. */
@@ -36,17 +39,43 @@ record ItemDates(ClusterState state, BlockingDocuments blocking) {
         .findFirst();
   }
 
-  /** Warns about the dates that may no longer get a number before the transaction expires. */
+  /**
+   * Warns about the dates that look mistyped, or may no longer get a number before the transaction
+   * expires.
+   */
   List<String> warnings(RequestContext context, OpenRequest opening) {
-    return opening.items().stream()
-        .filter(item -> !item.early())
-        .flatMap(
-            item ->
-                sequenceIfDated(context, item)
-                    .map(namespace -> warning(namespace, item, opening.life()))
-                    .stream())
-        .distinct()
-        .toList();
+    Set<String> warnings = new LinkedHashSet<>();
+    for (Item item : opening.items()) {
+      DocumentDate date = item.date();
+      NamespaceRecord namespace = sequenceIfDated(context, item).orElse(null);
+      if (date != null && namespace != null) {
+        MistypedDates.warning(namespace, date, state.replicatedMillis()).ifPresent(warnings::add);
+        if (!item.early()) {
+          Optional.ofNullable(warning(namespace, item, opening.life())).ifPresent(warnings::add);
+        }
+      }
+    }
+    return List.copyOf(warnings);
+  }
+
+  /** Warns about the dates of a repeated opening that the transaction doesn't have. */
+  static List<String> ignored(List<Item> items, TransactionStatus known) {
+    Set<String> warnings = new LinkedHashSet<>();
+    for (Item item : items) {
+      DocumentDate asked = item.date();
+      List<DocumentDate> kept =
+          known.numbers().stream()
+              .filter(numbers -> numbers.namespace().equals(item.namespace()))
+              .flatMap(numbers -> numbers.date().flatMap(DocumentDate::parse).stream())
+              .toList();
+      if (asked != null && kept.stream().noneMatch(asked::overlaps)) {
+        warnings.add(
+            "this transaction already exists %s, so the date %s was ignored; a new document needs a new transaction id"
+                .formatted(
+                    kept.isEmpty() ? "without a date" : "with the date " + kept.getFirst(), asked));
+      }
+    }
+    return List.copyOf(warnings);
   }
 
   private @Nullable String warning(NamespaceRecord namespace, Item item, Duration life) {

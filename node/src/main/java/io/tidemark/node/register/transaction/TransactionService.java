@@ -198,7 +198,10 @@ public final class TransactionService {
             id, wanted, opening.ref(), opening.life().toMillis(), opening.compensations());
     boolean dated = opening.items().stream().anyMatch(item -> item.date() != null);
     TransactionStatus status = decidedInPeriod(context, command, opening.items(), dated);
-    if (status.state() == TransactionState.OPEN) {
+    List<String> ignored =
+        status.replayed() ? ItemDates.ignored(opening.items(), status) : List.of();
+    warnings.addAll(ignored);
+    if (status.state() == TransactionState.OPEN && ignored.isEmpty()) {
       warnings.addAll(whileOpen);
     }
     return status.withWarnings(warnings);

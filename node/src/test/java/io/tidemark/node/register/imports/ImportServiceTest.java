@@ -87,7 +87,11 @@ class ImportServiceTest {
             later(
                 () ->
                     service.importDocuments(
-                        RequestContext.ofNode(), NAME, List.of(rows), dryRun, false)));
+                        RequestContext.ofNode(),
+                        NAME,
+                        List.of(rows),
+                        dryRun,
+                        ImportService.Mode.ADD)));
     return new Read(result.imported(), result.places());
   }
 
@@ -150,7 +154,10 @@ class ImportServiceTest {
             "r-1");
 
     Problem refusal =
-        problemOf(() -> service.importDocuments(restricted, NAME, List.of(row), false, false));
+        problemOf(
+            () ->
+                service.importDocuments(
+                    restricted, NAME, List.of(row), false, ImportService.Mode.ADD));
 
     assertEquals(Problem.Code.NOT_ALLOWED, refusal.code());
     assertEquals(imported(1, new Place("7", "", 7)), send(false, row));

@@ -289,7 +289,9 @@ final class YearEndTest {
 
   private int importRow(String id, String date) {
     var row = new ImportService.Row(id, id, date, ImportRow.State.UNSTATED, "");
-    return imports.importDocuments(CONTEXT, NAME, List.of(row), false, false).imported();
+    return imports
+        .importDocuments(CONTEXT, NAME, List.of(row), false, ImportService.Mode.ADD)
+        .imported();
   }
 
   private boolean isComplete(@Nullable LocalDate to) {

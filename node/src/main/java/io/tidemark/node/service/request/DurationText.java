@@ -1,6 +1,7 @@
-package io.tidemark.http.json;
+package io.tidemark.node.service.request;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -15,7 +16,9 @@ public final class DurationText {
       "must be a positive whole number and a unit (s, m, h or d), such as \"15m\"";
 
   private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})([smhd])");
+  private static final Pattern YEARS = Pattern.compile("([1-9][0-9]{0,5})y");
   private static final String UNITS = "dhms";
+  private static final List<String> UNIT_NAMES = List.of("day", "hour", "minute", "second");
   private static final long[] UNIT_MILLIS = {86_400_000, 3_600_000, 60_000, 1_000};
 
   private DurationText() {}
@@ -29,6 +32,16 @@ public final class DurationText {
         : OptionalLong.empty();
   }
 
+  /** As {@link #parse}, but also accepts years, with as many leap days as they can have. */
+  public static OptionalLong parseWithYears(String text) {
+    Matcher matcher = YEARS.matcher(text);
+    if (!matcher.matches()) {
+      return parse(text);
+    }
+    long years = Long.parseLong(matcher.group(1));
+    return OptionalLong.of(Duration.ofDays(years * 365 + Math.ceilDiv(years, 4)).toMillis());
+  }
+
   /** Returns the duration of an optional field; empty if it is omitted or invalid. */
   public static Optional<Duration> duration(@Nullable String text) {
     OptionalLong millis = text == null ? OptionalLong.empty() : parse(text);
@@ -37,10 +50,22 @@ public final class DurationText {
 
   /** Formats a duration of whole seconds in the largest unit that divides it. */
   public static String of(long millis) {
+    int unit = largestUnit(millis);
+    return millis / UNIT_MILLIS[unit] + UNITS.substring(unit, unit + 1);
+  }
+
+  /** As {@link #of}, but spells out the unit: {@code 2 hours}. */
+  public static String inWords(long millis) {
+    int unit = largestUnit(millis);
+    long count = millis / UNIT_MILLIS[unit];
+    return count + " " + UNIT_NAMES.get(unit) + (count == 1 ? "" : "s");
+  }
+
+  private static int largestUnit(long millis) {
     int unit = 0;
     while (unit < UNIT_MILLIS.length - 1 && millis % UNIT_MILLIS[unit] != 0) {
       unit++;
     }
-    return millis / UNIT_MILLIS[unit] + UNITS.substring(unit, unit + 1);
+    return unit;
   }
 }
