@@ -1,5 +1,6 @@
 package io.tidemark.tools.demo;
 
+import io.tidemark.node.cluster.process.HeldTimeWatch;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiClient;
@@ -132,9 +133,14 @@ final class DemoRun {
       }
       long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - started);
       for (DemoNode node : List.copyOf(waiting)) {
-        if (isReady(node)) {
+        if (!(readiness(node) instanceof ApiResult.Response response)) {
+          continue;
+        }
+        if (response.succeeded()) {
           waiting.remove(node);
           screen.say("%s is ready after %.1f s".formatted(node.name(), elapsedMillis / 1_000.0));
+        } else if (response.text().contains(HeldTimeWatch.HELD)) {
+          setup.acceptTimeStep(directory.path(), screen::say);
         }
       }
       if (elapsedMillis > READY_MILLIS_MAX) {
@@ -167,10 +173,8 @@ final class DemoRun {
     return true;
   }
 
-  private static boolean isReady(DemoNode node) {
-    return new ApiClient(List.of(node.endpoint())).call(ApiCall.get("/health/readiness"))
-            instanceof ApiResult.Response response
-        && response.succeeded();
+  private static ApiResult readiness(DemoNode node) {
+    return new ApiClient(List.of(node.endpoint())).call(ApiCall.get("/health/readiness"));
   }
 
   private ExitCode watch() throws InterruptedException {

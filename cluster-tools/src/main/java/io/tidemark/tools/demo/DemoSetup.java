@@ -7,6 +7,7 @@ import io.tidemark.tools.client.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -22,6 +23,8 @@ final class DemoSetup implements AutoCloseable {
   private final boolean enforce;
   private final @Nullable ShopWebhooks webhooks;
   private boolean enforced;
+  private boolean stepAccepted;
+  private boolean stepFailureReported;
   private @Nullable String rootKey;
   private @Nullable Thread shop;
 
@@ -52,15 +55,46 @@ final class DemoSetup implements AutoCloseable {
    * Sets up access. Sample data needs a root key in every access mode, to allow its destination.
    */
   void prepareAccess(Path directory, Consumer<String> say) throws IOException {
+    findRootKey(directory, say);
+    if (enforce && rootKey != null) {
+      api.withKey(rootKey).put("/v1/access", Map.of("mode", "enforce"));
+    }
+  }
+
+  /**
+   * Tries to accept the step of replicated time that a long stop has caused. Until then, no node
+   * becomes ready. Repeated calls report a success and a failure only once.
+   */
+  void acceptTimeStep(Path directory, Consumer<String> say) {
+    if (stepAccepted) {
+      return;
+    }
+    try {
+      if (rootKey == null && api.needsKey()) {
+        findRootKey(directory, say);
+      }
+      DemoApi operator = rootKey == null ? api : api.withKey(rootKey);
+      operator.post("/v1/cluster/time/accept", Map.of("time", Instant.now().toString()));
+      stepAccepted = true;
+      say.accept("the demo was stopped for a long time; its time has advanced to this machine's");
+    } catch (IOException e) {
+      if (!stepFailureReported) {
+        stepFailureReported = true;
+        say.accept(
+            "the cluster's time is held after a long stop (%s); run 'tidemark cluster time accept --endpoints %s' with a root key, or start the demo with --access"
+                .formatted(e.getMessage(), api.endpoints().getFirst()));
+      }
+    }
+  }
+
+  /** Reads the saved root key if one is needed, and creates one if the options need it. */
+  private void findRootKey(Path directory, Consumer<String> say) throws IOException {
     Path file = directory.resolve("root.key");
     enforced = enforce || api.needsKey();
     rootKey = enforced || hasSampleData() ? savedRootKey(file) : null;
     if (rootKey == null && (enforce || hasSampleData())) {
       rootKey = createRootKey(file);
       say.accept("created a root key in %s; any earlier root keys are revoked".formatted(file));
-    }
-    if (enforce && rootKey != null) {
-      api.withKey(rootKey).put("/v1/access", Map.of("mode", "enforce"));
     }
   }
 

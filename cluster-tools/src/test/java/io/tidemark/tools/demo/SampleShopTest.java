@@ -82,7 +82,9 @@ final class SampleShopTest {
       plain.prepareAccess(directory, said::add);
       assertTrue(plain.isEnforced());
       assertEquals(key, plain.rootKey());
+      assertTimeStepReportsOnce(node, "its time has advanced");
       Files.delete(directory.resolve("root.key"));
+      assertTimeStepReportsOnce(node, "tidemark cluster time accept");
       plain.prepareAccess(directory, said::add);
       assertNull(plain.rootKey());
       assertEquals(1, said.size());
@@ -118,6 +120,14 @@ final class SampleShopTest {
     } finally {
       member.drain();
     }
+  }
+
+  private void assertTimeStepReportsOnce(DemoNode node, String expected) {
+    DemoSetup setup = new DemoSetup(List.of(node), false, null);
+    List<String> said = new ArrayList<>();
+    setup.acceptTimeStep(directory, said::add);
+    setup.acceptTimeStep(directory, said::add);
+    assertEquals(1, said.stream().filter(line -> line.contains(expected)).count(), said::toString);
   }
 
   /** The assertions are about the invoices of a single year. */

@@ -9,6 +9,11 @@ import org.slf4j.LoggerFactory;
 /** Logs when a hold of replicated time begins and ends. One thread polls; any thread may read. */
 public final class HeldTimeWatch {
 
+  /** Why a node that starts during a hold is not ready. */
+  public static final String HELD =
+      "replicated time is held, because most voters' clocks have jumped ahead; see: tidemark"
+          + " cluster time";
+
   public static final long POLL_MILLIS = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(HeldTimeWatch.class);
@@ -36,10 +41,7 @@ public final class HeldTimeWatch {
 
   /** Returns why a node that has no time window yet is not ready. */
   public String windowlessReason() {
-    return held
-        ? "replicated time is held, because most voters' clocks have jumped ahead; see: tidemark"
-            + " cluster time"
-        : ClockWatch.WINDOWLESS;
+    return held ? HELD : ClockWatch.WINDOWLESS;
   }
 
   private static String describe(View view) {
