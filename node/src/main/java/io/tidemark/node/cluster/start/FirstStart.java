@@ -43,6 +43,7 @@ public final class FirstStart {
   private final StartProgress progress;
   private final Supplier<String> uuids;
   private final EmptyArchiveCheck archive;
+  private final EarlierBackupCheck backups;
 
   /**
    * The cluster of a peer, or one that has removed or called this node. It then never forms one.
@@ -68,6 +69,7 @@ public final class FirstStart {
     this.archive =
         new EmptyArchiveCheck(
             config.name(), config.archive(), config.masterKeys(), config.joinsAutomatically());
+    this.backups = new EarlierBackupCheck(config);
   }
 
   /**
@@ -143,6 +145,9 @@ public final class FirstStart {
       // Beside a peer with a cluster, formation refuses with a more exact reason.
       if (responses.values().stream().noneMatch(FirstStart::hasCluster)) {
         Optional<String> reason = archive.reasonToWait();
+        if (reason.isEmpty()) {
+          reason = backups.reasonToWait();
+        }
         if (reason.isPresent()) {
           pause(reason.get(), JOIN_PAUSES);
           return;

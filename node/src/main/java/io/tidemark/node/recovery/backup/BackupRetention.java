@@ -5,6 +5,8 @@ import io.tidemark.snapshot.SnapshotFile;
 import io.tidemark.snapshot.encrypted.EncryptedBackup;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +22,8 @@ import java.util.stream.Stream;
  */
 public final class BackupRetention {
 
+  private static final String ANY_CLUSTER = "[0-9a-f-]{36}";
+
   private final Path directory;
   private final String clusterId;
   private final NodeName node;
@@ -29,10 +33,29 @@ public final class BackupRetention {
     this.directory = directory;
     this.clusterId = clusterId;
     this.node = node;
-    this.name =
-        Pattern.compile(
-            "tidemark-%s-%s-(\\d{1,18})\\.snapshot"
-                .formatted(Pattern.quote(clusterId), Pattern.quote(node.value())));
+    this.name = namePattern(Pattern.quote(clusterId), node);
+  }
+
+  private static Pattern namePattern(String clusterPattern, NodeName node) {
+    return Pattern.compile(
+        "tidemark-%s-%s-(\\d{1,18})\\.snapshot"
+            .formatted(clusterPattern, Pattern.quote(node.value())));
+  }
+
+  /**
+   * Returns the backup that a node of this name wrote last, in any cluster. Only the file's name
+   * counts, because an encrypted or damaged backup also proves that the node has run.
+   */
+  public static Optional<Path> latestOfAnyCluster(Path directory, NodeName node)
+      throws IOException {
+    Pattern name = namePattern(ANY_CLUSTER, node);
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries
+          .filter(entry -> name.matcher(entry.getFileName().toString()).matches())
+          .max(Comparator.comparingLong(entry -> entry.toFile().lastModified()));
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the path for a backup at the given log index. */
