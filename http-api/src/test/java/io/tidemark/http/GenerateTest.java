@@ -354,7 +354,7 @@ final class GenerateTest extends SharedServer {
         "?count=%33&namespace=default|{\"namespace\":null}|3|ids",
         "?count=2|{\"count\":2}|2|ids",
         "?x=1&count=2&y=;z|{\"namespace\":\"default\"}|2|ids",
-        "?Count=2&limit=5&&=|{}|1|id",
+        "?account=2&limit=5&&=|{}|1|id",
         "?||1|id"
       })
   void theQueryMeansWhatTheBodyMeans(String query, String body, int count, String field)

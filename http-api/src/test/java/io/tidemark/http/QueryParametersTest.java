@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A query parameter that means something on a related route is honoured or refused. */
+/**
+ * A query parameter that means something on a related route, or is misspelled, is honoured or
+ * refused.
+ */
 final class QueryParametersTest extends SharedServer {
 
   private static final Set<String> NUMBERING = Set.of("IDs", "Namespaces", "Transactions");
@@ -65,6 +69,9 @@ final class QueryParametersTest extends SharedServer {
     foreign.removeAll(honoured);
     foreign.remove("tenant");
     foreign.removeAll(List.of("from", "order")); // Ignored, as released.
+    if (!fields(own).contains("overwrite")) {
+      foreign.remove("overwrite");
+    }
     assertFalse(foreign.isEmpty());
 
     honoured.remove("tenant");
@@ -76,6 +83,80 @@ final class QueryParametersTest extends SharedServer {
         server.send(method, path.replaceAll("\\{[^}]*}", "x1") + query, BodyPublishers.noBody());
     assertProblem(reply, 422, "request_invalid");
     assertEquals(foreign, new TreeSet<>(reply.json().path("errors").findValuesAsText("field")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("apiRoutes")
+  void everyRouteIgnoresTagsAndNoWriteIgnoresADryRun(String route) throws Exception {
+    String tags = "_ t ts v cb rid rev nonce utm_source account amount data stage season _format";
+    Set<String> refused = new TreeSet<>(Set.of("tennant", "Tenant"));
+    List<String> dryRuns = List.of("dry-run", "dryRun", "DRY_RUN", "dryrun", "dyr_run", "_dry_run");
+    String query =
+        Stream.of(List.of(tags.split(" ", -1)), refused, dryRuns)
+            .flatMap(Collection::stream)
+            .collect(Collectors.joining("=1&", "?", "=1"));
+    if (!route.matches("GET .*|.*/(check|decode|preview|reconcile)")) {
+      refused.addAll(dryRuns);
+    }
+    Reply reply = send(route, query, "");
+    assertProblem(reply, 422, "request_invalid");
+    assertEquals(refused, new TreeSet<>(reply.json().path("errors").findValuesAsText("field")));
+  }
+
+  static Stream<String> writes() {
+    return apiRoutes()
+        .filter(
+            route ->
+                !route.matches(
+                    "(GET|PATCH) .*|.*/(import|import-file|reconcile|raise|continue|resume)"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("writes")
+  void noWriteIgnoresADryRunInItsBody(String route) throws Exception {
+    Reply reply = send(route, "", "{\"dry_run\": true}");
+    assertEquals(422, reply.status(), reply.body());
+    assertTrue(reply.json().findValuesAsText("field").contains("dry_run"), reply.body());
+  }
+
+  @Test
+  void aDeletionIgnoresItsBodyUnlessAFieldAsksForADryRun() throws Exception {
+    assertProblem(send("DELETE /v1/namespaces/none", "", "dry-run=1"), 422, "request_invalid");
+    Reply reply = send("DELETE /v1/namespaces/none", "", "{\"reason\":\"after a dry-run\"}");
+    assertProblem(reply, 404, "namespace_not_found");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POST /generate?namspace=a, did you mean namespace?",
+    "POST /v1/generate?namesapce=a, did you mean namespace?",
+    "POST /generate?reference=a, did you mean ref?",
+    "POST /generate?rfe=a, did you mean ref?",
+    "POST /generate?Count=2, did you mean count?",
+    "POST /generate?counts=2, did you mean count?",
+    "POST /generate?tenent=a, did you mean tenant?",
+    "POST /generate?dry_run, has no dry run",
+    "GET /v1/namespaces?pageToken=a, did you mean page_token?",
+    "POST /v1/namespaces/a/raise?dryRun=true, send dry_run in the JSON body",
+    "POST /v1/namespaces/a/raise?serie=a, send series in the JSON body",
+    "POST /v1/namespaces/a/documents/import-file?dry-run=true, did you mean dry_run?",
+    "POST /v1/namespaces/a/documents/import-file?dry_run, must be true or false",
+    "POST /v1/namespaces/a/documents/import-file?dry_run=, must be true or false",
+    "POST /v1/namespaces/a/documents/import-file?dry_run=1, must be true or false",
+    "POST /v1/namespaces/a/documents/import-file?dry_run=yes, must be true or false",
+    "POST /v1/namespaces/a/documents/import-file?dry_run=True, must be true or false",
+    "POST /v1/cluster/members/n1/drain?dry_run, has no dry run",
+    "DELETE /v1/tenants/a?dry_run=true, has no dry run",
+  })
+  void aSlipIsRefusedWithItsCorrection(String request, String advice) throws Exception {
+    Reply reply = send(request, "", "");
+    assertProblem(reply, 422, "request_invalid");
+    assertTrue(reply.json().path("detail").asText().contains(advice), reply.body());
+  }
+
+  private Reply send(String route, String query, String body) throws Exception {
+    String[] parts = route.replaceAll("\\{[^}]*}", "x1").split(" ", 2);
+    return server.send(parts[0], parts[1] + query, BodyPublishers.ofString(body));
   }
 
   private static String group(JsonNode operation) {
@@ -145,6 +226,7 @@ final class QueryParametersTest extends SharedServer {
   @ParameterizedTest
   @CsvSource({
     "POST, /generate?unknown=1&request_id=7, */*, 200",
+    "POST, /generate?count=1&Count=1&overwrite=true, */*, 200",
     "GET, /v1/namespaces?_=1, */*, 200",
     "GET, /health/liveness?token=1&limit=1, */*, 200",
     "GET, /metrics?format=prometheus&namespace=a, */*, 200",

@@ -12,4 +12,7 @@ public interface QueryCheck {
    * @param parameters the names in the query
    */
   void check(String route, Set<String> parameters);
+
+  /** Rejects a request for a dry run in the body of a write that takes no body. */
+  void checkIgnoredBody(String route, byte[] body);
 }

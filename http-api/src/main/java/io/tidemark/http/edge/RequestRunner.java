@@ -129,6 +129,18 @@ final class RequestRunner {
         .thenCompose(arrived -> blocking(exchange, arrived.size(), arrived::take, handler));
   }
 
+  /** Runs the handler of a write that takes no body, unless a body asks for a dry run. */
+  CompletionStage<HttpResponse<?>> ignoringBody(HttpRequest<?> request, Handler handler) {
+    return withBody(
+        request,
+        (exchange, body) -> {
+          if (body.length > 0) {
+            queryCheck.checkIgnoredBody(routeOf(request), body);
+          }
+          return handler.handle(exchange);
+        });
+  }
+
   /** Returns the exchange of a request, creating it on first use. */
   Exchange of(HttpRequest<?> request) {
     return request
@@ -179,15 +191,18 @@ final class RequestRunner {
   }
 
   private void checkQuery(HttpRequest<?> request) {
-    if (request.getParameters().isEmpty()) {
-      return;
+    if (!request.getParameters().isEmpty()) {
+      queryCheck.check(routeOf(request), request.getParameters().names());
     }
+  }
+
+  private static String routeOf(HttpRequest<?> request) {
     String method = request.getMethod() == HttpMethod.HEAD ? "GET" : request.getMethodName();
     String path =
         RouteAttributes.getRouteInfo(request).orElseThrow() instanceof UriRouteInfo<?, ?> route
             ? route.getUriMatchTemplate().toPathString().replace("{+", "{")
             : request.getPath();
-    queryCheck.check(method + " " + path, request.getParameters().names());
+    return method + " " + path;
   }
 
   private CompletionStage<HttpResponse<?>> blocking(

@@ -61,6 +61,8 @@ final class RouteInvoker {
               runner.inline(request, exchange -> invoke(route, exchange, NO_BODY)));
     } else if (readsBody(route)) {
       response = runner.withBody(request, (exchange, body) -> invoke(route, exchange, body));
+    } else if (request.getMethod() == HttpMethod.DELETE) {
+      response = runner.ignoringBody(request, exchange -> invoke(route, exchange, NO_BODY));
     } else {
       response = runner.blocking(request, exchange -> invoke(route, exchange, NO_BODY));
     }

@@ -180,7 +180,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
     return series == null ? "" : series;
   }
 
-  /** Adds the query parameters that stand for body fields, and rejects those of related routes. */
+  /** Adds the query parameters that stand for body fields, and rejects misleading ones. */
   private static void addParameters(JsonFields fields, String query) {
     Map<String, List<String>> parameters = parameters(query);
     if (!FIELDS.containsAll(parameters.keySet())) {

@@ -3,19 +3,28 @@ package io.tidemark.http.openapi;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.edge.QueryCheck;
 import io.tidemark.http.problem.HttpProblems;
+import io.tidemark.http.problem.ServerLimits;
 import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which query parameters each route rejects, based on the OpenAPI operations.
  *
- * <p>A route accepts the parameters that it declares. It rejects its own body fields, and the
- * parameters and body fields of related routes. Other names are ignored, because proxies and cache
- * busters add them. Probes, metrics and the API reference ignore all names.
+ * <p>A route accepts the parameters that it declares. It rejects its own body fields, the
+ * parameters and body fields of related routes, and near misses of its own names. A write also
+ * rejects every request for a dry run that it would not honour. Other names are ignored, because
+ * proxies and cache busters add them. Probes, metrics and the API reference ignore all names.
  */
 @Singleton
 public final class QueryParameters implements QueryCheck {
@@ -24,6 +33,9 @@ public final class QueryParameters implements QueryCheck {
   public static final String GENERATE = "POST /generate";
 
   private static final String TENANT = "tenant";
+  private static final String DRY_RUN = "dry_run";
+  private static final int FAULTS_MAX = 128;
+  private static final Pattern FIELD_NAME = Pattern.compile("(?<![\\w-])([\\w-]++)[\"']?\\s*+[:=]");
 
   /** Filters and paging, which a caller may expect of any read. */
   private static final List<String> OF_READS =
@@ -33,17 +45,87 @@ public final class QueryParameters implements QueryCheck {
   private static final Set<String> UNPAGED =
       Set.of("GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
 
+  /** These change nothing, so they may ignore a request for a dry run. */
+  private static final Set<String> READING_POSTS =
+      Set.of(
+          "POST /v1/access/check",
+          "POST /v1/ids/decode",
+          "POST /v1/namespaces/{name}/preview",
+          "POST /v1/namespaces/{name}/documents/reconcile");
+
   @Override
   public void check(String route, Set<String> parameters) {
-    Map<String, String> refused = Table.REFUSED.getOrDefault(route, Map.of());
-    List<FieldFault> faults =
-        refused.entrySet().stream()
-            .filter(entry -> parameters.contains(entry.getKey()))
-            .sorted(Map.Entry.comparingByKey())
-            .map(entry -> new FieldFault(entry.getKey(), entry.getValue()))
-            .toList();
+    Rules rules = Table.RULES.get(route);
+    if (rules == null) {
+      return;
+    }
+    List<FieldFault> faults = new ArrayList<>();
+    for (String name : parameters) {
+      String refusal = rules.refusal(name, parameters);
+      if (refusal != null && faults.size() < FAULTS_MAX) {
+        faults.add(new FieldFault(name, refusal));
+      }
+    }
     if (!faults.isEmpty()) {
+      faults.sort(Comparator.comparing(FieldFault::field));
       throw HttpProblems.invalid(faults);
+    }
+  }
+
+  @Override
+  public void checkIgnoredBody(String route, byte[] body) {
+    Rules rules = Table.RULES.get(route);
+    if (rules == null || rules.dryRunRefusal() == null) {
+      return;
+    }
+    // Not parsed, because such a body can be JSON, a form or anything else.
+    int length = Math.min(body.length, ServerLimits.REQUEST_LINE_BYTES_MAX);
+    Matcher names = FIELD_NAME.matcher(new String(body, 0, length, StandardCharsets.UTF_8));
+    while (names.find()) {
+      if (Spelling.of(names.group(1)).meansDryRun()) {
+        throw HttpProblems.invalid(
+            names.group(1),
+            rules.accepted().contains(DRY_RUN)
+                ? "must be sent in the query, as dry_run=true"
+                : rules.dryRunRefusal());
+      }
+    }
+  }
+
+  /** A parameter or body field of a route, with the message for a near miss. */
+  private record Known(String name, Spelling spelling, String advice) {}
+
+  /**
+   * What one route accepts in its query.
+   *
+   * @param refused the messages for exact names
+   * @param dryRunRefusal the message for any other request for a dry run; null for a read
+   */
+  private record Rules(
+      Set<String> accepted,
+      Map<String, String> refused,
+      List<Known> known,
+      @Nullable String dryRunRefusal) {
+
+    /** Returns why a name is refused, or null if it is accepted or ignored. */
+    @Nullable String refusal(String name, Set<String> query) {
+      if (accepted.contains(name)) {
+        return null;
+      }
+      Spelling typed = Spelling.of(name);
+      if (dryRunRefusal != null && typed.meansDryRun()) {
+        return dryRunRefusal;
+      }
+      // Frameworks mark their own parameters with an underscore, as in _format and _token.
+      if (refused.containsKey(name) || name.startsWith("_")) {
+        return refused.get(name);
+      }
+      for (Known meant : known) {
+        if (typed.resembles(meant.spelling()) && !query.contains(meant.name())) {
+          return meant.advice();
+        }
+      }
+      return null;
     }
   }
 
@@ -53,12 +135,11 @@ public final class QueryParameters implements QueryCheck {
     /** The tags whose routes are all related. */
     private static final Set<String> ISSUING = Set.of("IDs", "Namespaces", "Transactions");
 
-    /** The rejection message, by route and parameter. */
-    static final Map<String, Map<String, String>> REFUSED = build();
+    static final Map<String, Rules> RULES = build();
 
     private record Names(String route, List<String> queryParameters, List<String> bodyFields) {}
 
-    private static Map<String, Map<String, String>> build() {
+    private static Map<String, Rules> build() {
       GeneratedDocument document = GeneratedDocument.read();
       Map<String, List<Names>> groups = new HashMap<>();
       for (GeneratedDocument.Operation operation : document.operations()) {
@@ -67,12 +148,12 @@ public final class QueryParameters implements QueryCheck {
             .computeIfAbsent(ISSUING.contains(tag) ? "" : tag, _ -> new ArrayList<>())
             .add(names(document, operation));
       }
-      Map<String, Map<String, String>> table = new HashMap<>();
+      Map<String, Rules> table = new HashMap<>();
       for (List<Names> related : groups.values()) {
         for (Names call : related) {
           String route = call.route();
           if (route.contains(" /v1/") || route.equals(GENERATE) || route.equals("GET /logs")) {
-            table.put(route, refusedBy(call, related));
+            table.put(route, rulesOf(call, related));
           }
         }
       }
@@ -97,6 +178,37 @@ public final class QueryParameters implements QueryCheck {
               .toList());
     }
 
+    private static Rules rulesOf(Names call, List<Names> related) {
+      Set<String> accepted = new LinkedHashSet<>(call.queryParameters());
+      accepted.add(TENANT); // The permission check honours it.
+      if (call.route().equals(GENERATE)) {
+        accepted.addAll(call.bodyFields());
+      }
+      List<Known> known =
+          Stream.concat(accepted.stream(), call.bodyFields().stream())
+              .distinct()
+              .map(name -> new Known(name, Spelling.of(name), advice(name, accepted)))
+              .toList();
+      return new Rules(
+          Set.copyOf(accepted), refusedBy(call, related), known, dryRunRefusal(call, accepted));
+    }
+
+    private static String advice(String meant, Set<String> accepted) {
+      return accepted.contains(meant)
+          ? "is not a query parameter; did you mean %s?".formatted(meant)
+          : "is not a query parameter; send %s in the JSON body".formatted(meant);
+    }
+
+    private static @Nullable String dryRunRefusal(Names call, Set<String> accepted) {
+      if (call.route().startsWith("GET ") || READING_POSTS.contains(call.route())) {
+        return null;
+      }
+      return accepted.contains(DRY_RUN) || call.bodyFields().contains(DRY_RUN)
+          ? advice(DRY_RUN, accepted)
+          : "is not supported by %s, which has no dry run; nothing was changed"
+              .formatted(call.route());
+    }
+
     private static Map<String, String> refusedBy(Names call, List<Names> related) {
       String unsupported = "is not supported by %s; remove it".formatted(call.route());
       Map<String, String> refused = new HashMap<>();
@@ -111,9 +223,7 @@ public final class QueryParameters implements QueryCheck {
       if (call.route().startsWith("GET ")) {
         OF_READS.forEach(name -> refused.putIfAbsent(name, unsupported));
       }
-      call.queryParameters().forEach(refused::remove);
       if (call.route().equals(GENERATE)) {
-        call.bodyFields().forEach(refused::remove);
         refused.remove("limit"); // Released clients may send it; they get fewer IDs than that.
       }
       if (UNPAGED.contains(call.route())) {
@@ -122,7 +232,9 @@ public final class QueryParameters implements QueryCheck {
       // Released clients may tag their requests with these.
       refused.remove("from");
       refused.remove("order");
-      refused.remove(TENANT); // The permission check honours it.
+      if (!call.bodyFields().contains("overwrite")) {
+        refused.remove("overwrite");
+      }
       return Map.copyOf(refused);
     }
   }
