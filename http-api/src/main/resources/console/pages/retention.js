@@ -43,7 +43,6 @@ function effect({ retention, former_retention: former }) {
 export async function saveWithRetention(request, signal) {
   /** @type {Namespace} */
   const verdict = await call({ ...request, query: { dry_run: 'true' } }, signal);
-  if (!verdict.dry_run) return verdict; // An older node, during an upgrade, has saved it.
   return ask({
     title: `Keep documents ${kept(verdict.retention)}?`,
     text: effect(verdict),

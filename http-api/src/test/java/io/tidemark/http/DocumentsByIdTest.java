@@ -21,7 +21,7 @@ final class DocumentsByIdTest extends RegisterServer {
     assertProblem(cancel("a", "2026.002", ""), 404, "document_not_found");
     for (String reason : List.of("typo", "again")) {
       assertEquals(
-          "2026.001 cancelled typo 2026-12-18T12:00:00Z",
+          "2026.001 cancelled typo 2026-12-18T12:00:00.001Z",
           fields(ok(cancel("a", "2026.001", reason)), "id state reason cancelled_at"));
     }
   }

@@ -333,7 +333,8 @@ final class NamespacesTest extends SharedServer {
     Reply reply = server.post(ORDERS + "/raise", "{\"to\":\"5000\"}");
     assertEquals(200, reply.status(), reply.body());
     assertEquals(
-        "{\"name\":\"orders\",\"from\":\"1\",\"to\":\"5000\",\"next_id\":\"5000\",\"dry_run\":false,\"warnings\":[]}",
+        "{\"name\":\"orders\",\"from\":\"1\",\"to\":\"5000\",\"next_id\":\"5000\",\"dry_run\":false,\"warnings\":[],\"irreversible\":\"the"
+            + " counter never moves back, and the format of the IDs is frozen\"}",
         reply.body());
     assertEquals(
         "9223372035854775807",

@@ -126,8 +126,9 @@ final class OperationsTest extends SharedServer {
   void anUpgradeIsShownAndFinished() throws Exception {
     int level = FeatureLevel.LATEST;
     assertEquals(
-        "{\"previous_level\":%1$d,\"feature_level\":%1$d}".formatted(level),
-        server.post("/v1/cluster/upgrade/finish", "").body());
+        level + " " + level,
+        RegisterServer.fields(
+            server.post("/v1/cluster/upgrade/finish", "").json(), "previous_level feature_level"));
     Vitals newer =
         new Vitals(
             false,

@@ -1,8 +1,10 @@
 package io.tidemark.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.http.json.ApiJson;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,11 +51,19 @@ final class OverwriteTest extends RegisterServer {
     JsonNode transaction = ok(open("t", "{'namespace':'a'}"));
     assertEquals("committed", fields(transaction, "state"));
     assertEquals(List.of("[2025-1] 2025-01-03"), each(transaction.path("reserved"), "ids date"));
-    List<JsonNode> events = ok(server.get("/v1/events")).findParents("previous_date");
+    List<String> events =
+        server
+            .get("/v1/events")
+            .body()
+            .lines()
+            .filter(line -> line.contains("document.overwritten"))
+            .toList();
     assertEquals(1, events.size());
     assertEquals(
         "2025-03-01 cancelled order cancelled",
-        fields(events.getFirst(), "previous_date previous_state previous_reason"));
+        fields(
+            ApiJson.MAPPER.readTree(events.getFirst()).findParent("previous_date"),
+            "previous_date previous_state previous_reason"));
   }
 
   @Test
@@ -77,6 +87,18 @@ final class OverwriteTest extends RegisterServer {
     assertRefused("state", RIGHT);
     ok(importRows("a", "{'id':'2025-1','reason':'returned'}", "overwrite"));
     assertEquals(List.of("cancelled returned"), listed("a", "state reason"));
+  }
+
+  @Test
+  void theRowsOfATransactionMustAgreeOnItsReason() throws Exception {
+    ok(open("t", "{'namespace':'a','count':2}"));
+    ok(commit("t"));
+    ok(server.post("/v1/transactions/t/cancel", json("{'reason':'typo'}")));
+    String first = "{'id':'2026-1','transaction':'t','reason':'returned'}";
+
+    assertRefused("reason", first + ",{'id':'2026-2','transaction':'t','reason':'typo'}");
+    ok(importRows("a", first, "overwrite"));
+    assertEquals(List.of("returned", "returned"), listed("a", "reason"));
   }
 
   @Test
@@ -140,9 +162,11 @@ final class OverwriteTest extends RegisterServer {
     ok(open("t", "{'namespace':'b','date':'2026-12-28'}"));
     ok(commit("t"));
 
+    ok(server.post("/v1/namespaces/b/continue", json("{'after':'B-5'}")));
+    assertEquals(422, importRows("b", "{'id':'B-1','date':'2062-12-08'}", "overwrite").status());
     ok(importRows("b", "{'id':'B-1','date':'2026-12-08'}", "overwrite"));
 
-    assertEquals(409, generate("b", "ref=r&date=2026-12-07").status());
+    assertTrue(fields(generate("b", "ref=r&date=2026-12-07").json(), "detail").contains("B-1"));
     ok(generate("b", "ref=r&date=2026-12-09"));
     assertEquals(List.of("2026-12-08", "2026-12-09"), listed("b", "date"));
   }

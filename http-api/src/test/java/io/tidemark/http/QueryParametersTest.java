@@ -146,7 +146,7 @@ final class QueryParametersTest extends SharedServer {
     "POST /v1/namespaces/a/documents/import-file?dry_run=yes, must be true or false",
     "POST /v1/namespaces/a/documents/import-file?dry_run=True, must be true or false",
     "POST /v1/cluster/members/n1/drain?dry_run, has no dry run",
-    "DELETE /v1/tenants/a?dry_run=true, has no dry run",
+    "DELETE /v1/namespaces/a?dry_run=true, has no dry run",
   })
   void aSlipIsRefusedWithItsCorrection(String request, String advice) throws Exception {
     Reply reply = send(request, "", "");

@@ -103,8 +103,9 @@ final class RequestContextTest extends SharedServer {
     server.node.reset(new InMemoryNode(previous, MasterKeyConfig.NONE));
     enforceAccess();
     assertEquals(
-        "{\"previous_level\":%d,\"feature_level\":%d}".formatted(previous, FeatureLevel.LATEST),
-        change("POST", "/v1/cluster/upgrade/finish", "").toString());
+        previous + " " + FeatureLevel.LATEST,
+        RegisterServer.fields(
+            change("POST", "/v1/cluster/upgrade/finish", ""), "previous_level feature_level"));
     assertEquals(
         """
         {"feature_level":%1$d,"target_level":%1$d,"rollback_possible":false,"obstacles":[],\

@@ -50,8 +50,7 @@ final class RuleMistakesTest extends RegisterServer {
     assertEquals(
         "3653d " + Instant.parse(fields(changed, "changed_at")).plus(Duration.ofDays(7)),
         fields(former, "retention until"));
-    assertEquals(
-        former, patch("", "{'description':'x','former_retention':{}}").path("former_retention"));
+    assertEquals(former, patch("", "{'description':'x'}").path("former_retention"));
 
     assertFalse(patch("", changed.path("previous").toString()).has("former_retention"));
   }
@@ -88,6 +87,16 @@ final class RuleMistakesTest extends RegisterServer {
         "{labels:{team:null},max:null}",
         fields(patch("", "{'max':900,'labels':{'team':'a'}}"), "previous"));
     assertFalse(patch("", "{}").has("previous"));
+  }
+
+  @Test
+  void aDeletedNamespaceComesBackWithTheRuleInTheResponse() throws Exception {
+    createNamespace("s", json("{'kind':'snowflake','workers':'512-1023'}"));
+    for (String path : List.of(PATH, "/v1/namespaces/s")) {
+      JsonNode rule = ok(server.delete(path)).path("previous");
+      assertFalse(ok(server.put(path, rule.toString())).has("previous"));
+    }
+    assertEquals(List.of("order-1"), listed("a", "ref"));
   }
 
   @Test

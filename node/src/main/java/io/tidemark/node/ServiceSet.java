@@ -6,6 +6,7 @@ import io.tidemark.node.access.TokenService;
 import io.tidemark.node.access.guard.GuardedCompensations;
 import io.tidemark.node.access.guard.GuardedTransactions;
 import io.tidemark.node.issue.lease.LeaseService;
+import io.tidemark.node.log.DryRunService;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.decode.DecodingService;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -57,4 +58,5 @@ public record ServiceSet(
     TokenService tokens,
     TokenIssuerService tokenIssuers,
     GuardedCompensations compensations,
-    DestinationService destinations) {}
+    DestinationService destinations,
+    DryRunService dryRuns) {}

@@ -28,6 +28,7 @@ import io.tidemark.node.issue.support.SequencePrinting;
 import io.tidemark.node.log.BatchTimer;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.log.DryRunService;
 import io.tidemark.node.log.LeaderTracker;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.log.ReadGate;
@@ -261,7 +262,8 @@ final class ServingComponents {
         access.tokenIssuers(),
         new GuardedCompensations(
             new CompensationService(commands, cluster), transactions, access.authorizer()),
-        new DestinationService(commands, cluster, random));
+        new DestinationService(commands, cluster, random),
+        new DryRunService(cluster));
   }
 
   private IssuedIds issueUnguarded(IssueRequest request) {

@@ -311,7 +311,7 @@ final class RegisterLedger {
             foreign.value() < line.next ? Happening.IMPORTED_INTO_A_GAP : Happening.IMPORTED);
         documents.put(ref, new Document(number, now, row.state() == ImportRow.State.CANCELLED));
         take(line, foreign.value(), row.ref(), foreign.details());
-        if (row.state() == ImportRow.State.CANCELLED) {
+        if (row.state() == ImportRow.State.CANCELLED && !isHeld(namespace)) {
           importedAsCancelled.add(ref);
         }
       } else if (known.number().equals(number)) {

@@ -3,6 +3,7 @@ package io.tidemark.tools.compensation;
 import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.output.Fields;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Spec;
 final class CompensationDismissCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(paramLabel = "ID", description = "The compensation.")
   private String id = "";
@@ -34,7 +36,8 @@ final class CompensationDismissCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     ApiCall call =
-        ApiCall.idempotent("POST", CompensationCommand.path(id) + "/dismiss", new Reason(reason));
+        ApiCall.idempotent(
+            "POST", dryRun.addTo(CompensationCommand.path(id) + "/dismiss"), new Reason(reason));
     return Fields.print(spec, client, client.call(call));
   }
 }

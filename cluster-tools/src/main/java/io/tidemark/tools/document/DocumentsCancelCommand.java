@@ -7,6 +7,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.namespace.NamespacePath;
 import io.tidemark.tools.output.Fields;
 import io.tidemark.tools.output.NewRoute;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Spec;
 final class DocumentsCancelCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ClientOptions client;
+  @Mixin private DryRunOption dryRun;
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The namespace.")
   private String name = "";
@@ -78,7 +80,9 @@ final class DocumentsCancelCommand implements Callable<Integer> {
   private int cancelById(String printed) {
     String path = NamespacePath.of(name) + "/documents/cancel";
     ApiResult result =
-        NewRoute.send(client, ApiCall.idempotent("POST", path, new CancelRequest(printed, reason)));
+        NewRoute.send(
+            client,
+            ApiCall.idempotent("POST", dryRun.addTo(path), new CancelRequest(printed, reason)));
     return result instanceof ApiResult.Response response && response.succeeded()
         ? Fields.print(spec, client, result)
         : NewRoute.print(spec, result);
@@ -92,7 +96,8 @@ final class DocumentsCancelCommand implements Callable<Integer> {
             + escaped
             + "/cancel"
             + (ref == null ? "?unambiguous=true" : "");
-    ApiResult result = client.call(ApiCall.idempotent("POST", path, new Reason(reason)));
+    ApiResult result =
+        client.call(ApiCall.idempotent("POST", dryRun.addTo(path), new Reason(reason)));
     int exit = Fields.print(spec, client, result);
     PrintWriter err = spec.commandLine().getErr();
     if (isRefusal(result, Problem.Code.REF_AMBIGUOUS)) {

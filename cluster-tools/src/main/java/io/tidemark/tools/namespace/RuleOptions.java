@@ -1,15 +1,13 @@
 package io.tidemark.tools.namespace;
 
-import java.util.StringJoiner;
+import io.tidemark.tools.client.DryRunOption;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of the commands that change a rule. */
 final class RuleOptions {
 
-  @Option(
-      names = "--dry-run",
-      description = "Show the result and its warnings, and change nothing.")
-  private boolean dryRun;
+  @Mixin private DryRunOption dryRun;
 
   @Option(
       names = "--immediate-retention",
@@ -19,13 +17,7 @@ final class RuleOptions {
 
   /** Returns the namespace's path, with these options in its query. */
   String pathOf(String name) {
-    StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
-    if (dryRun) {
-      query.add("dry_run=true");
-    }
-    if (immediateRetention) {
-      query.add("immediate_retention=true");
-    }
-    return NamespacePath.of(name) + query;
+    return dryRun.addTo(
+        NamespacePath.of(name) + (immediateRetention ? "?immediate_retention=true" : ""));
   }
 }

@@ -2,8 +2,10 @@ package io.tidemark.tools.transaction;
 
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.DryRunOption;
 import io.tidemark.tools.output.Fields;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,13 +22,16 @@ final class EndOptions {
       description = "The reason, which appears in the gap report.")
   private @Nullable String reason;
 
+  @Mixin private DryRunOption dryRun;
+
   @Nullable String reason() {
     return reason;
   }
 
   /** Sends the request and returns the exit code. */
   int end(CommandSpec spec, ClientOptions client, String action, Record body) {
-    ApiCall call = ApiCall.idempotent("POST", TransactionCommand.path(id) + "/" + action, body);
+    ApiCall call =
+        ApiCall.idempotent("POST", dryRun.addTo(TransactionCommand.path(id) + "/" + action), body);
     return Fields.print(spec, client, client.call(call));
   }
 }

@@ -64,7 +64,7 @@ final class NamespaceCommandsTest {
       assertEquals(
           List.of(
               "/v1/namespaces/orders?dry_run=true",
-              "/v1/namespaces/orders?dry_run=true&immediate_retention=true"),
+              "/v1/namespaces/orders?immediate_retention=true&dry_run=true"),
           node.calls().stream().map(call -> call.split(" ", -1)[1]).toList());
     }
   }

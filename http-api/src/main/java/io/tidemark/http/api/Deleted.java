@@ -2,6 +2,7 @@ package io.tidemark.http.api;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,16 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param deleted true
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
+ * @param previous the rule of a namespace. Send it as a PUT to bring the namespace back
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Deleted(
     String name,
     boolean deleted,
     @Nullable List<String> inForceOn,
-    @Nullable List<HoldingNode> stillHolding) {
+    @Nullable List<HoldingNode> stillHolding,
+    @Nullable Map<String, Object> previous) {
 
   /** Returns the response for an object that nodes don't cache. */
   public static Deleted of(String name) {
-    return new Deleted(name, true, null, null);
+    return new Deleted(name, true, null, null, null);
   }
 }

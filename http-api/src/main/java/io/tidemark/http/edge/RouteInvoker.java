@@ -1,5 +1,6 @@
 package io.tidemark.http.edge;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.micronaut.core.annotation.NonBlocking;
 import io.micronaut.core.type.Argument;
 import io.micronaut.http.HttpMethod;
@@ -11,6 +12,8 @@ import io.micronaut.http.annotation.RequestFilter;
 import io.micronaut.http.annotation.ServerFilter;
 import io.micronaut.web.router.MethodBasedRouteMatch;
 import io.micronaut.web.router.RouteAttributes;
+import io.tidemark.http.annotation.Irreversible;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.node.NodeServices;
 import java.util.List;
 import java.util.Objects;
@@ -83,14 +86,25 @@ final class RouteInvoker {
     if (!json) {
       return (HttpResponse<?>) Objects.requireNonNull(result);
     }
-    MutableHttpResponse<?> encoded =
-        responses.json(
-            exchange,
-            result instanceof MutableHttpResponse<?> response ? response : HttpResponse.ok(result));
+    MutableHttpResponse<?> response =
+        result instanceof MutableHttpResponse<?> given ? given : HttpResponse.ok(result);
+    route
+        .stringValue(Irreversible.class)
+        .ifPresent(what -> sayWhatIsFinal(exchange, response, what));
+    MutableHttpResponse<?> encoded = responses.json(exchange, response);
     HttpMethod method = exchange.request().getMethod();
     return method == HttpMethod.GET || method == HttpMethod.HEAD
         ? encoded
         : encoded.header(LeaderHeader.NAME, String.valueOf(node.isLeader()));
+  }
+
+  private static void sayWhatIsFinal(
+      Exchange exchange, MutableHttpResponse<?> response, String what) {
+    ObjectNode fields = ApiJson.MAPPER.valueToTree(response.getBody().orElseThrow());
+    if (exchange.parameter(Irreversible.DRY_RUN).filter(Boolean::parseBoolean).isPresent()) {
+      fields.put(Irreversible.DRY_RUN, true);
+    }
+    response.body(fields.put(Irreversible.FIELD, what));
   }
 
   private static boolean readsBody(MethodBasedRouteMatch<?, ?> route) {

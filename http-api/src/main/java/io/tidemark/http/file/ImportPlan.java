@@ -189,6 +189,10 @@ final class ImportPlan {
         case RegisterAccess.Refused refusal -> {
           List<ImportBatch.RowFault> faults = batch.faults(refusal);
           faults.forEach(this::report);
+          if (options.overwrites()
+              && faults.stream().anyMatch(fault -> fault.detail().startsWith("date "))) {
+            return; // Without those rows, their neighbours would seem out of order too.
+          }
           batch = batch.without(faults);
         }
       }

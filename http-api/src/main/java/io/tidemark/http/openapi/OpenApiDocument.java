@@ -9,6 +9,7 @@ import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MediaType;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.PerTenant;
@@ -49,6 +50,9 @@ final class OpenApiDocument {
   private final ObjectNode problem =
       schemas.convert(
           JsonNodeFactory.instance.objectNode().put("$ref", Schemas.PREFIX + "Problem"), true);
+
+  /** Their schemas are extended last, because every use of a schema converts it again. */
+  private final List<ObjectNode> irreversible = new ArrayList<>();
 
   private OpenApiDocument() {}
 
@@ -112,6 +116,9 @@ final class OpenApiDocument {
       }
       convertContent(response, true);
       describeLines(response);
+      if (method.isAnnotationPresent(Irreversible.class)) {
+        irreversible.add(response);
+      }
       if (!isRead && response.path(CONTENT).has(ResponseFactory.JSON)) {
         addHeader(
             response,
@@ -126,6 +133,23 @@ final class OpenApiDocument {
             "string",
             "`true` if this is the replayed result of an earlier request");
       }
+    }
+  }
+
+  private void addIrreversible(ObjectNode response) {
+    String name = response.path(CONTENT).path(ResponseFactory.JSON).at("/schema/$ref").asText();
+    ObjectNode fields =
+        Objects.requireNonNull(schemas.used().get(name.replace(Schemas.PREFIX, "")), name)
+            .withObjectProperty("properties");
+    fields
+        .putObject(Irreversible.FIELD)
+        .put("type", "string")
+        .put(DESCRIPTION, "What is final; only in the response to a change that can't be undone");
+    if (!fields.has(Irreversible.DRY_RUN)) {
+      fields
+          .putObject(Irreversible.DRY_RUN)
+          .put("type", "boolean")
+          .put(DESCRIPTION, "Present if the change was only checked");
     }
   }
 
@@ -229,6 +253,7 @@ final class OpenApiDocument {
   }
 
   private void addComponents(ObjectNode components) {
+    irreversible.forEach(this::addIrreversible);
     schemas.addEnum("ProblemCode", "Problem", "code");
     for (String owner : List.of("Transaction", "Document", "Compensation", "Member")) {
       schemas.addEnum(owner + "State", owner, "state");

@@ -14,6 +14,7 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.PerTenant;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.event.Checkpoint;
@@ -197,15 +198,28 @@ final class EventsResource {
     return new Person(name, events().person(name));
   }
 
-  /** Erase the identity behind a pseudonym. */
+  /**
+   * Erase the identity behind a pseudonym.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Delete("/persons/{name}")
   @RequiresPermission(Permission.ROOT)
   @PerTenant
   @EmptyBody
   @Errors(Code.PERSON_NOT_FOUND)
-  ErasedPerson erasePerson(Exchange exchange, @PathVariable String name) {
-    events().erase(exchange.context(), name);
-    return new ErasedPerson(true);
+  @Irreversible("an erased identity can't be brought back")
+  ErasedPerson erasePerson(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
+    return services.change(
+        exchange,
+        dryRun,
+        context -> {
+          events().erase(context, name);
+          return new ErasedPerson(true);
+        });
   }
 
   private static boolean isNewestFirst(String order, boolean hasBefore, boolean follows) {

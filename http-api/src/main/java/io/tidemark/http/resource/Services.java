@@ -6,9 +6,11 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.ServiceSet;
+import io.tidemark.node.log.DryRunService;
 import io.tidemark.node.service.request.RequestContext;
 import jakarta.inject.Singleton;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Gives the resources access to the node's services. */
 @Singleton
@@ -38,5 +40,12 @@ public final class Services {
   /** Returns the node's services, or rejects the request while the node is starting or stopping. */
   public ServiceSet open() {
     return node.serving();
+  }
+
+  /** Makes a change, or only {@linkplain DryRunService#run tries} it. */
+  public <R> R change(Exchange exchange, boolean dryRun, Function<RequestContext, R> change) {
+    return dryRun
+        ? open().dryRuns().run(exchange.context(), change)
+        : change.apply(exchange.context());
   }
 }

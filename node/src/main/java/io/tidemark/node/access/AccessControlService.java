@@ -246,11 +246,20 @@ public final class AccessControlService {
     if (state.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
       requireNoFormerTokenIssuers(name);
     }
+    Optional<TenantLimits> previous =
+        state
+            .ungated()
+            .read(view -> Optional.ofNullable(TenantRecord.of(view, name)))
+            .map(TenantRecord::limits)
+            .filter(former -> !former.equals(limits));
     var committed =
         commands.untilDecided(
             context, new AccessCommand.PutTenant(name, limits), AccessOutcome.TenantStored.class);
     return new TenantChange(
-        committed.outcome().tenant(), committed.outcome().created(), inForce(committed.position()));
+        committed.outcome().tenant(),
+        committed.outcome().created(),
+        inForce(committed.position()),
+        previous);
   }
 
   /** Protects a new tenant at the feature levels where the state machine doesn't. */
@@ -373,6 +382,9 @@ public final class AccessControlService {
   }
 
   Propagation inForce(LogPosition position) {
+    if (position.equals(LogPosition.NOTHING)) {
+      return new Propagation(List.of(), List.of(), null);
+    }
     List<NodeName> applied = peers.applied(position, IN_FORCE_MILLIS_MAX).join();
     List<NodeName> others = peers.nodes().stream().filter(node -> !applied.contains(node)).toList();
     return new Propagation(
@@ -415,7 +427,8 @@ public final class AccessControlService {
   public record Changed<T>(T value, Propagation inForce) {}
 
   /** A tenant that was created or changed. */
-  public record TenantChange(TenantRecord tenant, boolean created, Propagation inForce) {}
+  public record TenantChange(
+      TenantRecord tenant, boolean created, Propagation inForce, Optional<TenantLimits> previous) {}
 
   /**
    * The result of a permission check.

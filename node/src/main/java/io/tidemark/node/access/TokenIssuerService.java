@@ -93,6 +93,12 @@ public final class TokenIssuerService {
     if (selection.keys().isEmpty()) {
       throw missing(String.join("; ", selection.warnings()));
     }
+    List<String> formerSubjects =
+        state
+            .ungated()
+            .findLocal(TokenIssuerRecord.TABLE, name)
+            .map(former -> former.trusted().subjects())
+            .orElse(List.of());
     boolean removesClaims =
         !keepsClaims && trusted.claims().isEmpty() && level >= FeatureLevel.TOKEN_CLAIMS;
     var committed =
@@ -104,6 +110,11 @@ public final class TokenIssuerService {
     List<String> warnings = new ArrayList<>(selection.warnings());
     if (!stored.trusted().claims().equals(trusted.claims())) {
       warnings.add("its claims were kept; to remove them, send empty claims (--no-claims)");
+    }
+    if (trusted.subjects().isEmpty() && !formerSubjects.isEmpty()) {
+      warnings.add(
+          "it now admits every subject; before, it admitted only "
+              + String.join(", ", formerSubjects));
     }
     return new Changed<>(new Entry(stored, warnings), inForce.apply(committed.position()));
   }

@@ -69,7 +69,7 @@ public final class ClientCommands {
     this.trial = trial;
   }
 
-  /** The outcome of a successful command, and its position in the log. */
+  /** The outcome of a successful command, and its position in the log, which a dry run lacks. */
   public record Committed<O extends Outcome>(O outcome, LogPosition position) {}
 
   /** Returns whether this process is registered, so that it can propose. */
@@ -123,6 +123,9 @@ public final class ClientCommands {
 
   private <O extends Outcome> Committed<O> execute(
       RequestContext context, Command command, Class<O> expected, Supplier<Proposal> proposing) {
+    if (context.dryRun()) {
+      return new Committed<>(dryRun(context, command, expected), LogPosition.NOTHING);
+    }
     requireReady();
     if (!isFrequent(command)) {
       tryLocally(context, command);

@@ -1,13 +1,16 @@
 package io.tidemark.core.register;
 
+import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.value.DocumentDetails;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,10 +52,22 @@ record DateOrder(View view, NamespaceRecord namespace, LineKey line, String seri
     if (line == null || (line.lastDay().isEmpty() && !rule.numbering().chronological())) {
       return;
     }
-    boolean isLast = number.first() + rule.step() == line.highWaterMark();
-    if (isLast || details.documentDay().compareTo(line.lastDay()) > 0) {
+    if (details.documentDay().compareTo(line.lastDay()) > 0 || isLast(transition.view(), number)) {
       transition.put(LineRecord.TABLE, number.line(), line.withLastDay(details.documentDay()));
     }
+  }
+
+  private static boolean isLast(View view, RangeKey number) {
+    List<RangeKey> later = new ArrayList<>();
+    for (TableId<RangeKey, ?> index :
+        List.<TableId<RangeKey, ?>>of(RefOfValue.TABLE, TransactionOfValues.TABLE)) {
+      view.table(index)
+          .scanGroup(
+              new RangeKey(number.line(), number.first() + 1),
+              key -> key.line().equals(number.line()),
+              (key, _) -> !later.add(key));
+    }
+    return later.isEmpty();
   }
 
   private String dayOf(Neighbour neighbour, List<ImportRow> rows) {

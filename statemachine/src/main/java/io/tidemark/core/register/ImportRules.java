@@ -18,6 +18,7 @@ import io.tidemark.core.line.Lines;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
@@ -208,7 +209,10 @@ final class ImportRules {
             RegisterEntry.of(1, "", row.transaction(), envelope.principal()));
     RefRecords.add(transition, namespace, key, record);
     boolean cancelled = row.state() == ImportRow.State.CANCELLED;
-    if (cancelled) {
+    if (cancelled && RestoreHistory.isHeld(transition.view(), namespace)) {
+      // The lost cluster cancelled it, which is as final as if this one had.
+      RefRecords.cancel(transition, namespace, key, row.reason(), envelope.principal());
+    } else if (cancelled) {
       RefRecords.cancelWithImport(transition, namespace, key, row.reason(), envelope.principal());
     }
     if (!row.transaction().isEmpty()) {

@@ -26,6 +26,19 @@ record OverwriteCheck(View view, NamespaceRecord namespace, RangeKey number, Doc
           "is issued, but the document or its transaction was cancelled after it was recorded,"
               + " which is final; remove the row, and issue a new document");
     }
+    if (known.key() == null
+        && !overwrite.reason().isEmpty()
+        && rows.stream()
+            .anyMatch(
+                row ->
+                    row.transaction().equals(known.transaction())
+                        && !row.reason().isEmpty()
+                        && !row.reason().equals(overwrite.reason()))) {
+      return new Verdict.Conflict(
+          "reason",
+          "differs between the rows of transaction %s, which has one reason"
+              .formatted(known.transaction()));
+    }
     String refusal =
         overwrite.date().isEmpty()
             ? null
@@ -51,7 +64,7 @@ record OverwriteCheck(View view, NamespaceRecord namespace, RangeKey number, Doc
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
     DocumentDetails asIssued = new DocumentDetails(corrected.series(), corrected.statedDate());
     if (DetailRules.dateRefusal(rule, known.label(), asIssued, true) != null) {
-      return "is outside %s, the period of this number; correct the date, or cancel the document and issue a new one"
+      return "is outside %s, the period of this number; correct the date, or empty it to keep the recorded one"
           .formatted(known.label());
     }
     if (!rule.numbering().chronological()) {

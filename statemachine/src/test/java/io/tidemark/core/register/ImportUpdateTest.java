@@ -75,6 +75,18 @@ final class ImportUpdateTest {
   }
 
   @Test
+  void aCancellationOfTheLostClusterCannotBeOverwritten() {
+    cluster.backUp();
+    cluster.restore(100, List.of(), "invoices");
+    cluster.imported("invoices", cancelled(1, "", ""));
+    List<ImportRow> issued = List.of(new ImportRow(INVOICES.value(1), 0, "", "", State.ISSUED));
+
+    assertConflict(
+        "state",
+        new RegisterCommand.Import(INVOICES.name(), 1, issued, true, IssueScope.UNSTATED, true));
+  }
+
+  @Test
   void anUpdateOverwritesNothing() {
     cluster.imported(
         "invoices",

@@ -16,7 +16,7 @@ public final class Conversions {
 
   /** Returns the response to the deletion of a tenant or a token issuer. */
   public static Deleted deleted(String name, Propagation propagation) {
-    return new Deleted(name, true, inForceOn(propagation), stillHolding(propagation));
+    return new Deleted(name, true, inForceOn(propagation), stillHolding(propagation), null);
   }
 
   static List<String> inForceOn(Propagation propagation) {

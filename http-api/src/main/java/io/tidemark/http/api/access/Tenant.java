@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.node.access.AccessControlService.Propagation;
+import io.tidemark.node.access.AccessControlService.TenantChange;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt when the tenant was created
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
+ * @param previousLimits the quotas that a change has replaced
  */
 public record Tenant(
     String name,
@@ -26,16 +28,19 @@ public record Tenant(
     long keys,
     @Nullable Instant createdAt,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
-    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding) {
+    @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
+    @JsonInclude(NON_NULL) @Nullable TenantQuotas previousLimits) {
 
-  /** Converts the node's result. The propagation is null for a read. */
-  public static Tenant of(TenantRecord stored, @Nullable Propagation propagation) {
+  /** Converts the node's result. The change is null for a read. */
+  public static Tenant of(TenantRecord stored, @Nullable TenantChange change) {
+    Propagation propagation = change == null ? null : change.inForce();
     return new Tenant(
         stored.name().value(),
         TenantQuotas.of(stored.limits()),
         stored.keys(),
         Conversions.time(stored.createdMillis()),
         propagation == null ? null : Conversions.inForceOn(propagation),
-        propagation == null ? null : Conversions.stillHolding(propagation));
+        propagation == null ? null : Conversions.stillHolding(propagation),
+        change == null ? null : change.previous().map(TenantQuotas::of).orElse(null));
   }
 }

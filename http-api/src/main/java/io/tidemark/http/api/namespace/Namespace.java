@@ -243,6 +243,11 @@ public record Namespace(
         .orElse(null);
   }
 
+  /** Returns the body of the PUT that stores this rule. */
+  public static Map<String, Object> ruleFields(NamespaceRecord stored) {
+    return MergePatch.between(ApiJson.MAPPER.createObjectNode(), ruleOf(stored));
+  }
+
   private static JsonNode ruleOf(NamespaceRecord stored) {
     ObjectNode fields = ApiJson.MAPPER.valueToTree(of(stored));
     return fields.remove(STATUS_FIELDS);

@@ -14,6 +14,7 @@ import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.PublicRoute;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.access.Access;
@@ -80,6 +81,7 @@ final class AccessResource {
   @PublicRoute
   @Status(HttpStatus.CREATED)
   @Errors(Code.CREDENTIALS_INVALID)
+  @Irreversible("all other root keys are revoked")
   HttpResponse<Key> resetRootKey(Exchange exchange, @Body RootKeyRequest body) {
     return HttpResponse.created(
         Key.withSecret(access().resetRootKey(exchange.context(), body.proof())));

@@ -16,6 +16,7 @@ import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Permission;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.access.Key;
 import io.tidemark.http.api.access.KeyPage;
@@ -92,21 +93,41 @@ final class ApiKeysResource {
     return Key.of(access().key(exchange.context(), id(id)));
   }
 
-  /** Revoke an API key. */
+  /**
+   * Revoke an API key.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Delete("/{id}")
   @RequiresPermission(Permission.KEYS)
   @Errors({Code.KEY_NOT_FOUND, Code.LAST_ROOT_KEY})
-  RevokedKey revokeKey(Exchange exchange, @PathVariable String id) {
-    return RevokedKey.of(access().revokeKey(exchange.context(), id(id)));
+  @Irreversible("a revoked key never works again")
+  RevokedKey revokeKey(
+      Exchange exchange,
+      @PathVariable String id,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
+    return services.change(
+        exchange, dryRun, context -> RevokedKey.of(access().revokeKey(context, id(id))));
   }
 
-  /** Rotate an API key's secret. */
+  /**
+   * Rotate an API key's secret.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Post("/{id}/rotate")
   @RequiresPermission(Permission.KEYS)
   @Errors(Code.KEY_NOT_FOUND)
-  Key rotateKey(Exchange exchange, @PathVariable String id, @Body RotateRequest body) {
+  @Irreversible("the former secret stops working after the overlap, or at once without one")
+  Key rotateKey(
+      Exchange exchange,
+      @PathVariable String id,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body RotateRequest body) {
     Duration overlap = DurationText.duration(body.overlap()).orElse(Duration.ZERO);
-    return Key.withSecret(access().rotateKey(exchange.context(), id(id), overlap));
+    var issued =
+        services.change(exchange, dryRun, context -> access().rotateKey(context, id(id), overlap));
+    return dryRun ? Key.of(issued.record()) : Key.withSecret(issued);
   }
 
   private AccessControlService access() {

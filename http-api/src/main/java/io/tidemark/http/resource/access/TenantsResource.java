@@ -9,6 +9,7 @@ import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.Put;
+import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
@@ -16,6 +17,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.Deleted;
@@ -69,15 +71,25 @@ final class TenantsResource {
     TenantRequest request = Requests.bind(Requests.fields(body), TenantRequest.class);
     TenantChange change = access().putTenant(exchange.context(), name, request.toLimits());
     return HttpResponse.status(change.created() ? HttpStatus.CREATED : HttpStatus.OK)
-        .body(Tenant.of(change.tenant(), change.inForce()));
+        .body(Tenant.of(change.tenant(), change));
   }
 
-  /** Delete a tenant. */
+  /**
+   * Delete a tenant.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Delete("/{tenant}")
   @RequiresPermission(Permission.ROOT)
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
-  Deleted deleteTenant(Exchange exchange, @PathVariable String tenant) {
-    Changed<TenantId> deleted = access().deleteTenant(exchange.context(), name(tenant));
+  @Irreversible(
+      "the tenant's destinations and token issuers are removed, and its documents can't be read")
+  Deleted deleteTenant(
+      Exchange exchange,
+      @PathVariable String tenant,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
+    Changed<TenantId> deleted =
+        services.change(exchange, dryRun, context -> access().deleteTenant(context, name(tenant)));
     return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 

@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.EncryptionStatus;
 import io.tidemark.http.api.cluster.KeyRotationRequest;
@@ -41,6 +42,7 @@ final class EncryptionResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors({Code.UNKNOWN_FEATURE, Code.MEMBER_NOT_READY, Code.MEMBER_UNFIT})
+  @Irreversible("encryption can't be turned off, and the data is lost without its master key")
   EncryptionStatus enableEncryption(Exchange exchange) {
     return EncryptionStatus.of(services.open().encryption().enable(exchange.context()));
   }

@@ -10,6 +10,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.AcceptTimeRequest;
 import io.tidemark.http.api.cluster.ClusterTime;
@@ -48,6 +49,7 @@ final class TimeResource {
   @Post("/accept")
   @RequiresPermission(Permission.OPERATE)
   @Errors({Code.UNKNOWN_FEATURE, Code.PRECONDITION_FAILED})
+  @Irreversible("replicated time never moves back")
   ClusterTime acceptTimeStep(Exchange exchange, @Body AcceptTimeRequest body) {
     TimeCommand accept = new TimeCommand.AcceptStep(body.time().toEpochMilli());
     return ClusterTime.of(services.open().time().change(exchange.context(), accept));

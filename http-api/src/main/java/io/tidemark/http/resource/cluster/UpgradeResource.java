@@ -7,6 +7,7 @@ import io.micronaut.http.annotation.Post;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.cluster.FinishedUpgrade;
 import io.tidemark.http.api.cluster.Upgrade;
@@ -38,6 +39,7 @@ final class UpgradeResource {
   @RequiresPermission(Permission.OPERATE)
   @EmptyBody
   @Errors(Code.MEMBER_UNFIT)
+  @Irreversible("a version that doesn't support this feature level can't run in the cluster")
   FinishedUpgrade finishUpgrade(Exchange exchange) {
     return FinishedUpgrade.of(services.open().upgrades().finish(exchange.context()));
   }

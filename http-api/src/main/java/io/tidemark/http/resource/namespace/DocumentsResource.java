@@ -15,6 +15,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.id.CancelRequest;
 import io.tidemark.http.api.id.DocumentPage;
@@ -138,6 +139,8 @@ final class DocumentsResource {
   /**
    * Cancel a document by its ID, which is never issued again. Repeating the request changes
    * nothing.
+   *
+   * @param dryRun whether to only check the request
    */
   @Post("/{name}/documents/cancel")
   @RequiresPermission(Permission.ISSUE)
@@ -149,12 +152,20 @@ final class DocumentsResource {
     Code.UNKNOWN_FEATURE,
     Code.BOOKS_CLOSED
   })
+  @Irreversible("a cancelled document stays cancelled; a replacement needs a new ref")
   ListedDocument cancelDocumentById(
-      Exchange exchange, @PathVariable String name, @Body CancelRequest body) {
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body CancelRequest body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
     DocumentService documents = services.open().documents();
-    return ListedDocument.of(
-        documents.cancelById(exchange.context(), Requests.namespace(name), body.id(), reason));
+    return services.change(
+        exchange,
+        dryRun,
+        context ->
+            ListedDocument.of(
+                documents.cancelById(context, Requests.namespace(name), body.id(), reason)));
   }
 
   private static boolean isNewestFirst(@Nullable String order) {

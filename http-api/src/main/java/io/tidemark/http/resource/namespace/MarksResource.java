@@ -15,6 +15,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.namespace.ContinueRequest;
@@ -86,6 +87,7 @@ final class MarksResource {
     Code.IDEMPOTENCY_KEY_REUSED,
     Code.BOOKS_CLOSED
   })
+  @Irreversible("the counter never moves back, and the format of the IDs is frozen")
   HttpResponse<RaisedMark> raiseMark(
       Exchange exchange, @PathVariable String name, @Body RaiseRequest body) {
     NamespaceName namespace = Requests.namespace(name);
@@ -130,6 +132,7 @@ final class MarksResource {
     Code.UNKNOWN_FEATURE,
     Code.BOOKS_CLOSED
   })
+  @Irreversible("the counter never moves back, and the format of the IDs is frozen")
   ContinuedLine continueAfter(
       Exchange exchange, @PathVariable String name, @Body ContinueRequest body) {
     NamespaceName namespace = Requests.namespace(name);
@@ -174,6 +177,7 @@ final class MarksResource {
     Code.RULE_INVALID,
     Code.UNKNOWN_FEATURE
   })
+  @Irreversible("the hold can't be put back, and the counters never move back")
   Resumed resumeNamespace(Exchange exchange, @PathVariable String name, @Body ResumeRequest body) {
     NamespaceName namespace = Requests.namespace(name);
     List<String> after = Objects.requireNonNullElse(body.after(), List.of());

@@ -232,9 +232,14 @@ final class NamespacesResource {
   Deleted deleteNamespace(Exchange exchange, @PathVariable String name) {
     NamespaceName namespace = Requests.namespace(name);
     Precondition precondition = changes().precondition(exchange, namespace);
-    Namespace deleted =
-        Namespace.of(namespaces().delete(exchange.context(), namespace, precondition), false);
-    return new Deleted(name, true, deleted.inForceOn(), deleted.stillHolding());
+    Change change = namespaces().delete(exchange.context(), namespace, precondition);
+    Namespace deleted = Namespace.of(change, false);
+    return new Deleted(
+        name,
+        true,
+        deleted.inForceOn(),
+        deleted.stillHolding(),
+        Namespace.ruleFields(change.namespace()));
   }
 
   /**

@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.enums.ParameterIn;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.id.Document;
 import io.tidemark.http.api.id.ErasedDocumentName;
@@ -59,6 +60,7 @@ final class RefsResource {
    * Cancel a document. Its ID is never issued again, and repeating the request changes nothing.
    *
    * @param unambiguous {@code true} to refuse a ref that is also the ID of another document
+   * @param dryRun whether to only check the request
    */
   @Post("/{name}/refs/{+ref}/cancel")
   @RequiresPermission(Permission.ISSUE)
@@ -73,10 +75,12 @@ final class RefsResource {
     Code.UNKNOWN_FEATURE,
     Code.BOOKS_CLOSED
   })
+  @Irreversible("a cancelled document stays cancelled; a replacement needs a new ref")
   Document cancelDocument(
       Exchange exchange,
       @PathVariable String name,
       @QueryValue @Nullable String unambiguous,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @Body Reason body) {
     if (unambiguous != null && !unambiguous.equals("true") && !unambiguous.equals("false")) {
       throw HttpProblems.invalid("unambiguous", "must be true or false");
@@ -88,10 +92,17 @@ final class RefsResource {
     if ("true".equals(unambiguous)) {
       documents.requireUnambiguous(exchange.context(), Requests.namespace(name), ref);
     }
-    return Document.of(documents.cancel(exchange.context(), Requests.namespace(name), ref, reason));
+    return services.change(
+        exchange,
+        dryRun,
+        context -> Document.of(documents.cancel(context, Requests.namespace(name), ref, reason)));
   }
 
-  /** Erase a document's reference; its number stays assigned. */
+  /**
+   * Erase a document's reference; its number stays assigned.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Delete("/{name}/refs/{+ref}")
   @RequiresPermission(Permission.MANAGE)
   @Parameter(
@@ -100,10 +111,19 @@ final class RefsResource {
       description = "the document's reference, which may have slashes")
   @EmptyBody
   @Errors({Code.NAMESPACE_NOT_FOUND, Code.REF_NOT_FOUND})
-  ErasedDocumentName eraseDocumentName(Exchange exchange, @PathVariable String name) {
+  @Irreversible("the text of an erased ref can't be brought back")
+  ErasedDocumentName eraseDocumentName(
+      Exchange exchange,
+      @PathVariable String name,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
     DocumentService documents = services.open().documents();
-    documents.erase(exchange.context(), Requests.namespace(name), ref(exchange));
-    return new ErasedDocumentName(true);
+    return services.change(
+        exchange,
+        dryRun,
+        context -> {
+          documents.erase(context, Requests.namespace(name), ref(exchange));
+          return new ErasedDocumentName(true);
+        });
   }
 
   /** Reads the raw path, because Micronaut decodes a plus as a space, as in form data. */

@@ -10,6 +10,7 @@ import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.RequiresPermission;
 import io.tidemark.http.api.transaction.CompensationPage;
 import io.tidemark.http.api.transaction.CompensationResponse;
@@ -88,14 +89,25 @@ final class CompensationsResource {
     return CompensationResponse.of(compensations().retry(exchange.context(), id));
   }
 
-  /** Dismiss a compensation that is no longer needed. */
+  /**
+   * Dismiss a compensation that is no longer needed.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Post("/{id}/dismiss")
   @RequiresPermission(Permission.MANAGE)
   @Errors({Code.COMPENSATION_NOT_FOUND, Code.COMPENSATION_CONFLICT})
+  @Irreversible("a dismissed compensation is never called")
   CompensationResponse dismissCompensation(
-      Exchange exchange, @PathVariable String id, @Body Reason body) {
+      Exchange exchange,
+      @PathVariable String id,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body Reason body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
-    return CompensationResponse.of(compensations().dismiss(exchange.context(), id, reason));
+    return services.change(
+        exchange,
+        dryRun,
+        context -> CompensationResponse.of(compensations().dismiss(context, id, reason)));
   }
 
   private GuardedCompensations compensations() {

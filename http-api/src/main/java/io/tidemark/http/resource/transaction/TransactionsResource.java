@@ -20,6 +20,7 @@ import io.tidemark.core.transaction.TransactionKey;
 import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.annotation.Errors;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.annotation.MayCreate;
 import io.tidemark.http.annotation.MayReplay;
 import io.tidemark.http.annotation.RequiresPermission;
@@ -187,7 +188,11 @@ final class TransactionsResource {
         transactions().commit(exchange.context(), validId(id), afterRestore, body.attemptNumber()));
   }
 
-  /** Void an open transaction. */
+  /**
+   * Void an open transaction.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Post("/{id}/void")
   @RequiresPermission(Permission.ISSUE)
   @Parameter(
@@ -197,16 +202,24 @@ final class TransactionsResource {
       schema = @Schema(implementation = String.class))
   @MayReplay
   @Errors({Code.TRANSACTION_NOT_FOUND, Code.TRANSACTION_ENDED, Code.TRANSACTION_FORGOTTEN})
+  @Irreversible("a voided transaction can't be committed, and its compensations are called")
   HttpResponse<Transaction> voidTransaction(
-      Exchange exchange, @PathVariable String id, @Body VoidRequest body) {
+      Exchange exchange,
+      @PathVariable String id,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body VoidRequest body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
-    return respond(
-        HttpStatus.OK,
-        sparesSharedAttempt(exchange)
-            ? transactions()
-                .voidUnlessShared(exchange.context(), validId(id), reason, body.attemptNumber())
-            : transactions()
-                .voidTransaction(exchange.context(), validId(id), reason, body.attemptNumber()));
+    return services.change(
+        exchange,
+        dryRun,
+        context ->
+            respond(
+                HttpStatus.OK,
+                sparesSharedAttempt(exchange)
+                    ? transactions()
+                        .voidUnlessShared(context, validId(id), reason, body.attemptNumber())
+                    : transactions()
+                        .voidTransaction(context, validId(id), reason, body.attemptNumber())));
   }
 
   /** Refuses other values, because a misspelled condition would void the order for good. */
@@ -218,7 +231,11 @@ final class TransactionsResource {
     return !values.isEmpty();
   }
 
-  /** Cancel the document of a committed transaction. */
+  /**
+   * Cancel the document of a committed transaction.
+   *
+   * @param dryRun whether to only check the request
+   */
   @Post("/{id}/cancel")
   @RequiresPermission(Permission.ISSUE)
   @MayReplay
@@ -228,10 +245,17 @@ final class TransactionsResource {
     Code.TRANSACTION_FORGOTTEN,
     Code.BOOKS_CLOSED
   })
+  @Irreversible("its documents stay cancelled; a replacement needs a new transaction id")
   HttpResponse<Transaction> cancelTransaction(
-      Exchange exchange, @PathVariable String id, @Body Reason body) {
+      Exchange exchange,
+      @PathVariable String id,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
+      @Body Reason body) {
     String reason = Objects.requireNonNullElse(body.reason(), "");
-    return respond(HttpStatus.OK, transactions().cancel(exchange.context(), validId(id), reason));
+    return services.change(
+        exchange,
+        dryRun,
+        context -> respond(HttpStatus.OK, transactions().cancel(context, validId(id), reason)));
   }
 
   /** Register how to undo a step, before performing it. */

@@ -147,7 +147,7 @@ final class EventSearch {
           ofLine.and(
               event ->
                   event.line().contains(named)
-                      && isAny(event, "document.cancelled", "document.overwritten", "ref.erased")));
+                      && isAny(event, "document.cancelled", "ref.erased")));
     }
   }
 

@@ -83,7 +83,9 @@ public record BlockingDocuments(ClusterState state, SequencePrinting printing) {
         label,
         Position.END,
         (_, document) -> {
-          if (document != null && document.details().day().equals(line.lastDay())) {
+          if (document != null
+              && (document.details().documentDay().equals(line.lastDay())
+                  || document.details().day().equals(line.lastDay()))) {
             ids.addAll(
                 printing.ids(
                     namespace, label, document.range(), document.epoch(), document.details()));

@@ -160,8 +160,13 @@ public final class ImportService {
         return checked;
       }
     }
-    if (batch.command().overwrite() && !dryRun) {
+    if (batch.command().overwrite()) {
       var _ = check(batch); // The rules would let the last of two rows for one number win.
+      if (dryRun) {
+        // Whether a date is in order also depends on the rows before it.
+        return state.gated(
+            () -> commands.dryRun(context, batch.command(), RegisterOutcome.Imported.class));
+      }
     }
     return dryRun
         ? check(batch)

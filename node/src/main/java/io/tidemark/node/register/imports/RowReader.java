@@ -100,15 +100,20 @@ final class RowReader {
             .map(period -> spans.computeIfAbsent(period, calendar::spanOf))
             .orElse(PeriodSpan.ENDLESS);
     ForeignValue number = new ForeignValue(span.label(), span.proposed(), id.value(), details);
+    boolean replacesDate = overwrites && !row.date().isEmpty() && !number.isFree(view, namespace);
     Problem mistyped =
-        MistypedDates.refusal(namespace, span, details, view.cluster().replicatedTimeMillis());
+        MistypedDates.refusal(
+            namespace,
+            span,
+            replacesDate ? new DocumentDetails(id.series(), details.documentDate()) : details,
+            view.cluster().replicatedTimeMillis());
     // A held namespace must be able to import what it issued before the restore.
     if (mistyped != null
-        && number.isFree(view, namespace)
+        && (replacesDate || number.isFree(view, namespace))
         && !RestoreHistory.isHeld(view, namespace)) {
       throw new InvalidRowException(row.date().isEmpty() ? "id" : "date", mistyped.detail());
     }
-    if (overwrites && !row.date().isEmpty() && !number.isFree(view, namespace)) {
+    if (replacesDate) {
       // Only a stated date replaces the recorded one.
       number =
           new ForeignValue(

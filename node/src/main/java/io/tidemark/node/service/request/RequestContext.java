@@ -8,10 +8,15 @@ import io.tidemark.core.value.TenantId;
  *
  * @param requestId supplied by the caller or generated, for logs and audit; empty for the node's
  *     own work, and for requests that are served from memory
+ * @param dryRun whether its commands are only tried on this node's state
  */
-public record RequestContext(Caller caller, String requestId) {
+public record RequestContext(Caller caller, String requestId, boolean dryRun) {
 
   private static final RequestContext NODE = ofNode(TenantId.DEFAULT);
+
+  public RequestContext(Caller caller, String requestId) {
+    this(caller, requestId, false);
+  }
 
   /** Creates a context for an unrestricted caller that has only a name. */
   public RequestContext(TenantId tenant, String principal, String requestId) {
@@ -40,6 +45,6 @@ public record RequestContext(Caller caller, String requestId) {
 
   /** Returns a copy with a request id. */
   public RequestContext named(String id) {
-    return new RequestContext(caller, id);
+    return new RequestContext(caller, id, dryRun);
   }
 }
