@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -94,9 +95,13 @@ class PeerTransportTest {
   void aPeerThatStallsInItsHandshakeDoesNotKeepThePortFromRaft() throws Exception {
     serve(PeerTlsMode.REQUIRED);
     PeerTls client = authority.issued(PeerTlsMode.REQUIRED, N2);
-    try (Socket stalled = new Socket(address.host(), address.port())) {
+    try (var _ = new Socket(address.host(), address.port());
+        Socket stalled = new Socket(address.host(), address.port())) {
       SSLEngine engine = SSLContext.getDefault().createSSLEngine();
       engine.setUseClientMode(true);
+      SSLParameters parameters = engine.getSSLParameters();
+      parameters.setApplicationProtocols(new String[] {"h2"});
+      engine.setSSLParameters(parameters);
       ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
       engine.wrap(ByteBuffer.allocate(0), hello);
       stalled.getOutputStream().write(hello.array(), 0, hello.position());
