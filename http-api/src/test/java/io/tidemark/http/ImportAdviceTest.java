@@ -45,6 +45,16 @@ final class ImportAdviceTest extends RegisterServer {
   }
 
   @Test
+  void ignoringRefsDoesNotExcuseARowWithoutItsTransaction() throws Exception {
+    gapless("a", "N{seq:2}");
+    String path = "/v1/namespaces/a/documents/import-file?column=ref=&column=transaction=Order";
+
+    JsonNode report = ok(server.post(path, "Invoice no,Order\nN01,\nN02,o2\n"));
+
+    assertEquals(List.of("2"), each(report.path("problems"), "row"));
+  }
+
+  @Test
   void thePreviewHasTheRowsInWhichAMistakeWouldShow() throws Exception {
     gapless("a", "N{seq:2}");
     Map<Integer, String> odd =

@@ -58,6 +58,19 @@ final class IrreversibleChangesTest extends RegisterServer {
   }
 
   @Test
+  void aDryRunDoesNotShowTheRegisterToAKeyThatMayOnlyIssue() throws Exception {
+    gapless("a", "A-{seq}");
+    ok(generate("a", "ref=r"));
+    String key = fields(send("POST", "/v1/keys", "{'grants':[{'role':'issuer'}]}"), "key");
+    ok(server.put("/v1/access", json("{'mode':'enforce'}"), asRoot));
+    String path = "/v1/namespaces/a/documents/cancel";
+
+    assertEquals(
+        403, server.post(path + "?dry_run=true", json("{'id':'A-1'}"), "X-API-Key", key).status());
+    ok(server.post(path, json("{'id':'A-1'}"), "X-API-Key", key));
+  }
+
+  @Test
   void transactionsAreVoidedAndCancelled() throws Exception {
     gapless("a", "A-{seq}");
     ok(open("open", "{'namespace':'a'}"));

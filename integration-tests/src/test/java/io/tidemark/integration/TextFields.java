@@ -20,7 +20,7 @@ final class TextFields {
       AddRequest.name ReplaceRequest.by raft_address members/{name}
       corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
       query.from query.unambiguous query.update query.year
-      query.allow_mostly_cancelled query.allow_unusual_dates
+      query.allow_mostly_cancelled query.allow_unusual_dates query.immediate_retention query.overwrite
       """;
 
   /** Fields that only select something which another field has stored, or that are not stored. */

@@ -53,7 +53,7 @@ final class ImportedRefs {
         rows.stream().filter(row -> row.ref().isEmpty() && row.transaction().isEmpty()).toList();
     if (missing.isEmpty()) {
       return;
-    } else if (options.ignoresRefs()) {
+    } else if (options.ignoresRefs() && missing.size() == rows.size()) {
       findings.warn("the import %s", WITHOUT_REFS);
       return;
     }

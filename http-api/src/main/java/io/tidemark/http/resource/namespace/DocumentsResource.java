@@ -140,7 +140,8 @@ final class DocumentsResource {
    * Cancel a document by its ID, which is never issued again. Repeating the request changes
    * nothing.
    *
-   * @param dryRun whether to only check the request
+   * @param dryRun whether to only check the request, and return the document as it is now. This
+   *     also needs the permission {@code read}
    */
   @Post("/{name}/documents/cancel")
   @RequiresPermission(Permission.ISSUE)
@@ -158,6 +159,10 @@ final class DocumentsResource {
       @PathVariable String name,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @Body CancelRequest body) {
+    if (dryRun) {
+      // IDs can be guessed, and a dry run leaves no event.
+      services.require(exchange, Permission.READ, Requests.namespace(name));
+    }
     String reason = Objects.requireNonNullElse(body.reason(), "");
     DocumentService documents = services.open().documents();
     return services.change(
