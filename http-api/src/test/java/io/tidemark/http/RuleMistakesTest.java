@@ -100,6 +100,29 @@ final class RuleMistakesTest extends RegisterServer {
   }
 
   @Test
+  void anOmittedTemplateCanBePutBack() throws Exception {
+    gapless("b", "B-{seq:3}");
+    ok(generate("b", "ref=1"));
+    JsonNode plain = ok(server.put("/v1/namespaces/b", GAPLESS));
+    assertWarns("template was B-{seq:3}", plain);
+    ok(generate("b", "ref=2"));
+
+    ok(server.patch("/v1/namespaces/b", plain.path("previous").toString()));
+
+    ok(generate("b", "ref=3"));
+    assertEquals(List.of("B-001", "2", "B-003"), listed("b", "id"));
+    assertEquals("2", id(generate("b", "ref=2")));
+  }
+
+  @Test
+  void theLastAllowedChangeOfATemplateSaysThatItIsFinal() throws Exception {
+    for (char prefix = 'A'; prefix <= 'P'; prefix++) {
+      JsonNode changed = patch("", "{'template':'" + prefix + "{date:yyyy}-{seq:3}'}");
+      assertEquals(prefix == 'P', changed.path("warnings").toString().contains("is final"));
+    }
+  }
+
+  @Test
   void aStaleClosingDateSaysThatItReopens() throws Exception {
     patch("", "{'closed_through':'2025-12-31'}");
 

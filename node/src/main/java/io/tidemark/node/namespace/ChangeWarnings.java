@@ -31,7 +31,7 @@ final class ChangeWarnings {
     return Stream.of(
             retention(view, before, after),
             reopening(before, after),
-            template(before, after),
+            template(view, before, after),
             late(before, after),
             workers(before, after))
         .flatMap(Optional::stream)
@@ -70,12 +70,19 @@ final class ChangeWarnings {
         : Optional.empty();
   }
 
-  private static Optional<String> template(NamespaceRecord before, NamespaceRecord after) {
-    return after.templateVersion() > before.templateVersion()
-            && !TemplateChanges.isSafe(after, before.rule())
+  private static Optional<String> template(
+      View view, NamespaceRecord before, NamespaceRecord after) {
+    if (after.templateVersion() <= before.templateVersion()) {
+      return Optional.empty();
+    }
+    String former = after.pastUse().formerTemplates().getLast();
+    if (!TemplateChanges.isSafe(after, before.rule(), view.cluster().featureLevel())) {
+      return Optional.of("this change of the template is final: it can't go back to " + former);
+    }
+    return after.sequenceAt(after.templateVersion()).template() == null
         ? Optional.of(
-            "this change of the template is final: it can't go back to "
-                + after.pastUse().formerTemplates().getLast())
+            "template was %s, and new IDs are now plain numbers; if it was left out by mistake, set it again"
+                .formatted(former))
         : Optional.empty();
   }
 

@@ -94,7 +94,7 @@ public final class NamespaceRules {
       List<String> changed = frozenFieldsChanged(transition, stored.rule(), command.rule());
       if (changed.equals(List.of("template"))
           && transition.featureLevel() >= FeatureLevel.TEMPLATE_CHANGES
-          && TemplateChanges.isSafe(stored, command.rule())) {
+          && TemplateChanges.isSafe(stored, command.rule(), transition.featureLevel())) {
         formerTemplates = TemplateChanges.withCurrent(stored);
       } else if (!changed.isEmpty()) {
         return frozen(command.namespace(), changed);

@@ -1,5 +1,6 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.template.Template;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +25,12 @@ public final class TemplateChanges {
    * Returns whether the template may change. The new rule is valid, and equal in all other frozen
    * fields.
    */
-  public static boolean isSafe(NamespaceRecord stored, NamespaceRule next) {
+  public static boolean isSafe(NamespaceRecord stored, NamespaceRule next, int featureLevel) {
     SequenceRule sequence = Objects.requireNonNull(next.sequence());
-    if (stored.sequenceAt(stored.templateVersion()).template() == null) {
+    // A PUT that omits the template removes it, which must be repairable.
+    boolean hadTemplate =
+        stored.templateVersion() > 0 && featureLevel >= FeatureLevel.RESTORED_TEMPLATES;
+    if (stored.sequenceAt(stored.templateVersion()).template() == null && !hadTemplate) {
       return false; // Its callers, including Redis clients, rely on getting plain numbers.
     }
     Template template = templateOf(sequence);

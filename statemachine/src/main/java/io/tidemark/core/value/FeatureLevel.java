@@ -210,6 +210,9 @@ public final class FeatureLevel {
   /** Enables the count of open transactions by date, which closing the books checks. */
   public static final int OPEN_DATES = 11;
 
+  /** Enables giving a template back to a used sequence whose template was removed. */
+  public static final int RESTORED_TEMPLATES = 11;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 11;
 
