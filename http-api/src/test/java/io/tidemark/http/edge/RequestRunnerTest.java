@@ -8,6 +8,7 @@ import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.simple.SimpleHttpRequest;
 import io.tidemark.http.capacity.WaitingRequests;
+import io.tidemark.http.openapi.QueryParameters;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ final class RequestRunnerTest {
         new RequestRunner(
             new RequestIds(RandomGenerator.of("L64X128MixRandom")),
             new AuthenticationFilter(new FakeAdmission(), new RequestContexts(new FakeAdmission())),
-            (_, _) -> {},
+            new QueryParameters(),
             new ResponseFactory(() -> 0, CorsPolicy.NONE),
             () -> 0,
             waitingCalls);
