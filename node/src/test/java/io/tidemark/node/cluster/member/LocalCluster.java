@@ -1,5 +1,7 @@
 package io.tidemark.node.cluster.member;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.HostPort;
 import java.nio.file.Path;
@@ -11,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 
 /** A cluster of nodes on loopback. */
@@ -51,11 +54,14 @@ public final class LocalCluster implements AutoCloseable {
         .atMost(WAIT_MAX)
         .pollInterval(Duration.ofMillis(20))
         .ignoreExceptions()
-        .until(
-            () -> {
-              node.register();
-              return true;
-            });
+        .untilAsserted(() -> assertDoesNotThrow(node::register, this::describeRaft));
+  }
+
+  private String describeRaft() {
+    return nodes.stream()
+        .filter(LocalNode::isRunning)
+        .map(node -> node.name + ": " + node.member().raftState())
+        .collect(Collectors.joining("; "));
   }
 
   LocalNode leader() {
