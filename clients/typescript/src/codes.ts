@@ -70,6 +70,7 @@ export type ProblemCode =
   | "state_full"
   | "tenant_in_use"
   | "tenant_not_found"
+  | "tenant_suspended"
   | "time_held"
   | "token_issuer_not_found"
   | "token_key_pending"

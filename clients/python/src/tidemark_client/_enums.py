@@ -121,6 +121,7 @@ class ErrorCode(_OpenEnum):
     STATE_FULL = "state_full"
     TENANT_IN_USE = "tenant_in_use"
     TENANT_NOT_FOUND = "tenant_not_found"
+    TENANT_SUSPENDED = "tenant_suspended"
     TIME_HELD = "time_held"
     TOKEN_ISSUER_NOT_FOUND = "token_issuer_not_found"
     TOKEN_KEY_PENDING = "token_key_pending"

@@ -211,7 +211,8 @@ public final class IssuerNode implements NodeServices {
         issuance,
         access.authorizer(),
         issuance.metered(
-            new GuardedIssuing(new LocalIssuing(issuance.service(), state), access.authorizer())));
+            new GuardedIssuing(
+                new LocalIssuing(issuance.service(), state), access.authorizer(), _ -> false)));
   }
 
   private static <R> R noHistory(Function<? super View, R> query) {

@@ -1,6 +1,7 @@
 package io.tidemark.node;
 
 import io.tidemark.node.access.AccessControlService;
+import io.tidemark.node.access.TenantService;
 import io.tidemark.node.access.TokenIssuerService;
 import io.tidemark.node.access.TokenService;
 import io.tidemark.node.access.guard.GuardedCompensations;
@@ -55,6 +56,7 @@ public record ServiceSet(
     EncryptionService encryption,
     BackupService backups,
     AccessControlService access,
+    TenantService tenants,
     TokenService tokens,
     TokenIssuerService tokenIssuers,
     GuardedCompensations compensations,

@@ -209,8 +209,9 @@ final class ServingComponents {
     this.survey = new StateSurvey(state, scans, new SequenceForecast(printing, wall), wall, nanos);
     ArchiveMeters.register(registry, state, member.archive(), wall);
     applied.setAuthorizer(access.authorizer());
-    IdIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
-    this.guarded = issuance.metered(new GuardedIssuing(documents, access.authorizer()));
+    DocumentIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
+    this.guarded =
+        issuance.metered(new GuardedIssuing(documents, access.authorizer(), documents::isRetry));
     this.backupThread = ScheduledBackup.begin(config, state, services.backups(), wall, registry);
   }
 
@@ -258,6 +259,7 @@ final class ServingComponents {
             disk::reserveBytes,
             new BackupRecorder(commands, nanos)),
         access.accessControl(),
+        access.tenants(),
         access.tokens(),
         access.tokenIssuers(),
         new GuardedCompensations(

@@ -29,6 +29,7 @@ import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionEvents;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.NamespaceName;
@@ -144,8 +145,15 @@ final class CommandEvents {
         String mode = o.access().mode().name().toLowerCase(Locale.ROOT);
         EventChain.add(transition, actor, "access.changed", mode, facts);
       }
-      case AccessOutcome.TenantStored o ->
-          add(transition, actor, "tenant." + changed(o.created()), o.tenant().name(), none());
+      case AccessOutcome.TenantStored o -> {
+        String action =
+            switch (command) {
+              case TenantCommand.SetSuspended c -> c.suspended() ? "suspended" : "resumed";
+              case TenantCommand.Undelete _ -> "undeleted";
+              default -> changed(o.created());
+            };
+        add(transition, actor, "tenant." + action, o.tenant().name(), none());
+      }
       case AccessOutcome.TenantDeleted o ->
           add(transition, actor, "tenant.deleted", o.tenant(), none());
       case TokenOutcome.TokenIssuerStored o ->

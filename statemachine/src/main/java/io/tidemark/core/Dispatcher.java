@@ -42,6 +42,9 @@ import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterRules;
 import io.tidemark.core.register.RetentionSweep;
 import io.tidemark.core.state.Transition;
+import io.tidemark.core.tenant.FormerTenant;
+import io.tidemark.core.tenant.TenantCommand;
+import io.tidemark.core.tenant.TenantGuard;
 import io.tidemark.core.tenant.TenantRules;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.time.TimeRules;
@@ -71,7 +74,9 @@ final class Dispatcher {
     }
     if (IssuerRules.isFromIssuer(transition, envelope)) {
       Rejected refusal = IssuerRules.refusal(transition, envelope);
-      return refusal == null ? route(transition, envelope) : refusal;
+      return refusal == null
+          ? TenantGuard.decide(transition, envelope, Dispatcher::route)
+          : refusal;
     }
     boolean registers = envelope.command() instanceof IncarnationCommand.RegisterIncarnation;
     if (envelope.command() instanceof IncarnationCommand.FinishUpgrade finish) {
@@ -84,7 +89,7 @@ final class Dispatcher {
       return IncarnationRules.superseded(transition, envelope);
     }
     transition.reportClock(envelope.proposer(), envelope.clockMillis());
-    return route(transition, envelope);
+    return TenantGuard.decide(transition, envelope, Dispatcher::route);
   }
 
   private static Outcome route(Transition transition, Envelope envelope) {
@@ -99,6 +104,7 @@ final class Dispatcher {
       case LineCommand c -> line(transition, envelope, c);
       case WindowCommand c -> window(transition, envelope, c);
       case AccessCommand c -> access(transition, envelope, c);
+      case TenantCommand c -> TenantRules.decide(transition, envelope, c);
       case IdempotentCommand c -> {
         RetentionSweep.occasionally(transition, envelope);
         yield IdempotencyRules.decide(transition, envelope, c);
@@ -109,6 +115,8 @@ final class Dispatcher {
       }
       case RegisterCommand c -> RegisterRules.decide(transition, envelope, c);
       case LeaseCommand c -> LeaseRules.decide(transition, envelope, c);
+      case EventCommand.RecordDenials c ->
+          EventRules.decide(transition, envelope, FormerTenant.reassign(transition, c));
       case EventCommand c -> EventRules.decide(transition, envelope, c);
       case CompensationCommand c -> compensation(transition, envelope, c);
       case LimitCommand.SetLimits c -> LimitRules.set(transition, c);

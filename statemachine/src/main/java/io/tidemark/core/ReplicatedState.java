@@ -79,7 +79,8 @@ public final class ReplicatedState {
     transition.carryClocks(entry.clockMillis());
     List<Reply> replies = new ArrayList<>(entry.envelopes().size());
     for (Envelope proposed : entry.envelopes()) {
-      Envelope envelope = proposed.by(PersonRecord.nameOf(transition, proposed.principal()));
+      Envelope envelope =
+          proposed.by(PersonRecord.nameOf(transition, proposed.tenant(), proposed.principal()));
       int written = transition.written();
       Outcome outcome = rules.decide(transition, envelope);
       if (outcome instanceof Rejected) {

@@ -38,6 +38,7 @@ import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.access.TenantRecord.Predecessor;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.state.OneRow;
@@ -109,7 +110,12 @@ final class AccessEncoding {
                   f.number(ApiKeyRecord::usedMillis),
                   f.field(PROPOSAL, ApiKeyRecord::lastChange)));
 
-  private static final Codec<TenantRecord> TENANT_RECORD =
+  private static final Codec<Predecessor> PREDECESSOR =
+      array(
+          f ->
+              new Predecessor(f.number(Predecessor::nextEvent), f.number(Predecessor::generation)));
+
+  static final Codec<TenantRecord> TENANT_RECORD =
       versioned(
           f ->
               new TenantRecord(
@@ -118,7 +124,9 @@ final class AccessEncoding {
                   f.number(TenantRecord::keys),
                   f.number(TenantRecord::createdMillis),
                   f.number(TenantRecord::day),
-                  f.number(TenantRecord::taken)));
+                  f.number(TenantRecord::taken),
+                  f.optional(Codec.FLAG, TenantRecord::suspended, false),
+                  f.optional(PREDECESSOR, TenantRecord::predecessor, Predecessor.NONE)));
 
   static final TableEncoding<OneRow, AccessRecord> ACCESS =
       new TableEncoding<>(AccessRecord.TABLE, RowKeys.ONE_ROW, ACCESS_RECORD);

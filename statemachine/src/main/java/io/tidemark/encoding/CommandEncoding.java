@@ -61,6 +61,7 @@ final class CommandEncoding {
     IssuerEncoding.addCommands(union);
     LeaseEncoding.addCommands(union);
     LimitEncoding.addCommands(union);
+    TenantEncoding.addCommands(union);
     TimeEncoding.addCommands(union);
     RegisterEncoding.addCommands(union);
     TokenEncoding.addCommands(union);

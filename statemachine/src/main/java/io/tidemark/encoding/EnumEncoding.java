@@ -248,6 +248,7 @@ final class EnumEncoding {
                 case LAST_ROOT_KEY -> "last_root_key";
                 case TENANT_NOT_FOUND -> "tenant_not_found";
                 case TENANT_IN_USE -> "tenant_in_use";
+                case TENANT_SUSPENDED -> "tenant_suspended";
                 case LIMIT_REACHED -> "limit_reached";
                 case KEY_REUSED -> "key_reused";
                 case NOT_REPEATABLE -> "not_repeatable";

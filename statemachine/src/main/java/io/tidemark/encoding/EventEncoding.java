@@ -76,7 +76,11 @@ final class EventEncoding {
       new TableEncoding<>(
           PersonRecord.TABLE,
           RowKeys.CLUSTER_NAME,
-          versioned(f -> new PersonRecord(f.text(PersonRecord::principal))));
+          versioned(
+              f ->
+                  new PersonRecord(
+                      f.text(PersonRecord::principal),
+                      f.ifPresent(ValueEncoding.TENANT, PersonRecord::tenant))));
 
   private EventEncoding() {}
 

@@ -47,6 +47,7 @@ final class OutcomeEncoding {
     IssuerEncoding.addOutcomes(union);
     LeaseEncoding.addOutcomes(union);
     LimitEncoding.addOutcomes(union);
+    TenantEncoding.addOutcomes(union);
     TimeEncoding.addOutcomes(union);
     RegisterEncoding.addOutcomes(union);
     TokenEncoding.addOutcomes(union);

@@ -19,6 +19,7 @@ import io.tidemark.core.line.SeriesKey;
 import io.tidemark.core.register.SweepKey;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
+import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.transaction.OpenDateKey;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionKey;
@@ -93,6 +94,11 @@ final class RowKeys {
           TENANT.of(CompensationKey::tenant),
           ASCII.of(CompensationKey::saga),
           integer(1).of(CompensationKey::step));
+  static final RowKeyCodec<DailyUsage.Key> USAGE =
+      concat(
+          DailyUsage.Key::new,
+          TENANT.of(DailyUsage.Key::tenant),
+          integer(1).of(DailyUsage.Key::slot));
   static final RowKeyCodec<PoolNumberKey> POOL_NUMBER =
       concat(
           PoolNumberKey::new,

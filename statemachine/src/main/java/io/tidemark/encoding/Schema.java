@@ -67,7 +67,10 @@ public final class Schema {
               RegisterEncoding.CORRECTIONS,
               ArchiveEncoding.ARCHIVE,
               TimeEncoding.STEP,
-              RegisterEncoding.OPEN_DATES));
+              RegisterEncoding.OPEN_DATES,
+              TenantEncoding.DELETED,
+              TenantEncoding.PURGES,
+              TenantEncoding.USAGE));
 
   private static final int ABSENT = -1;
 

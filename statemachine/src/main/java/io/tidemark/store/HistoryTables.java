@@ -10,6 +10,7 @@ import io.tidemark.core.line.SeriesRecord;
 import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.TableId;
+import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionRecord;
@@ -37,6 +38,7 @@ final class HistoryTables {
           DocumentIndex.IN_ORDER,
           DocumentIndex.BY_ID,
           Corrections.TABLE,
+          DailyUsage.TABLE,
           EventRecord.TABLE,
           IdempotencyBatch.TABLE,
           IdempotencyIndex.REQUESTS,

@@ -12,6 +12,8 @@ import io.tidemark.node.service.request.DurationText;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -107,5 +109,14 @@ public final class Requests {
           "wait", "must be a duration of %d s at most".formatted(max.toSeconds()));
     }
     return Optional.of(Duration.ofMillis(millis.getAsLong()));
+  }
+
+  /** Parses a query parameter that names a day. Returns null if it is absent or empty. */
+  public static @Nullable LocalDate day(String parameter, @Nullable String text) {
+    try {
+      return text == null || text.isEmpty() ? null : LocalDate.parse(text);
+    } catch (DateTimeParseException e) {
+      throw HttpProblems.invalid(parameter, "must be a date such as 2026-12-31");
+    }
   }
 }

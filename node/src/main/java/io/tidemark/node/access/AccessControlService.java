@@ -11,14 +11,9 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
-import io.tidemark.core.access.TenantLimits;
-import io.tidemark.core.access.TenantRecord;
-import io.tidemark.core.access.TokenIssuerName;
-import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
-import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
@@ -45,7 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Manages the access mode, API keys and tenants through the replicated log. */
+/** Manages the access mode and API keys through the replicated log. */
 public final class AccessControlService {
 
   /** How long the response to a change waits for all members to apply it. */
@@ -241,80 +236,6 @@ public final class AccessControlService {
                 view.cluster().replicatedTimeMillis()));
   }
 
-  /** Creates a tenant or changes its limits. */
-  public TenantChange putTenant(RequestContext context, TenantId name, TenantLimits limits) {
-    if (state.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
-      requireNoFormerTokenIssuers(name);
-    }
-    Optional<TenantLimits> previous =
-        state
-            .ungated()
-            .read(view -> Optional.ofNullable(TenantRecord.of(view, name)))
-            .map(TenantRecord::limits)
-            .filter(former -> !former.equals(limits));
-    var committed =
-        commands.untilDecided(
-            context, new AccessCommand.PutTenant(name, limits), AccessOutcome.TenantStored.class);
-    return new TenantChange(
-        committed.outcome().tenant(),
-        committed.outcome().created(),
-        inForce(committed.position()),
-        previous);
-  }
-
-  /** Protects a new tenant at the feature levels where the state machine doesn't. */
-  private void requireNoFormerTokenIssuers(TenantId name) {
-    List<TokenIssuerName> former =
-        state.read(
-            view ->
-                view.cluster().featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL
-                        && TenantRecord.of(view, name) == null
-                    ? TokenIssuerRecord.namesOf(view, name)
-                    : List.of());
-    if (!former.isEmpty()) {
-      throw ProblemException.refused(
-          Problem.Code.TENANT_IN_USE,
-          ("there was a tenant %s before, whose token issuers %s would have access to the new one;"
-                  + " remove them (tidemark token distrust), or finish the upgrade")
-              .formatted(name, former));
-    }
-  }
-
-  /** Deletes an empty tenant. */
-  public Changed<TenantId> deleteTenant(RequestContext context, TenantId name) {
-    var committed =
-        commands.untilDecided(
-            context, new AccessCommand.DeleteTenant(name), AccessOutcome.TenantDeleted.class);
-    return new Changed<>(name, inForce(committed.position()));
-  }
-
-  /** Returns the tenant with this name. */
-  public TenantRecord tenant(TenantId name) {
-    return state.read(
-        view -> {
-          TenantRecord tenant = TenantRecord.of(view, name);
-          if (tenant == null) {
-            throw ProblemException.refused(
-                Problem.Code.TENANT_NOT_FOUND, "tenant %s does not exist".formatted(name));
-          }
-          return tenant;
-        });
-  }
-
-  /** Returns all tenants, ordered by name. */
-  public List<TenantRecord> tenants() {
-    return state.read(
-        view -> {
-          List<TenantRecord> tenants = new ArrayList<>();
-          view.table(TenantRecord.TABLE).scanAll((name, tenant) -> tenants.add(tenant));
-          if (tenants.stream().noneMatch(tenant -> tenant.name().equals(TenantId.DEFAULT))) {
-            tenants.add(TenantRecord.BEGINNING);
-          }
-          tenants.sort((a, b) -> a.name().compareTo(b.name()));
-          return tenants;
-        });
-  }
-
   private static Verdict verdict(
       ApiKeyRecord key, Permission permission, @Nullable String namespace, long nowMillis) {
     if (!key.isLive(nowMillis)) {
@@ -381,7 +302,8 @@ public final class AccessControlService {
             + " was upgraded; restart a node");
   }
 
-  Propagation inForce(LogPosition position) {
+  /** Waits briefly until all nodes have applied a change, and reports which have. */
+  public Propagation inForce(LogPosition position) {
     if (position.equals(LogPosition.NOTHING)) {
       return new Propagation(List.of(), List.of(), null);
     }
@@ -425,10 +347,6 @@ public final class AccessControlService {
 
   /** A committed change. */
   public record Changed<T>(T value, Propagation inForce) {}
-
-  /** A tenant that was created or changed. */
-  public record TenantChange(
-      TenantRecord tenant, boolean created, Propagation inForce, Optional<TenantLimits> previous) {}
 
   /**
    * The result of a permission check.

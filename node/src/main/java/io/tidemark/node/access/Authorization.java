@@ -7,7 +7,6 @@ import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.quota.DailyQuota;
-import io.tidemark.node.access.quota.GrowingShares;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.log.ClientCommands;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,11 +49,8 @@ public final class Authorization {
       InstantSource wall) {}
 
   private Authorization(
-      AccessState known,
-      TokenState tokens,
-      Cluster cluster,
-      UnaryOperator<DailyQuota.Shares> sizing,
-      int lookupsPerSecondMax) {
+      AccessState known, TokenState tokens, Cluster cluster, int lookupsPerSecondMax) {
+
     this.known = known;
     this.authorizer =
         new Authorizer(
@@ -63,21 +58,19 @@ public final class Authorization {
             tokens,
             () -> cluster.quorumRead().confirm(cluster.leaderTracker().deadlineNanos()),
             freshness(cluster.confirmation(), cluster.leaderTracker(), cluster.nanos()),
-            tenant -> sizing.apply(shares(cluster.commands(), tenant)),
+            tenant -> shares(cluster.commands(), tenant),
             lookupsPerSecondMax,
             cluster.nanos(),
             cluster.wall());
   }
 
   static Authorization ofMember(AccessState known, TokenState tokens, Cluster cluster) {
-    return new Authorization(
-        known, tokens, cluster, UnaryOperator.identity(), LookupLimiter.MEMBER_PER_SECOND_MAX);
+    return new Authorization(known, tokens, cluster, LookupLimiter.MEMBER_PER_SECOND_MAX);
   }
 
-  /** Creates the authorization of a node that loads keys on demand and may be short-lived. */
+  /** Creates the authorization of a node that loads keys on demand. */
   public static Authorization ofIssuer(AccessState known, TokenState tokens, Cluster cluster) {
-    return new Authorization(
-        known, tokens, cluster, GrowingShares::new, LookupLimiter.ISSUER_PER_SECOND_MAX);
+    return new Authorization(known, tokens, cluster, LookupLimiter.ISSUER_PER_SECOND_MAX);
   }
 
   public Authorizer authorizer() {
@@ -111,11 +104,11 @@ public final class Authorization {
 
   private static DailyQuota.Shares shares(ClientCommands commands, TenantId tenant) {
     return (min, wanted) -> {
+      // A share whose response is lost stays unused, so the retry is safe.
       var take = new AccessCommand.TakeQuota(min, wanted);
       var taken =
           commands
-              .proposeWithoutRetry(
-                  RequestContext.ofNode(tenant), take, AccessOutcome.QuotaTaken.class)
+              .untilDecided(RequestContext.ofNode(tenant), take, AccessOutcome.QuotaTaken.class)
               .outcome();
       return new DailyQuota.Share(taken.day(), taken.count());
     };

@@ -10,6 +10,7 @@ import io.tidemark.core.compensation.CompensationCommand;
 import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.line.LineCommand;
+import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -151,7 +152,7 @@ public final class ClientCommands {
     };
   }
 
-  /** Returns whether applications send the command too often to apply it twice. */
+  /** Returns whether the command is sent too often to apply it twice. */
   private static boolean isFrequent(Command command) {
     return switch (command) {
       case IdempotentCommand.Execute execute -> isFrequent(execute.command());
@@ -165,6 +166,7 @@ public final class ClientCommands {
           CompensationCommand.BeginCall _,
           CompensationCommand.EndCall _,
           AccessCommand.TakeQuota _,
+          TenantCommand.PurgeRows _,
           LeaseCommand _ ->
           true;
       default -> false;

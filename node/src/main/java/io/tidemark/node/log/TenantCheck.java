@@ -7,32 +7,35 @@ import io.tidemark.node.service.request.ProblemException;
 import java.util.Optional;
 
 /**
- * Ends a long poll whose tenant is deleted. The caller was authenticated only at the start, and
- * must not see the next tenant of that name.
+ * Ends a long poll or an upload whose tenant is deleted. The caller was authenticated only at the
+ * start, and must not see the next tenant of that name.
  */
 public final class TenantCheck {
   private final ClusterState state;
   private final TenantId tenant;
-  private final Optional<Long> createdMillis;
+  private final Optional<Identity> identity;
+
+  private record Identity(long createdMillis, TenantRecord.Predecessor predecessor) {}
 
   /** Remembers which tenant has this name now. */
   public TenantCheck(ClusterState state, TenantId tenant) {
     this.state = state.ungated();
     this.tenant = tenant;
-    this.createdMillis = readCreatedMillis();
+    this.identity = readIdentity();
   }
 
   /** Throws if that tenant was deleted. Call it after each read, before returning the result. */
   public void requireNotDeleted() {
-    if (!readCreatedMillis().equals(createdMillis)) {
+    if (!readIdentity().equals(identity)) {
       throw ProblemException.refused(
           Problem.Code.TENANT_NOT_FOUND, "tenant %s was deleted".formatted(tenant));
     }
   }
 
-  private Optional<Long> readCreatedMillis() {
+  private Optional<Identity> readIdentity() {
     return state.readLocal(
         view ->
-            Optional.ofNullable(TenantRecord.of(view, tenant)).map(TenantRecord::createdMillis));
+            Optional.ofNullable(TenantRecord.of(view, tenant))
+                .map(found -> new Identity(found.createdMillis(), found.predecessor())));
   }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.node.log;
 
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.document.IdempotencyRules;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.lease.LeaseEnd;
@@ -11,7 +12,6 @@ import io.tidemark.core.lease.PoolRecord;
 import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.HistoryLimits;
-import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.ReadableTable;
@@ -141,7 +141,7 @@ public final class TenantShares {
 
   /** Returns whether this node has an idempotency record that has not expired. */
   public boolean exists(IdempotencyRecordKey key) {
-    return state.read(view -> IdempotencyIndex.isLive(view, key));
+    return state.read(view -> IdempotencyRules.isKnown(view, key.tenant(), key.request()));
   }
 
   /** Tells a refused caller how the limit of documents or transactions can be raised. */

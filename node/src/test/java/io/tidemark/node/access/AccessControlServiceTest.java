@@ -67,6 +67,7 @@ final class AccessControlServiceTest {
   private final SecureRandom random = new SecureRandom();
   private Authorizer authorizer;
   private AccessControlService service;
+  private TenantService tenants;
   private DiskProof proof;
   private RequestContext root;
 
@@ -97,6 +98,9 @@ final class AccessControlServiceTest {
             random,
             60_000,
             node.clock);
+    tenants =
+        new TenantService(
+            new ClientCommands(node.proposer, node.leaderTracker), node.state, service::inForce);
     root = by(service.resetRootKey(RequestContext.ofNode(), presentedProof()).key());
   }
 
@@ -179,7 +183,7 @@ final class AccessControlServiceTest {
 
   @Test
   void keysOfAnotherTenantAreInvisible() {
-    service.putTenant(root, ACME, TenantLimits.NONE);
+    tenants.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there =
         new RequestContext(authorizer.switchTenant(root.caller(), ACME).orThrow(), "");
     ApiKeyText theirs = create(there, ISSUER).key();
@@ -195,7 +199,9 @@ final class AccessControlServiceTest {
     assertEquals(TenantId.DEFAULT, service.key(root, ours.id()).tenant());
     assertEquals(
         List.of(ACME, TenantId.DEFAULT),
-        service.tenants().stream().map(tenant -> tenant.name()).toList());
+        tenants.tenants(new TenantQuery(TenantState.LIVE, "", null, 10)).stream()
+            .map(tenant -> tenant.name())
+            .toList());
   }
 
   @Test
@@ -264,7 +270,7 @@ final class AccessControlServiceTest {
   @Test
   void aTenantGetsNoNewClusterWideCredentialEvenAtLevel5() {
     node.setFeatureLevel(FeatureLevel.CLUSTER_ROLES - 1);
-    service.putTenant(root, ACME, TenantLimits.NONE);
+    tenants.putTenant(root, ACME, TenantLimits.NONE);
     RequestContext there = new RequestContext(root.caller().in(ACME), "request-2");
     Grants operator = new Grants(List.of(new Grant(Role.OPERATOR)));
     assertEquals(Problem.Code.NOT_ALLOWED, problemOf(() -> create(there, operator)).code());

@@ -34,9 +34,6 @@ import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.support.outbound.OutboundTrust;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;
@@ -47,7 +44,6 @@ import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -67,7 +63,9 @@ final class DeletedTenantTest {
           cluster.node.state,
           _ -> new Propagation(List.of(), List.of(), null),
           new PublicKeyFetcher(new OutboundTrust(null)));
-  private AccessControlService access;
+  private final TenantService tenants =
+      new TenantService(
+          cluster.commands(), cluster.node.state, _ -> new Propagation(List.of(), List.of(), null));
   private String token;
 
   @BeforeAll
@@ -76,21 +74,7 @@ final class DeletedTenantTest {
   }
 
   @BeforeEach
-  void createShop(@TempDir Path directory) throws IOException, JOSEException {
-    SecureRandom random = new SecureRandom();
-    FakePeers peers = new FakePeers();
-    peers.upToDate(FakePeers.N1, FakePeers.N2, FakePeers.N3);
-    access =
-        new AccessControlService(
-            FakePeers.N1,
-            cluster.commands(),
-            peers,
-            cluster.node.state,
-            cluster.authorizer,
-            DiskProof.in(directory, random),
-            random,
-            60_000,
-            cluster.node.clock);
+  void createShop() throws JOSEException {
     create(SHOP);
     trust(SHOP, "shop-sso");
     token =
@@ -110,7 +94,7 @@ final class DeletedTenantTest {
     create(OTHER);
     trust(OTHER, "other-sso");
 
-    access.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP);
 
     assertEquals(List.of("other-sso"), storedNames());
     assertEquals(2, removalEvents());
@@ -120,9 +104,9 @@ final class DeletedTenantTest {
 
   @Test
   void changingLimitsKeepsTheTokenIssuersAtEveryLevel() {
-    access.putTenant(root, SHOP, new TenantLimits(0, 100, 0));
+    tenants.putTenant(root, SHOP, new TenantLimits(0, 100, 0));
     cluster.node.setFeatureLevel(10);
-    access.putTenant(root, SHOP, new TenantLimits(0, 200, 0));
+    tenants.putTenant(root, SHOP, new TenantLimits(0, 200, 0));
 
     assertEquals(SHOP, caller().tenant());
   }
@@ -228,7 +212,7 @@ final class DeletedTenantTest {
     assertEquals(1, own.size());
     assertTrue(own.getFirst().line().contains("shop-sso"), own::toString);
 
-    access.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP);
 
     assertEquals(List.of(), events.before(former, Optional.empty(), EventFilter.ALL, 10).events());
   }
@@ -257,7 +241,7 @@ final class DeletedTenantTest {
 
   /** A long poll reads the clock after it has begun, and before it reads its result. */
   private long reuseNameAndReadClock() {
-    access.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP);
     cluster.passMillis(1_000);
     create(SHOP);
     trust(SHOP, "successor-sso");
@@ -265,12 +249,12 @@ final class DeletedTenantTest {
   }
 
   private Object create(TenantId tenant) {
-    return access.putTenant(root, tenant, TenantLimits.NONE);
+    return tenants.putTenant(root, tenant, TenantLimits.NONE);
   }
 
   private void deleteAtLevel10() {
     cluster.node.setFeatureLevel(10);
-    access.deleteTenant(root, SHOP);
+    tenants.deleteTenant(root, SHOP);
   }
 
   /** The entry's name is also its audience. */

@@ -57,7 +57,7 @@ final class GuardedIssuingTest {
           new TestingTicker(),
           new TestingClock());
   private final FakeIssuing issuing = new FakeIssuing();
-  private final GuardedIssuing guarded = new GuardedIssuing(issuing, authorizer);
+  private final GuardedIssuing guarded = new GuardedIssuing(issuing, authorizer, _ -> false);
 
   /** Grants every request until it is set to fail, and records the requests. */
   private static final class FakeIssuing implements IdIssuing {

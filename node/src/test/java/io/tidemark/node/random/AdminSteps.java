@@ -38,7 +38,7 @@ final class AdminSteps {
         client.send(
             TenantId.DEFAULT,
             "put tenant %s %s".formatted(tenant, limits),
-            context -> client.node().access.putTenant(context, tenant, limits));
+            context -> client.node().tenants.putTenant(context, tenant, limits));
   }
 
   static Step deleteTenant() {
@@ -46,7 +46,7 @@ final class AdminSteps {
         client.send(
             TenantId.DEFAULT,
             "delete tenant " + Dice.OTHER_TENANT,
-            context -> client.node().access.deleteTenant(context, Dice.OTHER_TENANT));
+            context -> client.node().tenants.deleteTenant(context, Dice.OTHER_TENANT));
   }
 
   static Step setLimits(Dice dice) {

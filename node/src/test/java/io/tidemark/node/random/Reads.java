@@ -1,11 +1,13 @@
 package io.tidemark.node.random;
 
-import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.access.TenantQuery;
+import io.tidemark.node.access.TenantState;
+import io.tidemark.node.access.TenantStatus;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.namespace.mark.MarkService;
@@ -42,7 +44,10 @@ record Reads(Client client) {
     expect("limits", () -> node.limits.get());
     expect("access", () -> node.access.access());
     node.survey.report();
-    for (TenantRecord tenant : expect("tenants", () -> node.access.tenants())) {
+    for (TenantStatus tenant :
+        expect(
+            "tenants",
+            () -> node.tenants.tenants(new TenantQuery(TenantState.LIVE, "", null, 10)))) {
       checkTenant(client.context(tenant.name()));
     }
     List<Ledger.Claim> claims = client.ledger().claims(Ledger.Status.ACKNOWLEDGED);

@@ -18,6 +18,7 @@ import io.tidemark.node.access.Authorizers;
 import io.tidemark.node.access.FakeAccessState;
 import io.tidemark.node.access.StoredAccess;
 import io.tidemark.node.access.StoredTokens;
+import io.tidemark.node.access.TenantService;
 import io.tidemark.node.access.quota.DailyQuota;
 import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.cluster.process.LevelAnnouncement;
@@ -106,6 +107,7 @@ final class ServedNode {
   final SearchService search;
   final LimitService limits;
   final AccessControlService access;
+  final TenantService tenants;
   final StateSurvey survey;
 
   private final LeaderTracker leader;
@@ -208,6 +210,7 @@ final class ServedNode {
             random,
             LIMITS.get(Limit.HOLD_MILLIS_MAX),
             clock);
+    this.tenants = new TenantService(commands, state, access::inForce);
   }
 
   private void register(int process, int level, EncodedLog log) {

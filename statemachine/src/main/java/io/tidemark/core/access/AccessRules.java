@@ -306,6 +306,13 @@ public final class AccessRules {
     put(transition, AccessRecord.of(transition.view()).without(key.id()));
   }
 
+  public static Rejected suspendedTenant(TenantId name) {
+    return Rejected.of(
+        RejectionReason.TENANT_SUSPENDED,
+        "tenant %s is suspended and gets nothing new, but can still read and export; ask the operator of the service to resume it"
+            .formatted(name));
+  }
+
   /** Increments the access generation, which invalidates cached authorization decisions. */
   public static void changed(Transition transition) {
     put(transition, AccessRecord.of(transition.view()));

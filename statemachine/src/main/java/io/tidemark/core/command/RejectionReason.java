@@ -91,5 +91,7 @@ public enum RejectionReason {
   /** A majority of the clocks is beyond the step limit of replicated time. */
   TIME_HELD,
   /** The document or period is not after the date through which the books are closed. */
-  BOOKS_CLOSED
+  BOOKS_CLOSED,
+  /** The tenant is suspended, and the command would give it something new. */
+  TENANT_SUSPENDED
 }

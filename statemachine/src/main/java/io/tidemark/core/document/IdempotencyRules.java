@@ -12,12 +12,15 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.state.EntryIdempotencyRecords;
 import io.tidemark.core.state.HistoryLimits;
+import io.tidemark.core.state.IdempotencyIndex;
 import io.tidemark.core.state.IdempotencyRecord;
 import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,10 +61,22 @@ public final class IdempotencyRules {
     };
   }
 
+  /** Returns whether a request has a record that has not expired. */
+  public static boolean isKnown(View view, TenantId tenant, RequestHash request) {
+    return IdempotencyIndex.isLive(view, keyOf(view, tenant, request));
+  }
+
+  /** Records outlive their tenant by a day, so the next tenant of that name uses other keys. */
+  private static IdempotencyRecordKey keyOf(View view, TenantId tenant, RequestHash request) {
+    long salt = TenantRecord.predecessorOf(view, tenant).nextEvent();
+    return new IdempotencyRecordKey(
+        tenant, salt == 0 ? request : RequestHash.of(List.of(request.hex(), Long.toString(salt))));
+  }
+
   private static Outcome execute(
       Transition transition, Envelope envelope, IdempotentCommand.Execute command) {
     long now = transition.servedMillis();
-    IdempotencyRecordKey key = new IdempotencyRecordKey(envelope.tenant(), command.request());
+    IdempotencyRecordKey key = keyOf(transition.view(), envelope.tenant(), command.request());
     EntryIdempotencyRecords records = transition.idempotencyRecords();
     IdempotencyRecord known = records.get(key);
     if (known != null && known.endMillis() > now) {

@@ -65,7 +65,11 @@ public final class EventRules {
     String who = refusal.principal().isEmpty() ? "anonymous" : refusal.principal();
     EventChain.add(
         transition,
-        new Actor(refusal.tenant(), PersonRecord.nameOf(transition, who), "", actor.clockMillis()),
+        new Actor(
+            refusal.tenant(),
+            PersonRecord.nameOf(transition, refusal.tenant(), who),
+            "",
+            actor.clockMillis()),
         "access.refused",
         refusal.namespace(),
         "refused",

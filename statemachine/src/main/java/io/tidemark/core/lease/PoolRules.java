@@ -1,5 +1,7 @@
 package io.tidemark.core.lease;
 
+import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Outcome.Rejected;
@@ -11,6 +13,7 @@ import io.tidemark.core.state.EpochFloor;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WindowCommand;
@@ -35,7 +38,11 @@ final class PoolRules {
   private PoolRules() {}
 
   /** A number and its last holder. */
-  private record Found(PoolNumberKey key, @Nullable PoolNumberRecord last) {}
+  private record Found(PoolNumberKey key, @Nullable PoolNumberRecord last) {
+    boolean isOf(String holder) {
+      return last != null && last.holder().equals(holder);
+    }
+  }
 
   static Outcome claim(Transition transition, Envelope envelope, LeaseCommand.ClaimNumber command) {
     Rejected refusal = LeaseRules.refusal(transition, command.holder(), command.ttlMillis());
@@ -84,7 +91,14 @@ final class PoolRules {
               .formatted(
                   range.size(), command.pool(), command.workers() == null ? "" : " in " + range));
     }
-    return grant(transition, envelope, command, known, found);
+    return found.isOf(command.holder()) || !isSuspended(transition, key.tenant())
+        ? grant(transition, envelope, command, known, found)
+        : AccessRules.suspendedTenant(key.tenant());
+  }
+
+  private static boolean isSuspended(Transition transition, TenantId name) {
+    TenantRecord tenant = TenantRecord.of(transition.view(), name);
+    return tenant != null && tenant.suspended();
   }
 
   private static Outcome grant(
@@ -97,7 +111,7 @@ final class PoolRules {
         Math.max(transition.replicatedTimeMillis(), transition.cluster().floor().timeMillis());
     long latest = floor + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
     PoolNumberRecord last = found.last();
-    PoolNumberRecord own = last != null && last.holder().equals(command.holder()) ? last : null;
+    PoolNumberRecord own = found.isOf(command.holder()) ? last : null;
     long lastToken = last == null ? 0 : last.token();
     long lastEnd = last == null ? 0 : last.window().endMillis();
     long start =

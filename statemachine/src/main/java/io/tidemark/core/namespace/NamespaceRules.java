@@ -81,7 +81,8 @@ public final class NamespaceRules {
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
     NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
     if (stored != null && stored.lastChange().isRetriedBy(envelope)) {
-      return new NamespaceOutcome.NamespacePut(stored, stored.generation() == 1);
+      return new NamespaceOutcome.NamespacePut(
+          stored, stored.generation() == firstGeneration(transition, envelope));
     }
     Rejected unmet = unmet(command.namespace(), command.precondition(), live);
     if (unmet != null) {
@@ -172,7 +173,7 @@ public final class NamespaceRules {
             envelope.tenant(),
             command.namespace(),
             stored == null ? transition.takeNamespaceNumber() : stored.number(),
-            stored == null ? 1 : stored.generation() + 1,
+            stored == null ? firstGeneration(transition, envelope) : stored.generation() + 1,
             rule,
             new PastUse(reserved, closedMillis, known || declaredNeverIssued, formerTemplates),
             /* deleted= */ false,
@@ -404,6 +405,10 @@ public final class NamespaceRules {
   private static long lateMillis(NamespaceRule rule) {
     SequenceRule sequence = rule.sequence();
     return sequence == null ? 0 : sequence.periods().lateMillis();
+  }
+
+  private static long firstGeneration(Transition transition, Envelope envelope) {
+    return TenantRecord.predecessorOf(transition.view(), envelope.tenant()).generation() + 1;
   }
 
   /** Returns a rejection if the tenant can't have another namespace, or null. */

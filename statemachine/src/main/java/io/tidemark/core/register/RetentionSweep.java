@@ -1,5 +1,6 @@
 package io.tidemark.core.register;
 
+import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.RefKey;
@@ -95,7 +96,9 @@ public final class RetentionSweep {
 
   private void sweep(NamespaceKey key, Position from) {
     NamespaceRecord namespace = transition.view().table(NamespaceRecord.TABLE).get(key);
-    if (namespace == null || namespace.rule().retentionMillis() == 0) {
+    if (namespace == null
+        || namespace.rule().retentionMillis() == 0
+        || DeletedTenant.isPermanent(transition.view(), key.tenant())) {
       transition.delete(QUEUED, key);
       return;
     }

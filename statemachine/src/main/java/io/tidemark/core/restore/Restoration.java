@@ -19,6 +19,7 @@ import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.state.View;
+import io.tidemark.core.tenant.PurgeRules;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
@@ -194,6 +195,7 @@ public record Restoration(
     AccessRestoration.applyTo(tables, rootKey, recordedMillis(tables));
     TransactionRestoration.applyTo(tables);
     dropPendingRetentions(tables);
+    PurgeRules.restore(tables);
     TimeStepRecord.restore(tables);
     EncryptionRules.clear(tables);
     ArchiveRules.restore(tables);

@@ -4,6 +4,8 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRules;
+import io.tidemark.core.access.DeletedTenant;
+import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.access.TokenIssuerRecord;
@@ -13,27 +15,20 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.DestinationRules;
-import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventChain.Actor;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.event.EventText;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.transaction.TransactionKey;
-import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import org.jspecify.annotations.Nullable;
 
-/** Decides the creation, deletion, limits and daily quota of tenants. */
+/** Decides the creation, states, limits and daily quota of tenants. */
 public final class TenantRules {
-
-  private static final long DAY_MILLIS = 86_400_000;
-
-  private static final int SCANNED_TRANSACTIONS_MAX = 10_000;
 
   private TenantRules() {}
 
@@ -47,34 +42,104 @@ public final class TenantRules {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a limit of the tenant is out of bounds");
     }
     TenantRecord stored = TenantRecord.of(transition.view(), command.tenant());
-    if (stored != null && stored.limits().equals(command.limits())) {
-      return new AccessOutcome.TenantStored(stored, false);
-    }
-    if (stored == null && transition.isNearlyFull(TenantRecord.TABLE)) {
-      return Rejected.of(RejectionReason.LIMIT_REACHED, "there is no room for another tenant");
-    }
-    if (stored == null && hasPast(transition, command.tenant())) {
-      return inUse(
-          "there was a tenant %s before, whose documents keep their numbers; take another name"
-              .formatted(command.tenant()));
-    }
-    if (stored == null && !CompensationsOfTenant.isEmpty(transition.view(), command.tenant())) {
-      return inUse(
-          "there was a tenant %s before, whose compensations are still on record; take another name"
-              .formatted(command.tenant()));
-    }
     if (stored == null) {
-      // A tenant that was deleted at an earlier feature level has left them behind.
-      removeTokenIssuers(transition, envelope, command.tenant());
+      return create(transition, envelope, command.tenant(), command.limits());
     }
-    TenantRecord changed =
-        stored == null
-            ? new TenantRecord(
-                command.tenant(), command.limits(), 0, transition.replicatedTimeMillis(), 0, 0)
-            : stored.limited(command.limits());
-    transition.put(TenantRecord.TABLE, changed.name(), changed);
+    return update(transition, stored, stored.limited(command.limits()));
+  }
+
+  private static Outcome create(
+      Transition transition, Envelope envelope, TenantId name, TenantLimits limits) {
+    Rejected refusal =
+        transition.isNearlyFull(TenantRecord.TABLE)
+            ? noRoom()
+            : FormerTenant.refusal(transition, name);
+    if (refusal != null) {
+      return refusal;
+    }
+    TenantRecord.Predecessor predecessor = FormerTenant.asPredecessor(transition, name);
+    if (!predecessor.equals(TenantRecord.Predecessor.NONE)) {
+      refusal = FormerTenant.clear(transition, name);
+    }
+    if (refusal != null) {
+      return refusal;
+    }
+    return add(
+        transition,
+        envelope,
+        new TenantRecord(
+            name, limits, 0, transition.replicatedTimeMillis(), 0, 0, false, predecessor));
+  }
+
+  public static Outcome decide(Transition transition, Envelope envelope, TenantCommand command) {
+    Rejected denied =
+        command instanceof TenantCommand.PurgeRows
+            ? null
+            : AccessRules.denied(transition, envelope, Permission.ROOT);
+    if (denied != null) {
+      return denied;
+    }
+    return switch (command) {
+      case TenantCommand.SetSuspended c -> setSuspended(transition, c.tenant(), c.suspended());
+      case TenantCommand.Undelete c -> undelete(transition, envelope, c.tenant());
+      case TenantCommand.BeginPurge c -> PurgeRules.begin(transition, envelope, c.tenant());
+      case TenantCommand.PurgeRows c -> PurgeRules.deleteRows(transition, c);
+    };
+  }
+
+  private static Outcome setSuspended(Transition transition, TenantId name, boolean suspended) {
+    TenantRecord stored = TenantRecord.of(transition.view(), name);
+    if (stored == null) {
+      return AccessRules.unknownTenant(name);
+    }
+    return suspended && name.equals(TenantId.DEFAULT)
+        ? inUse("tenant default can't be suspended")
+        : update(transition, stored, stored.withSuspended(suspended));
+  }
+
+  private static Outcome undelete(Transition transition, Envelope envelope, TenantId name) {
+    TenantRecord live = TenantRecord.of(transition.view(), name);
+    if (live != null) {
+      return new AccessOutcome.TenantStored(live, false);
+    }
+    DeletedTenant deleted = FormerTenant.find(transition.view(), name);
+    if (deleted == null) {
+      return Rejected.of(
+          RejectionReason.TENANT_NOT_FOUND,
+          "nothing is left of a tenant %s; check the name, or create it".formatted(name));
+    }
+    if (deleted.permanent()) {
+      return inUse("tenant %s was purged, which can't be undone".formatted(name));
+    }
+    if (transition.isNearlyFull(TenantRecord.TABLE)) {
+      return noRoom();
+    }
+    boolean recorded = transition.view().table(DeletedTenant.TABLE).get(name) != null;
+    FormerTenant.forget(transition, name);
+    // Without a record, its earlier events can't be told from those of a predecessor.
+    return add(
+        transition,
+        envelope,
+        recorded
+            ? deleted.last().withSuspended(false)
+            : new TenantRecord(
+                name, TenantLimits.NONE, 0, transition.replicatedTimeMillis(), 0, 0));
+  }
+
+  private static Outcome add(Transition transition, Envelope envelope, TenantRecord tenant) {
+    // A tenant that was deleted at an earlier feature level has left them behind.
+    removeTokenIssuers(transition, envelope, tenant.name());
+    transition.put(TenantRecord.TABLE, tenant.name(), tenant);
     AccessRules.changed(transition);
-    return new AccessOutcome.TenantStored(changed, stored == null);
+    return new AccessOutcome.TenantStored(tenant, true);
+  }
+
+  private static Outcome update(Transition transition, TenantRecord stored, TenantRecord changed) {
+    if (!changed.equals(stored)) {
+      transition.put(TenantRecord.TABLE, changed.name(), changed);
+      AccessRules.changed(transition);
+    }
+    return new AccessOutcome.TenantStored(changed, false);
   }
 
   public static Outcome delete(
@@ -111,6 +176,13 @@ public final class TenantRules {
     DestinationRules.deleteAll(transition, command.tenant());
     removeTokenIssuers(transition, envelope, command.tenant());
     transition.delete(TenantRecord.TABLE, command.tenant());
+    if (transition.featureLevel() >= FeatureLevel.TENANT_STATES
+        && !transition.isNearlyFull(DeletedTenant.TABLE)) {
+      transition.put(
+          DeletedTenant.TABLE,
+          command.tenant(),
+          new DeletedTenant(stored, transition.replicatedTimeMillis(), false, 0));
+    }
     AccessRules.changed(transition);
     return new AccessOutcome.TenantDeleted(command.tenant());
   }
@@ -124,7 +196,7 @@ public final class TenantRules {
     if (command.countMin() < 1 || command.countWanted() < command.countMin()) {
       return Rejected.of(RejectionReason.BAD_COMMAND, "a share has at least one ID");
     }
-    long today = transition.replicatedTimeMillis() / DAY_MILLIS;
+    long today = transition.replicatedTimeMillis() / DailyUsage.DAY_MILLIS;
     // Usage is counted even without a limit, because one may be set later in the day.
     long most = tenant.limits().idsPerDay() == 0 ? Long.MAX_VALUE : tenant.limits().idsPerDay();
     long taken = tenant.day() == today ? tenant.taken() : 0;
@@ -140,8 +212,7 @@ public final class TenantRules {
   }
 
   /** Their tokens would otherwise be valid in the next tenant of this name. */
-  private static void removeTokenIssuers(
-      Transition transition, Envelope envelope, TenantId tenant) {
+  static void removeTokenIssuers(Transition transition, Envelope envelope, TenantId tenant) {
     if (transition.featureLevel() < FeatureLevel.TOKEN_ISSUER_REMOVAL) {
       return;
     }
@@ -167,46 +238,13 @@ public final class TenantRules {
     return found[0];
   }
 
-  /** Returns whether a deleted tenant left numbers that a new tenant of that name would inherit. */
-  private static boolean hasPast(Transition transition, TenantId tenant) {
-    boolean[] found = new boolean[1];
-    transition
-        .view()
-        .table(NamespaceRecord.TABLE)
-        .scanGroup(
-            NamespaceKey.first(tenant),
-            key -> key.tenant().equals(tenant),
-            (key, namespace) -> {
-              found[0] =
-                  namespace.pastUse().reserved()
-                      || transition.view().table(DocumentIndex.SERIALS).get(key) != null;
-              return !found[0];
-            });
-    return (found[0] || mayHaveCommitted(transition, tenant)) && !tenant.equals(TenantId.DEFAULT);
+  private static Rejected noRoom() {
+    return Rejected.of(
+        RejectionReason.LIMIT_REACHED,
+        "there is no room for another tenant; delete one, or place it on another cluster");
   }
 
-  /** Committed transactions are kept for ever, and those without items belong to no namespace. */
-  private static boolean mayHaveCommitted(Transition transition, TenantId tenant) {
-    if (transition.featureLevel() < FeatureLevel.TRANSACTION_ARCHIVE) {
-      return false;
-    }
-    int[] rows = new int[1];
-    boolean[] found = new boolean[1];
-    transition
-        .view()
-        .table(TransactionRecord.TABLE)
-        .scanUnordered(
-            new TransactionKey(tenant, TransactionKey.ID_LOWEST),
-            null,
-            key -> key.tenant().equals(tenant),
-            (_, transaction) -> {
-              found[0] = transaction.hasDocuments() || ++rows[0] == SCANNED_TRANSACTIONS_MAX;
-              return !found[0];
-            });
-    return found[0];
-  }
-
-  private static Rejected inUse(String detail) {
+  static Rejected inUse(String detail) {
     return Rejected.of(RejectionReason.TENANT_IN_USE, detail);
   }
 }

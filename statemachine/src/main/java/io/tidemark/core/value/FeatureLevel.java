@@ -213,6 +213,12 @@ public final class FeatureLevel {
   /** Enables giving a template back to a used sequence whose template was removed. */
   public static final int RESTORED_TEMPLATES = 11;
 
+  /** Enables suspending, undeleting and purging a tenant, and clearing a name that is reused. */
+  public static final int TENANT_STATES = 11;
+
+  /** Enables counting each tenant's documents, imports and transactions by day. */
+  public static final int TENANT_USAGE = 11;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 11;
 

@@ -50,7 +50,7 @@ final class EntryTableTest {
     String key = anyKey();
     switch (random.nextInt(6)) {
       case 0, 1 -> {
-        PersonRecord row = new PersonRecord("" + number);
+        PersonRecord row = new PersonRecord("" + number, null);
         table.put(key, row);
         expected.put(key, row);
       }
@@ -94,7 +94,7 @@ final class EntryTableTest {
     store.writeOnly(
         tables -> {
           EntryTable<String, PersonRecord> table = new EntryTables(tables).table(PERSONS);
-          table.put("kC", new PersonRecord("1"));
+          table.put("kC", new PersonRecord("1", null));
           assertEquals(1, rows(table, from, 1).size());
           table.delete("kC");
           assertEquals(List.of(), rows(table, from, 1));

@@ -4,9 +4,13 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.access.TenantRecord;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.http.api.HoldingNode;
-import io.tidemark.node.access.AccessControlService.Propagation;
-import io.tidemark.node.access.AccessControlService.TenantChange;
+import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.access.TenantService.TenantChange;
+import io.tidemark.node.access.TenantState;
+import io.tidemark.node.access.TenantStatus;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param inForceOn members and issuers that have applied the change
  * @param stillHolding members and issuers that may still use the previous state
  * @param previousLimits the quotas that a change has replaced
+ * @param state whether the tenant is served; absent before version 1.2
+ * @param deletedAt when the tenant was deleted, if that is known
+ * @param purgedRows how many rows its purge has erased so far
+ * @param deletedNamespaces after an undelete, up to 1,000 of its deleted namespaces. Put a rule
+ *     again to get its documents and counters back
  */
 public record Tenant(
     String name,
@@ -29,18 +38,42 @@ public record Tenant(
     @Nullable Instant createdAt,
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
-    @JsonInclude(NON_NULL) @Nullable TenantQuotas previousLimits) {
+    @JsonInclude(NON_NULL) @Nullable TenantQuotas previousLimits,
+    @Nullable TenantState state,
+    @JsonInclude(NON_NULL) @Nullable Instant deletedAt,
+    @JsonInclude(NON_NULL) @LongAsString @Nullable Long purgedRows,
+    @JsonInclude(NON_NULL) @Nullable List<Namespace> deletedNamespaces) {
 
-  /** Converts the node's result. The change is null for a read. */
-  public static Tenant of(TenantRecord stored, @Nullable TenantChange change) {
-    Propagation propagation = change == null ? null : change.inForce();
+  public static Tenant of(TenantStatus status) {
+    return of(status, null, null);
+  }
+
+  public static Tenant of(TenantChange change) {
+    return of(TenantStatus.of(change.tenant()), change, null);
+  }
+
+  public static Tenant undeleted(TenantChange change, List<NamespaceRecord> tombstones) {
+    return of(
+        TenantStatus.of(change.tenant()), change, tombstones.stream().map(Namespace::of).toList());
+  }
+
+  private static Tenant of(
+      TenantStatus status,
+      @Nullable TenantChange change,
+      @Nullable List<Namespace> deletedNamespaces) {
+    TenantRecord stored = status.record();
+    boolean purged = status.state() == TenantState.PURGING || status.state() == TenantState.PURGED;
     return new Tenant(
         stored.name().value(),
         TenantQuotas.of(stored.limits()),
         stored.keys(),
         Conversions.time(stored.createdMillis()),
-        propagation == null ? null : Conversions.inForceOn(propagation),
-        propagation == null ? null : Conversions.stillHolding(propagation),
-        change == null ? null : change.previous().map(TenantQuotas::of).orElse(null));
+        change == null ? null : Conversions.inForceOn(change.inForce()),
+        change == null ? null : Conversions.stillHolding(change.inForce()),
+        change == null ? null : change.previous().map(TenantQuotas::of).orElse(null),
+        status.state(),
+        Conversions.time(status.deletedMillis()),
+        purged ? status.purgedRows() : null,
+        deletedNamespaces);
   }
 }

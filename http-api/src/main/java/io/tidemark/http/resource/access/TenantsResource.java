@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Controller;
 import io.micronaut.http.annotation.Delete;
 import io.micronaut.http.annotation.Get;
 import io.micronaut.http.annotation.PathVariable;
+import io.micronaut.http.annotation.Post;
 import io.micronaut.http.annotation.Put;
 import io.micronaut.http.annotation.QueryValue;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -15,6 +16,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import io.tidemark.access.Permission;
+import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.annotation.Errors;
 import io.tidemark.http.annotation.Irreversible;
@@ -25,13 +27,23 @@ import io.tidemark.http.api.access.Conversions;
 import io.tidemark.http.api.access.Tenant;
 import io.tidemark.http.api.access.TenantList;
 import io.tidemark.http.api.access.TenantRequest;
+import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
 import io.tidemark.http.resource.Services;
-import io.tidemark.node.access.AccessControlService;
 import io.tidemark.node.access.AccessControlService.Changed;
-import io.tidemark.node.access.AccessControlService.TenantChange;
+import io.tidemark.node.access.TenantQuery;
+import io.tidemark.node.access.TenantService;
+import io.tidemark.node.access.TenantService.TenantChange;
+import io.tidemark.node.access.TenantState;
+import io.tidemark.node.access.TenantStatus;
 import io.tidemark.node.service.request.Problem.Code;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/tenants}: the owners of namespaces and keys, and their quotas. */
 @Controller(value = "/v1/tenants", consumes = MediaType.ALL, produces = MediaType.ALL)
@@ -44,20 +56,47 @@ final class TenantsResource {
     this.services = services;
   }
 
-  /** List tenants. */
+  /**
+   * List tenants.
+   *
+   * @param limit the maximum number of items to return; omit for all
+   * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   * @param search list only the tenants whose name contains this text, ignoring case
+   * @param state list only the tenants in this state; omit for the active and suspended ones
+   */
   @Get
   @RequiresPermission(Permission.ROOT)
-  TenantList listTenants() {
+  TenantList listTenants(
+      @QueryValue @Min(1) @Max(1_000) @Nullable Integer limit,
+      @QueryValue("page_token") @Nullable String pageToken,
+      @QueryValue @Nullable String search,
+      @QueryValue @Nullable TenantState state) {
+    int size = limit == null ? Integer.MAX_VALUE - 1 : limit;
+    List<TenantStatus> found =
+        service()
+            .tenants(
+                new TenantQuery(
+                    state == null ? TenantState.LIVE : Set.of(state),
+                    Objects.requireNonNullElse(search, ""),
+                    after(pageToken),
+                    size + 1));
     return new TenantList(
-        access().tenants().stream().map(stored -> Tenant.of(stored, null)).toList());
+        found.stream().limit(size).map(Tenant::of).toList(),
+        found.size() > size ? found.get(size - 1).name().value() : null);
   }
 
-  /** Get a tenant. */
+  /**
+   * Get a tenant.
+   *
+   * @param includeDeleted whether to also find a tenant that is deleted or purged
+   */
   @Get("/{tenant}")
   @RequiresPermission(Permission.ROOT)
   @Errors(Code.TENANT_NOT_FOUND)
-  Tenant getTenant(@PathVariable String tenant) {
-    return Tenant.of(access().tenant(name(tenant)), null);
+  Tenant getTenant(
+      @PathVariable String tenant,
+      @QueryValue(value = "include_deleted", defaultValue = "false") boolean includeDeleted) {
+    return Tenant.of(service().tenant(name(tenant), includeDeleted));
   }
 
   /** Create a tenant or change its quotas. */
@@ -69,9 +108,9 @@ final class TenantsResource {
       Exchange exchange, @PathVariable String tenant, @Body byte[] body) {
     TenantId name = name(tenant); // An invalid name is reported before an invalid body.
     TenantRequest request = Requests.bind(Requests.fields(body), TenantRequest.class);
-    TenantChange change = access().putTenant(exchange.context(), name, request.toLimits());
+    TenantChange change = service().putTenant(exchange.context(), name, request.toLimits());
     return HttpResponse.status(change.created() ? HttpStatus.CREATED : HttpStatus.OK)
-        .body(Tenant.of(change.tenant(), change));
+        .body(Tenant.of(change));
   }
 
   /**
@@ -83,18 +122,84 @@ final class TenantsResource {
   @RequiresPermission(Permission.ROOT)
   @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE})
   @Irreversible(
-      "the tenant's destinations and token issuers are removed, and its documents can't be read")
+      "the tenant's destinations and token issuers are removed, and undeleting it doesn't bring"
+          + " them back")
   Deleted deleteTenant(
       Exchange exchange,
       @PathVariable String tenant,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
     Changed<TenantId> deleted =
-        services.change(exchange, dryRun, context -> access().deleteTenant(context, name(tenant)));
+        services.change(exchange, dryRun, context -> service().deleteTenant(context, name(tenant)));
     return Conversions.deleted(deleted.value().value(), deleted.inForce());
   }
 
-  private AccessControlService access() {
-    return services.open().access();
+  /**
+   * Suspend a tenant.
+   *
+   * <p>It gets nothing new. Reads, exports, retries and lease renewals continue, and open
+   * transactions can finish.
+   */
+  @Post("/{tenant}/suspend")
+  @RequiresPermission(Permission.ROOT)
+  @EmptyBody
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.UNKNOWN_FEATURE})
+  Tenant suspendTenant(Exchange exchange, @PathVariable String tenant) {
+    return Tenant.of(service().setSuspended(exchange.context(), name(tenant), true));
+  }
+
+  /** Resume a suspended tenant. */
+  @Post("/{tenant}/resume")
+  @RequiresPermission(Permission.ROOT)
+  @EmptyBody
+  @Errors({Code.TENANT_NOT_FOUND, Code.UNKNOWN_FEATURE})
+  Tenant resumeTenant(Exchange exchange, @PathVariable String tenant) {
+    return Tenant.of(service().setSuspended(exchange.context(), name(tenant), false));
+  }
+
+  /**
+   * Undelete a tenant.
+   *
+   * <p>It is active again, without keys, token issuers or destinations.
+   */
+  @Post("/{tenant}/undelete")
+  @RequiresPermission(Permission.ROOT)
+  @EmptyBody
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})
+  Tenant undeleteTenant(Exchange exchange, @PathVariable String tenant) {
+    TenantId name = name(tenant);
+    // Read first: a failure after the change would be reported as a refusal.
+    List<NamespaceRecord> tombstones = service().tombstones(name);
+    return Tenant.undeleted(service().undelete(exchange.context(), name), tombstones);
+  }
+
+  /**
+   * Purge a deleted tenant.
+   *
+   * <p>The cluster erases its rows in the background. Get the tenant with {@code include_deleted}
+   * until its state is {@code purged}.
+   *
+   * @param dryRun whether to only check the request
+   */
+  @Post("/{tenant}/purge")
+  @RequiresPermission(Permission.ROOT)
+  @EmptyBody
+  @Errors({Code.TENANT_NOT_FOUND, Code.TENANT_IN_USE, Code.LIMIT_REACHED, Code.UNKNOWN_FEATURE})
+  @Irreversible("the tenant's documents and usage are erased, and its name is never used again")
+  Tenant purgeTenant(
+      Exchange exchange,
+      @PathVariable String tenant,
+      @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
+    return services.change(
+        exchange, dryRun, context -> Tenant.of(service().purge(context, name(tenant))));
+  }
+
+  /** A page token is the last name of the previous page. */
+  static @Nullable TenantId after(@Nullable String pageToken) {
+    return pageToken == null ? null : Requests.tenant("page_token", pageToken);
+  }
+
+  private TenantService service() {
+    return services.open().tenants();
   }
 
   private static TenantId name(String text) {

@@ -112,8 +112,8 @@ final class DocumentsResource {
             Filters.given(period),
             Filters.given(series),
             state(state),
-            Filters.day("from", from),
-            Filters.day("to", to),
+            Requests.day("from", from),
+            Requests.day("to", to),
             isNewestFirst(order));
     Filters.requireOrdered(filter.from(), filter.to());
     DocumentService documents = services.open().documents();

@@ -27,6 +27,7 @@ import io.tidemark.http.file.table.FileLimits;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.http.resource.Services;
+import io.tidemark.node.log.TenantCheck;
 import io.tidemark.node.service.request.Problem.Code;
 import io.tidemark.node.service.request.ProblemException;
 import java.util.List;
@@ -134,11 +135,13 @@ final class FilesResource {
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun) {
     NamespaceName namespace = Requests.namespace(name);
     FileOptions options = options(exchange);
+    TenantCheck tenant = services.open().tenants().check(exchange.context().tenant());
     return uploads.process(
         exchange,
         (file, deadline) -> {
           LocalRegister register =
-              new LocalRegister(services, exchange.context(), namespace, deadline);
+              new LocalRegister(
+                  services, exchange.context(), namespace, whileServed(tenant, deadline));
           try {
             return new FileImport(
                     register,
@@ -218,16 +221,18 @@ final class FilesResource {
           new ComparedRange(
               Filters.given(period),
               Filters.given(series),
-              Filters.day("from", from),
-              Filters.day("to", to));
+              Requests.day("from", from),
+              Requests.day("to", to));
     } catch (IllegalArgumentException e) {
       throw HttpProblems.invalid("to", String.valueOf(e.getMessage()));
     }
+    TenantCheck tenant = services.open().tenants().check(exchange.context().tenant());
     return uploads.process(
         exchange,
         (file, deadline) -> {
           LocalRegister register =
-              new LocalRegister(services, exchange.context(), namespace, deadline);
+              new LocalRegister(
+                  services, exchange.context(), namespace, whileServed(tenant, deadline));
           try (Reconciliation reconciliation =
               new Reconciliation(
                   register,
@@ -237,6 +242,14 @@ final class FilesResource {
             return reconciliation.run(options, range);
           }
         });
+  }
+
+  /** The caller was authenticated before its file arrived, which can take a minute. */
+  private static Runnable whileServed(TenantCheck tenant, Runnable deadline) {
+    return () -> {
+      deadline.run();
+      tenant.requireNotDeleted();
+    };
   }
 
   private static FileOptions options(Exchange exchange) {

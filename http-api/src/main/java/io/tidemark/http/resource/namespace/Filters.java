@@ -2,7 +2,6 @@ package io.tidemark.http.resource.namespace;
 
 import io.tidemark.http.problem.HttpProblems;
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the query parameters that filter a list. */
@@ -13,14 +12,6 @@ final class Filters {
   /** An empty parameter counts as absent, as in the query that a form sends. */
   static @Nullable String given(@Nullable String text) {
     return text == null || text.isEmpty() ? null : text;
-  }
-
-  static @Nullable LocalDate day(String parameter, @Nullable String text) {
-    try {
-      return text == null || text.isEmpty() ? null : LocalDate.parse(text);
-    } catch (DateTimeParseException e) {
-      throw HttpProblems.invalid(parameter, "must be a date such as 2026-12-31");
-    }
   }
 
   static void requireOrdered(@Nullable LocalDate from, @Nullable LocalDate to) {

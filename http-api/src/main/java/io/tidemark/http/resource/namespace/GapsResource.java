@@ -98,8 +98,8 @@ final class GapsResource {
         new GapSelection(
             Filters.given(period),
             Filters.given(series),
-            Filters.day("from", from),
-            Filters.day("to", to));
+            Requests.day("from", from),
+            Requests.day("to", to));
     Filters.requireOrdered(selection.from(), selection.to());
     if (mediaType.equals(CsvRequests.CSV)) {
       return csv(

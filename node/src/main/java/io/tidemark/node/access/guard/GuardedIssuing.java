@@ -11,22 +11,35 @@ import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
+import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.Result;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces permissions and quotas on ID requests, for every protocol. It checks the same request
  * object that is then executed.
+ *
+ * <p>A replay issues nothing. It counts only toward rate limits, and is served even if the daily
+ * quota is used up or the tenant is suspended.
  */
 public final class GuardedIssuing implements IdIssuing {
 
   private final IdIssuing issuing;
   private final Admission authorizer;
+  private final Predicate<IssueRequest> isRetry;
 
-  /** Wraps a service that does not check permissions itself. */
-  public GuardedIssuing(IdIssuing issuing, Admission authorizer) {
+  /**
+   * Wraps a service that does not check permissions itself.
+   *
+   * @param isRetry whether the cluster has a result for an idempotent request; may block, and throw
+   *     a {@link ProblemException}
+   */
+  public GuardedIssuing(IdIssuing issuing, Admission authorizer, Predicate<IssueRequest> isRetry) {
+    this.isRetry = isRetry;
     this.issuing = issuing;
     this.authorizer = authorizer;
   }
@@ -64,7 +77,15 @@ public final class GuardedIssuing implements IdIssuing {
       return null;
     }
     Problem refusal = refusal(caller, request);
-    return refusal != null ? Result.failure(refusal) : caller.quota().tryTake(request.count());
+    if (refusal != null) {
+      return Result.failure(refusal);
+    }
+    Result<Long> charged = caller.quota().tryTake(request.count());
+    boolean mayBeReplay =
+        charged instanceof Result.Failure<Long>
+            && request.idempotency() != null
+            && caller.quota().isWithinRate();
+    return mayBeReplay ? null : charged;
   }
 
   /** Authenticates the caller if necessary, admits the request and waits for its result. Blocks. */
@@ -79,9 +100,18 @@ public final class GuardedIssuing implements IdIssuing {
     }
     Problem stale = confirmed();
     Problem refusal = stale == null ? refusal(caller, request) : stale;
-    Result<Long> admission =
-        refusal != null ? Result.failure(refusal) : caller.quota().take(request.count());
-    return issueIfAdmitted(request, admission, BlockingRunner.CALLING_THREAD).join();
+    if (refusal != null) {
+      return Result.failure(refusal);
+    }
+    try {
+      // This comes first, because a share that was reserved for a replay would stay on this node.
+      boolean replay = request.idempotency() != null && isRetry.test(request);
+      IssueRequest admitted = replay ? request.by(caller.with(caller.quota().rate())) : request;
+      Result<Long> admission = admitted.context().caller().quota().take(request.count());
+      return issueIfAdmitted(admitted, admission, BlockingRunner.CALLING_THREAD).join();
+    } catch (ProblemException e) {
+      return Result.failure(e.problem());
+    }
   }
 
   /** Returns the credential's caller, in the tenant that the request named, if any. */
@@ -107,8 +137,12 @@ public final class GuardedIssuing implements IdIssuing {
 
   private static void refundUnlessIssued(
       IssueRequest request, long day, @Nullable Result<?> result) {
-    if (!(result instanceof Result.Success<?>)) {
-      request.context().caller().quota().refund(request.count(), day);
+    IdQuota quota = request.context().caller().quota();
+    if (!(result instanceof Result.Success<?>(Object issued))) {
+      quota.refund(request.count(), day);
+    } else if (issued instanceof IssuedIds ids && ids.replayed()) {
+      quota.refund(request.count(), day);
+      var _ = quota.rate().tryTake(request.count());
     }
   }
 

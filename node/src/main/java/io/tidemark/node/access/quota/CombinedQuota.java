@@ -39,6 +39,11 @@ record CombinedQuota(IdQuota first, IdQuota second) implements IdQuota {
     second.refund(count, day);
   }
 
+  @Override
+  public IdQuota rate() {
+    return of(first.rate(), second.rate());
+  }
+
   /** Refunds the first quota if the second one refuses or can't decide without blocking. */
   private @Nullable Result<Long> joined(long day, @Nullable Result<Long> ofSecond, int count) {
     if (!(ofSecond instanceof Result.Success<Long>(Long other))) {

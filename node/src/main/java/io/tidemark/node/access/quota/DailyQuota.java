@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>IDs are charged to the day of their share. A refund on another day is lost.
  *   <li>Shares are reserved one at a time, each for all waiting requests, so that a burst of
  *       requests can't move the whole day's quota to one node.
+ *   <li>Shares grow with what this process has reserved on the same day. A reserved ID counts as
+ *       used, so that count must stay close to the truth.
  *   <li>Once the log refuses a request size, it is refused from memory until the day ends, so a
  *       client that keeps retrying costs other clients nothing.
  * </ol>
@@ -27,8 +29,14 @@ public final class DailyQuota implements IdQuota {
 
   static final long DAY_MILLIS = 86_400_000;
 
-  /** A share is the limit divided by this. That much can be left unused on a node at midnight. */
+  /** A share is at most the limit divided by this, unless waiting requests need more. */
   private static final long SHARES = 200;
+
+  /** Shares double until they have this size. */
+  private static final long SMALL_SHARE = 100;
+
+  /** A larger share is what was reserved before, divided by this. */
+  private static final long GROWTH_DIVISOR = 10;
 
   private final long perDay;
   private final long createdMillis;
@@ -39,6 +47,7 @@ public final class DailyQuota implements IdQuota {
   private volatile LastFailure last = new LastFailure(null);
   private long day = -1;
   private long left;
+  private long reserved;
   private long usedUpDay = -1;
   private long refusedFrom;
   private String refusal = "";
@@ -122,7 +131,7 @@ public final class DailyQuota implements IdQuota {
   private Result<Long> reserveShare(int count) {
     long now = replicatedMillis.getAsLong();
     try {
-      Share share = shares.take(count, Math.max(wanted.get(), perDay / SHARES));
+      Share share = shares.take(count, Math.max(wanted.get(), shareSize(now / DAY_MILLIS)));
       add(share, count);
       return Result.of(share.day());
     } catch (ProblemException e) {
@@ -136,14 +145,22 @@ public final class DailyQuota implements IdQuota {
     }
   }
 
+  private synchronized long shareSize(long today) {
+    long soFar = day >= today ? reserved : 0;
+    return Math.min(
+        perDay / SHARES, Math.max(Math.min(soFar, SMALL_SHARE), soFar / GROWTH_DIVISOR));
+  }
+
   /** Adds a share to the balance, minus the IDs of the request that reserved it. */
   private synchronized void add(Share share, int used) {
     if (share.day() > day) {
       day = share.day();
       left = 0;
+      reserved = 0;
     }
     if (share.day() == day) {
       left += share.count() - used;
+      reserved += share.count();
     }
   }
 

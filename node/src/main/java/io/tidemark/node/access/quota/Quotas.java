@@ -55,6 +55,9 @@ public final class Quotas {
                     old != null && old.perSecond() == limits.idsPerSecond()
                         ? old
                         : new RateQuota("tenant " + name, limits.idsPerSecond(), nanos));
+    if (tenant.suspended()) {
+      return CombinedQuota.of(new SuspendedQuota(tenant.name()), rate);
+    }
     IdQuota day =
         limits.idsPerDay() == 0
             ? IdQuota.UNLIMITED

@@ -56,4 +56,9 @@ final class RateQuota implements IdQuota {
   public Result<Long> take(int count) {
     return tryTake(count);
   }
+
+  @Override
+  public IdQuota rate() {
+    return this;
+  }
 }

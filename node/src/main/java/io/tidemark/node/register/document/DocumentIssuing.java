@@ -1,9 +1,8 @@
 package io.tidemark.node.register.document;
 
+import io.tidemark.core.document.IdempotencyRules;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.register.Register;
-import io.tidemark.core.state.IdempotencyIndex;
-import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentId;
 import io.tidemark.core.value.NamespaceKey;
@@ -53,7 +52,7 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
     CompletableFuture<Result<IssuedIds>> issued =
         corrects == null
             ? issuing.issue(request, blocking)
-            : blocking.run(() -> issueCorrection(request, name, corrects));
+            : blocking.run(() -> issueCorrection(request, corrects));
     return issued.thenCompose(
         result -> {
           if (result instanceof Result.Failure<IssuedIds>(Problem problem)
@@ -102,11 +101,10 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
             .orElse(problem));
   }
 
-  private Result<IssuedIds> issueCorrection(
-      IssueRequest request, NamespaceName name, DocumentId typed) {
+  private Result<IssuedIds> issueCorrection(IssueRequest request, DocumentId typed) {
     try {
       CorrectsCheck check = new CorrectsCheck(state, printing);
-      Predicate<View> isRetry = view -> isRetry(view, request, name);
+      Predicate<View> isRetry = view -> isRetry(view, request);
       DocumentId target = check.resolve(request.tenant(), typed, isRetry);
       Result<IssuedIds> result =
           issuing.issue(request.correcting(target), BlockingRunner.CALLING_THREAD).join();
@@ -126,16 +124,24 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
     }
   }
 
-  private static boolean isRetry(View view, IssueRequest request, NamespaceName name) {
+  /** Returns whether the cluster has a result for the request's ref or idempotency key. Blocks. */
+  public boolean isRetry(IssueRequest request) {
+    return state.ungated().read(view -> isRetry(view, request));
+  }
+
+  private static boolean isRetry(View view, IssueRequest request) {
     return switch (request.idempotency()) {
       case null -> false;
-      case Idempotency.ByRef(String ref) ->
-          Register.byRef(view, StoredNamespaces.require(view, request.tenant(), name), ref) != null;
+      case Idempotency.ByRef(String ref) -> {
+        NamespaceRecord namespace =
+            request.source() instanceof IssueRequest.Source.OfNamespace(NamespaceName name)
+                ? StoredNamespaces.find(view, request.tenant(), name)
+                : null;
+        yield namespace != null && Register.byRef(view, namespace, ref) != null;
+      }
       case Idempotency.ByKey(String key) ->
-          IdempotencyIndex.isLive(
-              view,
-              new IdempotencyRecordKey(
-                  request.tenant(), Fingerprints.ofKey(request.context().principal(), key)));
+          IdempotencyRules.isKnown(
+              view, request.tenant(), Fingerprints.ofKey(request.context().principal(), key));
     };
   }
 

@@ -20,6 +20,7 @@ public final class EventSelection {
   private final Caller caller;
   private final boolean allTenants;
   private final long tenantCreatedMillis;
+  private final long tenantFirstEvent;
   private final List<String> fields = new ArrayList<>();
 
   /** The numbers in the filter's time span: {@code first} inclusive, {@code end} exclusive. */
@@ -43,6 +44,7 @@ public final class EventSelection {
     TenantRecord tenant = TenantRecord.of(view, caller.tenant());
     // An earlier tenant may have had the same name. A deleted tenant sees nothing.
     this.tenantCreatedMillis = tenant == null ? Long.MAX_VALUE : tenant.createdMillis();
+    this.tenantFirstEvent = tenant == null ? 0 : tenant.predecessor().nextEvent();
     EventHead head = EventHead.of(view);
     this.first =
         filter.from() == null
@@ -80,7 +82,10 @@ public final class EventSelection {
 
   /** Returns whether an event belongs to the caller's own tenant. */
   public boolean isOfTenant(EventRecord event) {
-    return event.tenant().equals(caller.tenant()) && event.timeMillis() >= tenantCreatedMillis;
+    return event.tenant().equals(caller.tenant())
+        && event.timeMillis() >= tenantCreatedMillis
+        && (tenantFirstEvent == 0
+            || EventService.numberOf(EventLines.value(event, "id")) >= tenantFirstEvent);
   }
 
   private boolean selects(EventRecord event) {

@@ -289,7 +289,7 @@ public final class EventService {
   }
 
   /** Returns the number in an event id, or -1 if the id is malformed. */
-  private static long numberOf(String id) {
+  static long numberOf(String id) {
     String number = id.substring(id.lastIndexOf('-') + 1);
     return id.matches("[0-9a-f-]{36}-[0-9]{1,18}") ? Long.parseLong(number) : -1;
   }

@@ -33,6 +33,7 @@ import io.tidemark.node.service.request.IdQuota;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,12 +108,19 @@ public final class TransactionService {
   public TransactionStatus reserve(RequestContext context, OpenRequest opening) {
     String id = idOf(context, opening);
     Supplier<TransactionStatus> proposal = () -> proposeOpening(context, id, opening);
-    if (!admitAsNew(new TransactionKey(context.tenant(), id))) {
+    TransactionKey key = new TransactionKey(context.tenant(), id);
+    if (!admitAsNew(key)) {
       return retryingOnPeriodEnd(proposal); // A replay is not charged again.
     }
     IdQuota quota = context.caller().quota();
     int count = Math.max(1, opening.items().stream().mapToInt(Item::count).sum());
-    long day = quota.take(count).orThrow();
+    Result<Long> charged = quota.tryTake(count);
+    if (!(charged instanceof Result.Success<Long>)
+        && quota.isWithinRate()
+        && state.ungated().read(view -> isKnown(view, key))) {
+      return retryingOnPeriodEnd(proposal); // It was opened through another node.
+    }
+    long day = (charged == null ? quota.take(count) : charged).orThrow();
     try {
       TransactionStatus status = retryingOnPeriodEnd(proposal);
       if (status.replayed()) {

@@ -43,6 +43,16 @@ public interface IdQuota {
    */
   void refund(int count, long day);
 
+  /** Returns the part of the quota that limits load. It is the only one that replays use. */
+  default IdQuota rate() {
+    return UNLIMITED;
+  }
+
+  /** Returns whether the rate limits allow a request now. Charges nothing. */
+  default boolean isWithinRate() {
+    return rate().tryTake(0) instanceof Result.Success<Long>;
+  }
+
   /** Charges IDs to the quota. Can block until the request deadline if it needs the quorum. */
   Result<Long> take(int count);
 }

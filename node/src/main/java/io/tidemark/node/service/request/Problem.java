@@ -88,6 +88,7 @@ public record Problem(
       case LAST_ROOT_KEY -> Code.LAST_ROOT_KEY;
       case TENANT_NOT_FOUND -> Code.TENANT_NOT_FOUND;
       case TENANT_IN_USE -> Code.TENANT_IN_USE;
+      case TENANT_SUSPENDED -> Code.TENANT_SUSPENDED;
       case LIMIT_REACHED -> Code.LIMIT_REACHED;
       case KEY_REUSED -> Code.IDEMPOTENCY_KEY_REUSED;
       case NOT_REPEATABLE -> Code.NOT_REPEATABLE;
@@ -222,6 +223,8 @@ public record Problem(
     TENANT_NOT_FOUND(404, "Tenant not found"),
     /** The tenant still has keys or namespaces. */
     TENANT_IN_USE(409, "Tenant in use"),
+    /** The tenant gets nothing new until it is resumed. */
+    TENANT_SUSPENDED(403, "Tenant suspended"),
     /** A quota or limit is exhausted. */
     LIMIT_REACHED(429, "Limit reached"),
     /** The idempotency key was already used for a different request. */
