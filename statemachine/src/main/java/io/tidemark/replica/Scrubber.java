@@ -1,6 +1,8 @@
 package io.tidemark.replica;
 
 import io.tidemark.core.fault.Fault;
+import io.tidemark.core.tenant.PurgeRules;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.replica.disk.CorruptionMarker;
 import io.tidemark.replica.disk.SnapshotStorage;
 import io.tidemark.snapshot.BrokenSnapshotException;
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Reads the whole history in the background, and halts the node if anything is corrupt. Most of it
  * is rarely read otherwise, so damage would stay unnoticed until the other copies are damaged too.
+ * It also removes what purged tenants have left in the history's files.
  */
 final class Scrubber {
 
@@ -88,6 +91,7 @@ final class Scrubber {
   void scrub() {
     resumedNanos = System.nanoTime();
     try {
+      dropPurgedRows();
       verify(this::pause);
       LOG.debug("the scrub found no damage");
     } catch (BrokenSnapshotException | StoreFailedException e) {
@@ -99,6 +103,17 @@ final class Scrubber {
           e);
     } catch (IllegalStateException e) {
       LOG.debug("the scrub ended because the replica was closed", e);
+    }
+  }
+
+  private void dropPurgedRows() {
+    for (TenantId tenant : live.read(PurgeRules::finished)) {
+      if (live.use(store -> store instanceof HybridStore hybrid && hybrid.dropDeleted(tenant))) {
+        LOG.info("the history's files were compacted after the purge of tenant {}", tenant);
+      }
+      if (!pause()) {
+        return;
+      }
     }
   }
 

@@ -1,9 +1,11 @@
 package io.tidemark.store;
 
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
 import java.io.IOException;
@@ -277,6 +279,28 @@ public final class HybridStore implements Store {
           } finally {
             version.release();
           }
+        });
+  }
+
+  /**
+   * Removes the deleted rows of a purged tenant from the history's files, where a quiet cluster
+   * would keep them for ever.
+   *
+   * @return whether the files had any
+   */
+  public boolean dropDeleted(TenantId purged) {
+    byte[] from = Schema.CURRENT.encodingOf(TenantRecord.TABLE).encodeKey(purged);
+    byte[] end = from.clone();
+    end[end.length - 1]++; // The terminator of the name.
+    return lock.reading(
+        () -> {
+          boolean found = false;
+          for (TableId<?, ?> table : HistoryTables.ALL) {
+            found |=
+                rocks.dropDeleted(
+                    HistoryTables.key(table.tag(), from), HistoryTables.key(table.tag(), end));
+          }
+          return found;
         });
   }
 

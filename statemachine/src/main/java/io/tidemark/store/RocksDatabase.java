@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.Options;
+import org.rocksdb.PerfContext;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -138,6 +141,34 @@ final class RocksDatabase implements AutoCloseable {
       }
       throw new IOException(
           "the checkpoint %s can't be written: %s".formatted(target, e.getMessage()), e);
+    }
+  }
+
+  /**
+   * Rewrites the files that hold a range without rows, if they still have deleted ones. Call it on
+   * a platform thread, because RocksDB counts by thread.
+   *
+   * @return whether they had any
+   */
+  boolean dropDeleted(byte[] from, byte[] end) {
+    db.setPerfLevel(PerfLevel.ENABLE_COUNT);
+    PerfContext counters = db.getPerfContext();
+    counters.reset();
+    try (Reader reader = new Reader()) {
+      reader.impatientCursor(from, end, 1).close();
+    }
+    if (counters.getInternalDeleteSkippedCount() == 0) {
+      return false;
+    }
+    try (CompactRangeOptions thorough =
+        new CompactRangeOptions()
+            .setExclusiveManualCompaction(false)
+            .setBottommostLevelCompaction(
+                CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)) {
+      db.compactRange(db.getDefaultColumnFamily(), from, end, thorough);
+      return true;
+    } catch (RocksDBException e) {
+      throw failed(directory, e);
     }
   }
 

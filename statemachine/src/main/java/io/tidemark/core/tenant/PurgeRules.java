@@ -93,6 +93,15 @@ public final class PurgeRules {
     return progress(view, after);
   }
 
+  /** Returns the tenants that are wholly purged. */
+  public static List<TenantId> finished(View view) {
+    List<TenantId> tenants = new ArrayList<>();
+    view.table(DeletedTenant.TABLE)
+        .scanAll((tenant, deleted) -> !deleted.permanent() || tenants.add(tenant));
+    tenants.removeIf(tenant -> view.table(QUEUE).get(tenant) != null);
+    return tenants;
+  }
+
   /** Starts all unfinished purges from their first table. */
   public static void restore(Tables tables) {
     List<TenantId> tenants = new ArrayList<>();
