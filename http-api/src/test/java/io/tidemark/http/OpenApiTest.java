@@ -157,6 +157,7 @@ final class OpenApiTest extends SharedServer {
   @Test
   void pageLimitsMatchTheServer() throws Exception {
     createNamespace("invoices", GAPLESS);
+    String root = createRootKey();
     int limited = 0;
     for (var path : Contract.DOCUMENT.path("paths").properties()) {
       for (JsonNode parameter : path.getValue().at("/get/parameters")) {
@@ -164,7 +165,7 @@ final class OpenApiTest extends SharedServer {
           limited++;
           int max = parameter.at("/schema/maximum").asInt();
           String target = path.getKey().replaceAll("\\{\\w+}", "invoices") + "?limit=";
-          assertEquals(200, server.get(target + max).status(), target);
+          assertEquals(200, server.get(target + max, "X-API-Key", root).status(), target);
           assertProblem(server.get(target + (max + 1)), 422, "request_invalid");
         }
       }

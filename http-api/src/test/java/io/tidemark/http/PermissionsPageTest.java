@@ -63,7 +63,11 @@ final class PermissionsPageTest extends SharedServer {
 
   /** Returns the table cell for whether a request with this key is allowed. */
   private static String mark(String route, String key) throws Exception {
-    String path = route.substring(route.indexOf(' ') + 1).replaceAll("\\{[^}]*}", "x1");
+    String path =
+        route
+            .substring(route.indexOf(' ') + 1)
+            .replace("{tenant}/usage", "default/usage")
+            .replaceAll("\\{[^}]*}", "x1");
     String method = route.substring(0, route.indexOf(' '));
     Reply reply =
         key.equals("none")

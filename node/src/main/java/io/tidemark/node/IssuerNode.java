@@ -36,6 +36,7 @@ import io.tidemark.node.operate.ClusterObservation.Health;
 import io.tidemark.node.operate.ClusterObservation.Overview;
 import io.tidemark.node.operate.meter.CertificateMeters;
 import io.tidemark.node.operate.meter.NodeMeters;
+import io.tidemark.node.operate.meter.TenantCountingIssuing;
 import io.tidemark.node.service.Admission;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.service.IdIssuing;
@@ -212,7 +213,10 @@ public final class IssuerNode implements NodeServices {
         access.authorizer(),
         issuance.metered(
             new GuardedIssuing(
-                new LocalIssuing(issuance.service(), state), access.authorizer(), _ -> false)));
+                new TenantCountingIssuing(
+                    new LocalIssuing(issuance.service(), state), environment.registry()),
+                access.authorizer(),
+                _ -> false)));
   }
 
   private static <R> R noHistory(Function<? super View, R> query) {

@@ -49,6 +49,7 @@ import io.tidemark.node.operate.TimeService;
 import io.tidemark.node.operate.UpgradeService;
 import io.tidemark.node.operate.encryption.EncryptionComponents;
 import io.tidemark.node.operate.meter.ArchiveMeters;
+import io.tidemark.node.operate.meter.TenantCountingIssuing;
 import io.tidemark.node.operate.search.SearchService;
 import io.tidemark.node.recovery.archive.admin.ArchiveService;
 import io.tidemark.node.recovery.backup.BackupService;
@@ -211,7 +212,11 @@ final class ServingComponents {
     applied.setAuthorizer(access.authorizer());
     DocumentIssuing documents = new DocumentIssuing(issuance.service(), cluster, printing);
     this.guarded =
-        issuance.metered(new GuardedIssuing(documents, access.authorizer(), documents::isRetry));
+        issuance.metered(
+            new GuardedIssuing(
+                new TenantCountingIssuing(documents, registry),
+                access.authorizer(),
+                documents::isRetry));
     this.backupThread = ScheduledBackup.begin(config, state, services.backups(), wall, registry);
   }
 

@@ -31,7 +31,7 @@ public interface AccessState {
   /** Returns the tenant with this name, or null if it doesn't exist. */
   @Nullable TenantRecord tenant(TenantId name);
 
-  /** Returns whether any tenant other than the default one exists. */
+  /** Returns whether any tenant other than the default one exists, or is known to have existed. */
   boolean hasTenants();
 
   /** Returns the secret used to generate key ids, or null if the cluster has none. */

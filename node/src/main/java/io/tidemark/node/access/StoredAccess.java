@@ -4,6 +4,7 @@ import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.AccessMode;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.View;
@@ -50,7 +51,8 @@ public record StoredAccess(StateReader state, boolean beginsClosed) implements A
 
   @Override
   public boolean hasTenants() {
-    return state.read(TenantRecord::areSeveral);
+    return state.read(
+        view -> TenantRecord.areSeveral(view) || view.table(DeletedTenant.TABLE).rows() > 0);
   }
 
   @Override

@@ -21,6 +21,7 @@ import io.tidemark.node.log.TestingTicker;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IdIssuing.BlockingRunner;
 import io.tidemark.node.service.IdText;
+import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.Caller;
@@ -33,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,17 +49,26 @@ final class GuardedIssuingTest {
               Result.failure(Problem.unavailable(Problem.Code.OVERLOADED, "no thread")));
 
   private final FakeAccessState state = new FakeAccessState();
+  private final AtomicLong reserved = new AtomicLong();
   private final Authorizer authorizer =
       Authorizers.ofMember(
           state,
           state,
           state::read,
           state,
-          tenant -> (min, wanted) -> new DailyQuota.Share(0, wanted),
+          tenant ->
+              (min, wanted) -> {
+                reserved.addAndGet(wanted);
+                return new DailyQuota.Share(0, wanted);
+              },
           new TestingTicker(),
           new TestingClock());
   private final FakeIssuing issuing = new FakeIssuing();
-  private final GuardedIssuing guarded = new GuardedIssuing(issuing, authorizer, _ -> false);
+  private final GuardedIssuing guarded =
+      new GuardedIssuing(
+          issuing,
+          authorizer,
+          request -> new Idempotency.ByRef("known").equals(request.idempotency()));
 
   /** Grants every request until it is set to fail, and records the requests. */
   private static final class FakeIssuing implements IdIssuing {
@@ -192,5 +203,19 @@ final class GuardedIssuingTest {
     assertNotNull(
         guarded.tryIssue(request(known(state.make(ACME, ISSUER)), "orders", 1), new IdText()));
     assertTrue(state.live);
+  }
+
+  @Test
+  void aReplayReservesNoShareOfTheDayButCountsTowardTheRate() {
+    state.put(ACME, new TenantLimits(2, 5, 0));
+    IssueRequest replay =
+        request(known(state.make(ACME, ISSUER)), "orders", 1)
+            .withIdempotency(new Idempotency.ByRef("known"));
+
+    assertNull(code(issue(replay)));
+    assertNull(code(issue(replay)));
+
+    assertEquals(0, reserved.get());
+    assertEquals(Problem.Code.LIMIT_REACHED, code(guarded.issue(replay, NO_THREAD).join()));
   }
 }

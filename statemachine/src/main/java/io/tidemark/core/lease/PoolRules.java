@@ -38,11 +38,7 @@ final class PoolRules {
   private PoolRules() {}
 
   /** A number and its last holder. */
-  private record Found(PoolNumberKey key, @Nullable PoolNumberRecord last) {
-    boolean isOf(String holder) {
-      return last != null && last.holder().equals(holder);
-    }
-  }
+  private record Found(PoolNumberKey key, @Nullable PoolNumberRecord last) {}
 
   static Outcome claim(Transition transition, Envelope envelope, LeaseCommand.ClaimNumber command) {
     Rejected refusal = LeaseRules.refusal(transition, command.holder(), command.ttlMillis());
@@ -91,7 +87,12 @@ final class PoolRules {
               .formatted(
                   range.size(), command.pool(), command.workers() == null ? "" : " in " + range));
     }
-    return found.isOf(command.holder()) || !isSuspended(transition, key.tenant())
+    PoolNumberRecord last = found.last();
+    boolean renews =
+        last != null
+            && last.holder().equals(command.holder())
+            && last.window().endMillis() > transition.replicatedTimeMillis();
+    return renews || !isSuspended(transition, key.tenant())
         ? grant(transition, envelope, command, known, found)
         : AccessRules.suspendedTenant(key.tenant());
   }
@@ -111,7 +112,7 @@ final class PoolRules {
         Math.max(transition.replicatedTimeMillis(), transition.cluster().floor().timeMillis());
     long latest = floor + WindowCommand.WINDOW_AHEAD_MILLIS_MAX;
     PoolNumberRecord last = found.last();
-    PoolNumberRecord own = found.isOf(command.holder()) ? last : null;
+    PoolNumberRecord own = last != null && last.holder().equals(command.holder()) ? last : null;
     long lastToken = last == null ? 0 : last.token();
     long lastEnd = last == null ? 0 : last.window().endMillis();
     long start =

@@ -35,7 +35,9 @@ public final class PeriodAdvice {
         namespace.sequenceAt(namespace.templateVersion()).withLate(SequenceRule.LATE_MILLIS_MAX);
     return time - endMillis < SequenceRule.LATE_MILLIS_MAX
         && (begun
-            || endMillis > NamespaceRules.closedMillis(namespace, NamespaceRule.of(longest), time));
+            || endMillis
+                > NamespaceRules.closedMillis(
+                    namespace, namespace.generation() == 1, NamespaceRule.of(longest), time));
   }
 
   /** Returns how to open a period before its start, or nothing if the rule can't do so any more. */

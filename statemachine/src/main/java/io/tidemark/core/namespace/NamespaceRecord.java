@@ -1,5 +1,6 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.ProposalId;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
@@ -13,7 +14,8 @@ import java.util.List;
  * The stored state of a namespace.
  *
  * @param number internal, never reused
- * @param generation starts at 1 and increases with every change
+ * @param generation starts at 1, or above those of the tenant's predecessor, and increases with
+ *     every change
  * @param deleted whether this is a tombstone
  * @param changedMillis the replicated time of the last change
  */
@@ -89,6 +91,15 @@ public record NamespaceRecord(
    */
   public boolean isFrozen() {
     return pastUse.reserved() || rule.kind() != Kind.SEQUENCE;
+  }
+
+  /** Returns whether it is as it was created, so that {@link #changedMillis} is that time. */
+  public boolean isUnchanged(View view) {
+    return generation == firstGeneration(view, tenant);
+  }
+
+  static long firstGeneration(View view, TenantId tenant) {
+    return TenantRecord.predecessorOf(view, tenant).generation() + 1;
   }
 
   /** Returns the retention that is in force at a replicated time; 0 for ever. */

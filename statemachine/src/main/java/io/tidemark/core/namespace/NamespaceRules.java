@@ -81,8 +81,7 @@ public final class NamespaceRules {
             .get(new NamespaceKey(envelope.tenant(), command.namespace()));
     NamespaceRecord live = stored == null || stored.deleted() ? null : stored;
     if (stored != null && stored.lastChange().isRetriedBy(envelope)) {
-      return new NamespaceOutcome.NamespacePut(
-          stored, stored.generation() == firstGeneration(transition, envelope));
+      return new NamespaceOutcome.NamespacePut(stored, stored.isUnchanged(transition.view()));
     }
     Rejected unmet = unmet(command.namespace(), command.precondition(), live);
     if (unmet != null) {
@@ -167,13 +166,18 @@ public final class NamespaceRules {
     }
     long now = transition.replicatedTimeMillis();
     boolean reserved = stored != null && stored.pastUse().reserved();
-    long closedMillis = stored == null ? 0 : closedMillis(stored, command.rule(), now);
+    long closedMillis =
+        stored == null
+            ? 0
+            : closedMillis(stored, stored.isUnchanged(transition.view()), command.rule(), now);
     NamespaceRecord changed =
         new NamespaceRecord(
             envelope.tenant(),
             command.namespace(),
             stored == null ? transition.takeNamespaceNumber() : stored.number(),
-            stored == null ? firstGeneration(transition, envelope) : stored.generation() + 1,
+            stored == null
+                ? NamespaceRecord.firstGeneration(transition.view(), envelope.tenant())
+                : stored.generation() + 1,
             rule,
             new PastUse(reserved, closedMillis, known || declaredNeverIssued, formerTemplates),
             /* deleted= */ false,
@@ -387,11 +391,13 @@ public final class NamespaceRules {
   /**
    * Returns the time up to which periods without a line stay closed under a new rule. The old rule
    * may have allowed deleting the line of a period that the new rule would keep open.
+   *
+   * @param unchanged whether it is known to be {@linkplain NamespaceRecord#isUnchanged unchanged}
    */
-  public static long closedMillis(NamespaceRecord stored, NamespaceRule next, long time) {
+  public static long closedMillis(
+      NamespaceRecord stored, boolean unchanged, NamespaceRule next, long time) {
     long late = lateMillis(stored.rule());
-    boolean young =
-        stored.generation() == 1 && time < stored.changedMillis() + DELETABLE_AFTER_MILLIS;
+    boolean young = unchanged && time < stored.changedMillis() + DELETABLE_AFTER_MILLIS;
     return !stored.pastUse().reserved() || young || lateMillis(next) <= late
         ? stored.pastUse().closedMillis()
         : Math.max(stored.pastUse().closedMillis(), time - late);
@@ -405,10 +411,6 @@ public final class NamespaceRules {
   private static long lateMillis(NamespaceRule rule) {
     SequenceRule sequence = rule.sequence();
     return sequence == null ? 0 : sequence.periods().lateMillis();
-  }
-
-  private static long firstGeneration(Transition transition, Envelope envelope) {
-    return TenantRecord.predecessorOf(transition.view(), envelope.tenant()).generation() + 1;
   }
 
   /** Returns a rejection if the tenant can't have another namespace, or null. */

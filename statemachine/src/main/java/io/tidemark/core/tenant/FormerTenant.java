@@ -95,9 +95,10 @@ public final class FormerTenant {
       }
     }
     if (held) {
-      return TenantRules.inUse(
-          "the deleted tenant %s still holds a lease or a worker number; wait until it has expired, or take another name"
-              .formatted(tenant));
+      return taken(
+          transition,
+          tenant,
+          "and the name is free only once its leases and worker numbers have expired");
     }
     forget(transition, tenant);
     return null;

@@ -4,21 +4,15 @@ import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
-import io.tidemark.access.SecretHash;
-import io.tidemark.core.TestCluster;
 import io.tidemark.core.TestCommands;
-import io.tidemark.core.TestProcess;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.command.Command;
-import io.tidemark.core.command.Envelope;
-import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.CompensationCommand;
@@ -27,13 +21,13 @@ import io.tidemark.core.compensation.CompensationRecord;
 import io.tidemark.core.compensation.CompensationState;
 import io.tidemark.core.compensation.WebhookSecret;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.line.LineOutcome;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceOutcome;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
-import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionOutcome;
 import io.tidemark.core.value.NamespaceName;
@@ -42,62 +36,9 @@ import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import java.util.HexFormat;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-final class TenantRulesTest {
-  private static final TenantId ACME = new TenantId("acme");
-  private static final AccessKeyId ROOT = new AccessKeyId("root000000000000");
-  private static final AccessKeyId SHOP = new AccessKeyId("shop000000000000");
-  private static final SecretHash SECRET = SecretHash.of("secret");
-  private static final long DAY = 86_400_000;
-
-  private final TestCluster cluster = TestCluster.withTime();
-  private final TestProcess n1 = cluster.start("n1");
-
-  @BeforeEach
-  void makeRoot() {
-    propose(Principal.ofDisk("n1"), TenantId.DEFAULT, new AccessCommand.ResetRootKey(ROOT, SECRET));
-  }
-
-  private Outcome propose(Principal principal, TenantId tenant, Command command) {
-    return cluster
-        .apply(
-            new Envelope(
-                n1.node(),
-                n1.incarnation(),
-                cluster.nowMillis(),
-                cluster.nextNonce(),
-                tenant,
-                principal.text(),
-                "r-1",
-                command.featureLevel(),
-                command))
-        .outcome();
-  }
-
-  private Outcome byRoot(TenantId tenant, Command command) {
-    return propose(Principal.of(ROOT), tenant, command);
-  }
-
-  private Outcome put(TenantId tenant, String namespace) {
-    return propose(
-        Principal.ANONYMOUS,
-        tenant,
-        TestCommands.putNamespace(
-            new NamespaceName(namespace),
-            NamespaceRule.of(SequenceRule.DEFAULT),
-            Precondition.none()));
-  }
-
-  private void limit(long perDay, long namespaces) {
-    assertInstanceOf(
-        AccessOutcome.TenantStored.class,
-        byRoot(
-            TenantId.DEFAULT,
-            new AccessCommand.PutTenant(ACME, new TenantLimits(0, perDay, namespaces))));
-  }
-
+final class TenantRulesTest extends TenantScenario {
   @Test
   void onlyARootKeyCanCreateTenants() {
     assertRejected(
@@ -293,5 +234,25 @@ final class TenantRulesTest {
     assertEquals(
         new AccessOutcome.TenantDeleted(ACME),
         byRoot(TenantId.DEFAULT, new AccessCommand.DeleteTenant(ACME)));
+  }
+
+  @Test
+  void aSuspendedTenantRenewsOnlyWhatItStillHolds() {
+    limit(0, 0);
+    NamespaceName job = new NamespaceName("job");
+    List<Command> renewals =
+        List.of(
+            new LeaseCommand.Acquire(job, "h", 5_000),
+            new LeaseCommand.ClaimNumber(job, "h", 4, 5_000, null));
+    renewals.forEach(command -> accepted(ACME, command));
+    accepted(TenantId.DEFAULT, new TenantCommand.SetSuspended(ACME, true));
+    renewals.forEach(command -> accepted(ACME, command));
+
+    cluster.passMillis(10_000);
+
+    for (Command command : renewals) {
+      cluster.assertRejectedWithoutTrace(
+          RejectionReason.TENANT_SUSPENDED, () -> byRoot(ACME, command));
+    }
   }
 }

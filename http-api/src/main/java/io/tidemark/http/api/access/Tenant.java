@@ -3,16 +3,20 @@ package io.tidemark.http.api.access;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.http.api.HoldingNode;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.access.TenantService.TenantChange;
 import io.tidemark.node.access.TenantState;
 import io.tidemark.node.access.TenantStatus;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param state whether the tenant is served; absent before version 1.2
  * @param deletedAt when the tenant was deleted, if that is known
  * @param purgedRows how many rows its purge has erased so far
- * @param deletedNamespaces after an undelete, up to 1,000 of its deleted namespaces. Put a rule
- *     again to get its documents and counters back
+ * @param deletedNamespaces after an undelete, the rules of up to 1,000 of its deleted namespaces,
+ *     by name. Put a rule again to get its documents and counters back
  */
 public record Tenant(
     String name,
@@ -39,10 +43,10 @@ public record Tenant(
     @JsonInclude(NON_NULL) @Nullable List<String> inForceOn,
     @JsonInclude(NON_NULL) @Nullable List<HoldingNode> stillHolding,
     @JsonInclude(NON_NULL) @Nullable TenantQuotas previousLimits,
-    @Nullable TenantState state,
+    @Schema(oneOf = TenantState.class) @Nullable String state,
     @JsonInclude(NON_NULL) @Nullable Instant deletedAt,
     @JsonInclude(NON_NULL) @LongAsString @Nullable Long purgedRows,
-    @JsonInclude(NON_NULL) @Nullable List<Namespace> deletedNamespaces) {
+    @JsonInclude(NON_NULL) @Nullable Map<String, Object> deletedNamespaces) {
 
   public static Tenant of(TenantStatus status) {
     return of(status, null, null);
@@ -53,14 +57,15 @@ public record Tenant(
   }
 
   public static Tenant undeleted(TenantChange change, List<NamespaceRecord> tombstones) {
-    return of(
-        TenantStatus.of(change.tenant()), change, tombstones.stream().map(Namespace::of).toList());
+    Map<String, Object> rules = new LinkedHashMap<>();
+    tombstones.forEach(deleted -> rules.put(deleted.name().value(), Namespace.ruleFields(deleted)));
+    return of(TenantStatus.of(change.tenant()), change, rules);
   }
 
   private static Tenant of(
       TenantStatus status,
       @Nullable TenantChange change,
-      @Nullable List<Namespace> deletedNamespaces) {
+      @Nullable Map<String, Object> deletedNamespaces) {
     TenantRecord stored = status.record();
     boolean purged = status.state() == TenantState.PURGING || status.state() == TenantState.PURGED;
     return new Tenant(
@@ -71,7 +76,7 @@ public record Tenant(
         change == null ? null : Conversions.inForceOn(change.inForce()),
         change == null ? null : Conversions.stillHolding(change.inForce()),
         change == null ? null : change.previous().map(TenantQuotas::of).orElse(null),
-        status.state(),
+        ApiNames.of(status.state()),
         Conversions.time(status.deletedMillis()),
         purged ? status.purgedRows() : null,
         deletedNamespaces);

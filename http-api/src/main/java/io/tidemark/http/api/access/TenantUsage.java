@@ -2,6 +2,7 @@ package io.tidemark.http.api.access;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.tidemark.core.tenant.DailyUsage;
+import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
 import io.tidemark.node.access.TenantService;
 import io.tidemark.node.access.TenantState;
@@ -19,7 +20,11 @@ import java.util.function.Predicate;
  * @param limits the tenant's quotas
  * @param days the days on which it used anything, oldest first
  */
-public record TenantUsage(String tenant, TenantState state, TenantQuotas limits, List<Day> days) {
+public record TenantUsage(
+    String tenant,
+    @Schema(oneOf = TenantState.class) String state,
+    TenantQuotas limits,
+    List<Day> days) {
 
   /**
    * The usage of one day.
@@ -47,6 +52,9 @@ public record TenantUsage(String tenant, TenantState state, TenantQuotas limits,
       }
     }
     return new TenantUsage(
-        tenant.name().value(), tenant.state(), TenantQuotas.of(tenant.record().limits()), days);
+        tenant.name().value(),
+        ApiNames.of(tenant.state()),
+        TenantQuotas.of(tenant.record().limits()),
+        days);
   }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Shares grow with what this process has reserved on the same day. A reserved ID counts as
  *       used, so that count must stay close to the truth.
  *   <li>Once the log refuses a request size, it is refused from memory until the day ends, so a
- *       client that keeps retrying costs other clients nothing.
+ *       client that keeps retrying adds nothing to the log.
  * </ol>
  */
 public final class DailyQuota implements IdQuota {

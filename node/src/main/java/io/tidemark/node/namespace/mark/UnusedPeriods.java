@@ -69,7 +69,7 @@ public final class UnusedPeriods {
     if (rule != null && rule.hasSeriesLines()) {
       // The lines of a million series can't be searched, so go by the time of creation if known.
       return stored.pastUse().reserved()
-          && (stored.generation() > 1 || stored.changedMillis() < period.window().endMillis());
+          && (!stored.isUnchanged(view) || stored.changedMillis() < period.window().endMillis());
     }
     LineKey last = new LineKey(stored.tenant(), stored.number(), period.label());
     LineKey first = new LineKey(stored.tenant(), stored.number(), PeriodLabel.NONE);

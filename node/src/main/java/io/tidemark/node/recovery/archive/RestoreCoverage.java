@@ -1,5 +1,6 @@
 package io.tidemark.node.recovery.archive;
 
+import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.incarnation.IncarnationRecord;
 import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineRecord;
@@ -70,6 +71,9 @@ public final class RestoreCoverage {
    */
   private static long nextValue(View view, Owner owner, PeriodLabel label, TimeWindow period) {
     NamespaceRecord former = owner.namespace();
+    if (DeletedTenant.isPermanent(view, former.tenant())) {
+      return Long.MAX_VALUE;
+    }
     NamespaceRecord namespace = view.table(NamespaceRecord.TABLE).get(former.key());
     if (namespace == null) {
       namespace =

@@ -126,7 +126,9 @@ public record DocumentIssuing(IdIssuing issuing, ClusterState state, SequencePri
 
   /** Returns whether the cluster has a result for the request's ref or idempotency key. Blocks. */
   public boolean isRetry(IssueRequest request) {
-    return state.ungated().read(view -> isRetry(view, request));
+    ClusterState ungated = state.ungated();
+    return ungated.readLocal(view -> isRetry(view, request))
+        || ungated.read(view -> isRetry(view, request));
   }
 
   private static boolean isRetry(View view, IssueRequest request) {

@@ -141,7 +141,22 @@ final class QuotasTest {
       thread.join();
     }
     assertEquals(200, granted.get());
-    assertEquals(1, days.requested);
+    assertTrue(days.requested <= 10, () -> days.requested + " shares");
+  }
+
+  @Test
+  void theReservedCountStaysCloseToWhatWasIssuedOnEachDay() {
+    AtomicLong millis = new AtomicLong();
+    Days days = new Days(10_000_000, millis);
+    DailyQuota node = quota(10_000_000, millis, days);
+    for (long day = 0; day < 2; day++, millis.addAndGet(DailyQuota.DAY_MILLIS)) {
+      for (int issued = 1; issued <= 20_000; issued++) {
+        assertTrue(isGranted(node.take(1)));
+        long unused = days.taken.get(day) - issued;
+        assertTrue(unused < issued && unused <= Math.max(100, issued / 10));
+      }
+    }
+    assertTrue(days.requested < 120, () -> days.requested + " shares");
   }
 
   @Test

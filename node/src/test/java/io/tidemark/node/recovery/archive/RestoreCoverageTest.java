@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.ReplicatedState;
+import io.tidemark.core.access.DeletedTenant;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
@@ -38,6 +40,7 @@ import io.tidemark.store.MemoryStore;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -80,6 +83,19 @@ final class RestoreCoverageTest {
     assertEquals(
         tooLow,
         withDocuments(5).read(view -> RestoreCoverage.shortfall(view, restored::read)).isPresent());
+  }
+
+  @Test
+  void theLinesOfAPurgedTenantNeedNoBound() {
+    MemoryStore restored = withDocuments(0);
+    restored.writeOnly(
+        tables ->
+            tables
+                .table(DeletedTenant.TABLE)
+                .put(TenantId.DEFAULT, new DeletedTenant(TenantRecord.BEGINNING, 0, true, 0)));
+
+    assertTrue(
+        withDocuments(5).read(view -> RestoreCoverage.shortfall(view, restored::read)).isEmpty());
   }
 
   private static MemoryStore withDocuments(int count) {
