@@ -2,6 +2,7 @@ package io.tidemark.tools.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Formats rows as aligned or tab-separated columns. */
 public final class Columns {
@@ -21,12 +22,13 @@ public final class Columns {
     List<List<String>> all = new ArrayList<>();
     all.add(header);
     all.addAll(rows);
+    int[] widths = IntStream.range(0, header.size()).map(column -> width(all, column)).toArray();
     StringBuilder text = new StringBuilder();
     for (List<String> row : all) {
       StringBuilder line = new StringBuilder();
       for (int column = 0; column < header.size(); column++) {
         String cell = row.get(column);
-        line.append(cell).repeat(' ', width(all, column) - cell.length()).append(GAP);
+        line.append(cell).repeat(' ', widths[column] - cell.length()).append(GAP);
       }
       text.append(line.toString().stripTrailing()).append('\n');
     }
