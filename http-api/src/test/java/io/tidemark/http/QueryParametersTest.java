@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class QueryParametersTest extends SharedServer {
 
+  private static final String READS = "GET .*|.*/(check|decode|preview|reconcile)";
   private static final Set<String> NUMBERING = Set.of("IDs", "Namespaces", "Transactions");
 
   static Stream<String> apiRoutes() {
@@ -72,6 +73,9 @@ final class QueryParametersTest extends SharedServer {
     if (!fields(own).contains("overwrite")) {
       foreign.remove("overwrite");
     }
+    if (route.matches(READS)) {
+      foreign.remove("dry_run");
+    }
     assertFalse(foreign.isEmpty());
 
     honoured.remove("tenant");
@@ -95,12 +99,55 @@ final class QueryParametersTest extends SharedServer {
         Stream.of(List.of(tags.split(" ", -1)), refused, dryRuns)
             .flatMap(Collection::stream)
             .collect(Collectors.joining("=1&", "?", "=1"));
-    if (!route.matches("GET .*|.*/(check|decode|preview|reconcile)")) {
+    if (!route.matches(READS)) {
       refused.addAll(dryRuns);
     }
     Reply reply = send(route, query, "");
     assertProblem(reply, 422, "request_invalid");
     assertEquals(refused, new TreeSet<>(reply.json().path("errors").findValuesAsText("field")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("apiRoutes")
+  void noRouteRefusesADryRunThatIsTurnedOff(String route) throws Exception {
+    // The last parameter keeps the request from being carried out.
+    Reply reply = send(route, "?dry_run=false&dryRun=False&dry-run=0&no_dry_run&tennant=a", "");
+    assertEquals(List.of("tennant"), reply.json().path("errors").findValuesAsText("field"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+          POST /generate?reference=tag                        | {'ref':'a'}             | 200
+          POST /v1/generate?Count=2                           | {'count':2}             | 200
+          POST /generate?reference=&dry_run=false             | {}                      | 200
+          POST /generate?reference=a                          | {'ref':null}            | 422
+          POST /generate?reference=a                          | {'series':'ref'}        | 422
+          POST /generate?dry_run=false&dry_run=true           | {}                      | 422
+          POST /generate?no_dry_run=false                     | {}                      | 422
+          POST /v1/namespaces/no/raise?Reason=a               | {'to':5,'reason':'a'}   | 404
+          POST /v1/namespaces/no/raise?Reason=a               | {'to':5}                | 422
+          POST /v1/namespaces/no/raise?Reason=a               | {'to':                  | 422
+          POST /v1/namespaces/no/raise?dryRun=true            | {'to':5,'dry_run':true} | 404
+          POST /v1/namespaces/no/raise?dry_run=true           | {'to':5}                | 422
+          POST /v1/namespaces/no/raise?dry_run=false          | {'to':5,'dry_run':true} | 422
+          PATCH /v1/namespaces/no?dry_run=False               | {}                      | 404
+          PATCH /v1/namespaces/no?dry_run=true&dryRun=true    | {}                      | 404
+          PATCH /v1/namespaces/no?dry_run=false&dryRun=true   | {}                      | 422
+          PATCH /v1/namespaces/no?immediateRetention=false    | {}                      | 404
+          PATCH /v1/namespaces/no?immediateRetention          | {}                      | 422
+          DELETE /v1/namespaces/no                            | {'dry_run': false}      | 404
+          DELETE /v1/namespaces/no?dry_run=true               | {'dry_run':true}        | 422
+          DELETE /v1/namespaces/no?tennant=a                  | {'tenant':'a'}          | 422
+          GET /v1/namespaces?pageToken=&dry_run=true          | ``                      | 200
+          """)
+  void aSlipIsIgnoredOnlyIfItMakesNoDifference(String request, String body, int status)
+      throws Exception {
+    Reply reply = send(request, "", body.replace('\'', '"'));
+    assertEquals(status, reply.status(), reply.body());
   }
 
   static Stream<String> writes() {

@@ -74,12 +74,12 @@ final class RequestRunner {
 
   /** Runs a non-blocking handler of a public route on the calling thread. */
   HttpResponse<?> inline(HttpRequest<?> request, Handler handler) {
-    return respond(of(request), handler);
+    return respond(of(request), checkingQuery(handler));
   }
 
   /** Runs a handler on a virtual thread. */
   CompletionStage<HttpResponse<?>> blocking(HttpRequest<?> request, Handler handler) {
-    return blocking(of(request), 0, handler);
+    return blocking(of(request), 0, checkingQuery(handler));
   }
 
   private CompletionStage<HttpResponse<?>> blocking(
@@ -183,16 +183,22 @@ final class RequestRunner {
       Exchange admitted = authentication.admit(exchange);
       exchange.request().setAttribute(ATTRIBUTE, admitted);
       TargetText.requireUtf8(exchange.request().getUri().toString());
-      checkQuery(exchange.request());
       return handler.handle(admitted);
     } catch (ProblemException e) {
       return responses.problem(exchange, e.problem());
     }
   }
 
-  private void checkQuery(HttpRequest<?> request) {
+  private Handler checkingQuery(Handler handler) {
+    return exchange -> {
+      checkQuery(exchange.request(), NO_BODY);
+      return handler.handle(exchange);
+    };
+  }
+
+  private void checkQuery(HttpRequest<?> request, byte[] body) {
     if (!request.getParameters().isEmpty()) {
-      queryCheck.check(routeOf(request), request.getParameters().names());
+      queryCheck.check(routeOf(request), request.getParameters().asMap(), body);
     }
   }
 
@@ -212,6 +218,7 @@ final class RequestRunner {
         bodyBytes,
         e -> {
           byte[] body = source.get();
+          checkQuery(e.request(), body);
           requireReadable(e, body);
           return handler.handle(e, body);
         });

@@ -8,6 +8,7 @@ import io.micronaut.http.annotation.Header;
 import io.micronaut.http.annotation.PathVariable;
 import io.micronaut.http.annotation.QueryValue;
 import io.micronaut.web.router.MethodBasedRouteMatch;
+import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.RecordBinder;
 import io.tidemark.http.problem.HttpProblems;
@@ -88,6 +89,9 @@ final class RouteArguments {
           .orElseThrow(() -> HttpProblems.invalid(name, "must be one of " + ApiNames.list(type)));
     }
     if (parameter.getWrapperType() == Boolean.class) {
+      if (name.equals(Irreversible.DRY_RUN) && QueryCheck.isOff(text)) {
+        return false; // As on the routes that have no dry run.
+      }
       if (!text.equals("true") && !text.equals("false")) {
         throw HttpProblems.invalid(name, "must be true or false");
       }

@@ -85,7 +85,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   static GenerateRequest read(RequestContext context, String query, byte[] body, boolean plain) {
     JsonFields fields = Requests.fields(body);
     if (!query.isEmpty()) {
-      addParameters(fields, query);
+      addParameters(fields, query, body);
     }
     boolean both = fields.has("namespace") && fields.has("format");
     Optional<NamespaceName> namespace = Requests.namespaceField(fields);
@@ -181,10 +181,10 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
   }
 
   /** Adds the query parameters that stand for body fields, and rejects misleading ones. */
-  private static void addParameters(JsonFields fields, String query) {
+  private static void addParameters(JsonFields fields, String query, byte[] body) {
     Map<String, List<String>> parameters = parameters(query);
     if (!FIELDS.containsAll(parameters.keySet())) {
-      QUERY_CHECK.check(QueryParameters.GENERATE, parameters.keySet());
+      QUERY_CHECK.check(QueryParameters.GENERATE, parameters, body);
     }
     for (String name : FIELDS) {
       List<String> values = parameters.getOrDefault(name, List.of());

@@ -1,20 +1,26 @@
 package io.tidemark.http.openapi;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.edge.QueryCheck;
+import io.tidemark.http.json.ApiJson;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import jakarta.inject.Singleton;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A route accepts the parameters that it declares. It rejects its own body fields, the
  * parameters and body fields of related routes, and near misses of its own names. A write also
  * rejects every request for a dry run that it would not honour. Other names are ignored, because
- * proxies and cache busters add them. Probes, metrics and the API reference ignore all names.
+ * proxies and cache busters add them. So is a near miss or a dry-run option that would change
+ * nothing if it were honoured. Probes, metrics and the API reference ignore all names.
  */
 @Singleton
 public final class QueryParameters implements QueryCheck {
@@ -35,7 +42,8 @@ public final class QueryParameters implements QueryCheck {
   private static final String TENANT = "tenant";
   private static final String DRY_RUN = "dry_run";
   private static final int FAULTS_MAX = 128;
-  private static final Pattern FIELD_NAME = Pattern.compile("(?<![\\w-])([\\w-]++)[\"']?\\s*+[:=]");
+  private static final Pattern FIELD =
+      Pattern.compile("(?<![\\w-])([\\w-]++)[\"']?\\s*+[:=](?=\\s*+[\"']?(\\w*+))");
 
   /** Filters and paging, which a caller may expect of any read. */
   private static final List<String> OF_READS =
@@ -54,14 +62,15 @@ public final class QueryParameters implements QueryCheck {
           "POST /v1/namespaces/{name}/documents/reconcile");
 
   @Override
-  public void check(String route, Set<String> parameters) {
+  public void check(String route, Map<String, List<String>> query, byte[] body) {
     Rules rules = Table.RULES.get(route);
     if (rules == null) {
       return;
     }
     List<FieldFault> faults = new ArrayList<>();
-    for (String name : parameters) {
-      String refusal = rules.refusal(name, parameters);
+    Sent sent = new Sent(query, body);
+    for (String name : query.keySet()) {
+      String refusal = rules.refusal(name, sent);
       if (refusal != null && faults.size() < FAULTS_MAX) {
         faults.add(new FieldFault(name, refusal));
       }
@@ -80,9 +89,10 @@ public final class QueryParameters implements QueryCheck {
     }
     // Not parsed, because such a body can be JSON, a form or anything else.
     int length = Math.min(body.length, ServerLimits.REQUEST_LINE_BYTES_MAX);
-    Matcher names = FIELD_NAME.matcher(new String(body, 0, length, StandardCharsets.UTF_8));
+    Matcher names = FIELD.matcher(new String(body, 0, length, StandardCharsets.UTF_8));
     while (names.find()) {
-      if (Spelling.of(names.group(1)).meansDryRun()) {
+      Spelling typed = Spelling.of(names.group(1));
+      if (typed.meansDryRun() && !declinesDryRun(typed, names.group(2))) {
         throw HttpProblems.invalid(
             names.group(1),
             rules.accepted().contains(DRY_RUN)
@@ -92,8 +102,58 @@ public final class QueryParameters implements QueryCheck {
     }
   }
 
-  /** A parameter or body field of a route, with the message for a near miss. */
-  private record Known(String name, Spelling spelling, String advice) {}
+  private static boolean declinesDryRun(Spelling name, String value) {
+    return name.negatesDryRun() != QueryCheck.isOff(value);
+  }
+
+  /** A request, whose body is parsed only if a refusal depends on it. */
+  private static final class Sent {
+    private final Map<String, List<String>> query;
+    private final byte[] body;
+    private @Nullable JsonNode fields;
+
+    Sent(Map<String, List<String>> query, byte[] body) {
+      this.query = query;
+      this.body = body;
+    }
+
+    List<String> values(String name) {
+      return query.getOrDefault(name, List.of());
+    }
+
+    boolean has(Known known) {
+      return query.containsKey(known.name())
+          || (known.inBody() && fields().hasNonNull(known.name()));
+    }
+
+    JsonNode fields() {
+      if (fields == null) {
+        try {
+          fields = ApiJson.MAPPER.readTree(body);
+        } catch (IOException e) {
+          fields = MissingNode.getInstance();
+        }
+      }
+      return fields;
+    }
+  }
+
+  /**
+   * A parameter or body field of a route.
+   *
+   * @param defaultValue empty unless it is a parameter that declares one
+   * @param advice the message for a near miss
+   */
+  private record Known(
+      String name, Spelling spelling, boolean inBody, String defaultValue, String advice) {
+
+    boolean isDefault(String value) {
+      // A flag without a value is meant to be on.
+      return defaultValue.equals("false")
+          ? QueryCheck.isOff(value)
+          : (value.isEmpty() || value.equals(defaultValue));
+    }
+  }
 
   /**
    * What one route accepts in its query.
@@ -108,24 +168,36 @@ public final class QueryParameters implements QueryCheck {
       @Nullable String dryRunRefusal) {
 
     /** Returns why a name is refused, or null if it is accepted or ignored. */
-    @Nullable String refusal(String name, Set<String> query) {
+    @Nullable String refusal(String name, Sent sent) {
       if (accepted.contains(name)) {
         return null;
       }
       Spelling typed = Spelling.of(name);
       if (dryRunRefusal != null && typed.meansDryRun()) {
-        return dryRunRefusal;
+        return agreesOnDryRun(name, typed, sent) ? null : dryRunRefusal;
       }
       // Frameworks mark their own parameters with an underscore, as in _format and _token.
       if (refused.containsKey(name) || name.startsWith("_")) {
         return refused.get(name);
       }
       for (Known meant : known) {
-        if (typed.resembles(meant.spelling()) && !query.contains(meant.name())) {
+        if (typed.resembles(meant.spelling())
+            && !sent.values(name).stream().allMatch(meant::isDefault)
+            && !sent.has(meant)) {
           return meant.advice();
         }
       }
       return null;
+    }
+
+    /** Returns whether the route does what an ignored dry-run option asks for. */
+    private boolean agreesOnDryRun(String name, Spelling typed, Sent sent) {
+      boolean isDryRun =
+          accepted.contains(DRY_RUN)
+              ? sent.values(DRY_RUN).equals(List.of("true"))
+              : (known.stream().anyMatch(each -> each.name().equals(DRY_RUN))
+                  && sent.fields().path(DRY_RUN).booleanValue());
+      return sent.values(name).stream().allMatch(value -> declinesDryRun(typed, value) != isDryRun);
     }
   }
 
@@ -137,7 +209,9 @@ public final class QueryParameters implements QueryCheck {
 
     static final Map<String, Rules> RULES = build();
 
-    private record Names(String route, List<String> queryParameters, List<String> bodyFields) {}
+    /** The names of a route. Each query parameter maps to its default value, or to "". */
+    private record Names(
+        String route, Map<String, String> queryParameters, List<String> bodyFields) {}
 
     private static Map<String, Rules> build() {
       GeneratedDocument document = GeneratedDocument.read();
@@ -168,8 +242,12 @@ public final class QueryParameters implements QueryCheck {
               .path("parameters")
               .valueStream()
               .filter(parameter -> parameter.path("in").asText().equals("query"))
-              .map(parameter -> parameter.path("name").asText())
-              .toList(),
+              .collect(
+                  Collectors.toMap(
+                      parameter -> parameter.path("name").asText(),
+                      parameter -> parameter.at("/schema/default").asText(),
+                      (first, _) -> first,
+                      LinkedHashMap::new)),
           document
               .bodySchema(operation)
               .path("properties")
@@ -179,7 +257,7 @@ public final class QueryParameters implements QueryCheck {
     }
 
     private static Rules rulesOf(Names call, List<Names> related) {
-      Set<String> accepted = new LinkedHashSet<>(call.queryParameters());
+      Set<String> accepted = new LinkedHashSet<>(call.queryParameters().keySet());
       accepted.add(TENANT); // The permission check honours it.
       if (call.route().equals(GENERATE)) {
         accepted.addAll(call.bodyFields());
@@ -187,7 +265,14 @@ public final class QueryParameters implements QueryCheck {
       List<Known> known =
           Stream.concat(accepted.stream(), call.bodyFields().stream())
               .distinct()
-              .map(name -> new Known(name, Spelling.of(name), advice(name, accepted)))
+              .map(
+                  name ->
+                      new Known(
+                          name,
+                          Spelling.of(name),
+                          call.bodyFields().contains(name),
+                          call.queryParameters().getOrDefault(name, ""),
+                          advice(name, accepted)))
               .toList();
       return new Rules(
           Set.copyOf(accepted), refusedBy(call, related), known, dryRunRefusal(call, accepted));
@@ -217,7 +302,7 @@ public final class QueryParameters implements QueryCheck {
       }
       for (Names other : related) {
         String reason = "%s (it belongs to %s)".formatted(unsupported, other.route());
-        other.queryParameters().forEach(name -> refused.putIfAbsent(name, reason));
+        other.queryParameters().keySet().forEach(name -> refused.putIfAbsent(name, reason));
         other.bodyFields().forEach(name -> refused.putIfAbsent(name, reason));
       }
       if (call.route().startsWith("GET ")) {
@@ -229,6 +314,7 @@ public final class QueryParameters implements QueryCheck {
       if (UNPAGED.contains(call.route())) {
         refused.remove("limit");
       }
+      refused.remove(DRY_RUN); // A read may ignore it, and a write decides by its value.
       // Released clients may tag their requests with these.
       refused.remove("from");
       refused.remove("order");

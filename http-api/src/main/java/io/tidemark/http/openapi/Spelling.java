@@ -1,13 +1,17 @@
 package io.tidemark.http.openapi;
 
+import java.util.List;
+
 /**
  * A parameter's name without case and punctuation, for recognizing near misses. A match refuses a
  * request, so the shorter a name is, the fewer slips count: {@code rev} is not {@code ref}, and
- * {@code data} is not {@code date}. Comparisons take linear time and allocate nothing.
+ * {@code data} is not {@code date}. Comparisons take linear time.
  */
 record Spelling(String letters) {
 
   private static final Spelling DRY_RUN = of("dry_run");
+  private static final List<String> NEGATIONS =
+      List.of("nodry", "notdry", "nondry", "skipdry", "disabledry");
 
   private static final int SWAP_LENGTH_MIN = 3;
   private static final int OMISSION_LENGTH_MIN = 5;
@@ -26,6 +30,11 @@ record Spelling(String letters) {
   /** Matches more than {@link #resembles}, because an ignored dry run does the most harm. */
   boolean meansDryRun() {
     return letters.equals("dry") || letters.contains(DRY_RUN.letters) || resembles(DRY_RUN);
+  }
+
+  /** Returns whether the name reverses its value, as {@code no_dry_run} does. */
+  boolean negatesDryRun() {
+    return NEGATIONS.stream().anyMatch(letters::contains);
   }
 
   /** Returns whether this is the known name, with at most one slip. */
