@@ -1,6 +1,8 @@
 package io.tidemark.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
@@ -42,6 +44,50 @@ final class ImportAdviceTest extends RegisterServer {
     assertEquals(List.of("invalid_row"), each(ambiguous.path("problems"), "code"));
     assertEquals(0, ambiguous.path("suggested_options").size());
     assertEquals(List.of("jump"), each(dryRun(file + "OAK-9000,b").path("problems"), "code"));
+  }
+
+  private static String export(String name) throws Exception {
+    return server.get("/v1/namespaces/" + name + "/documents", "Accept", "text/csv").body();
+  }
+
+  private static boolean warnsOf(JsonNode report, String text) {
+    return report.path("warnings").toString().contains(text);
+  }
+
+  @Test
+  void anExportWarnsOfReissuedNumbersUntilEveryCounterIsPastIt() throws Exception {
+    gapless("old", "{series}-{seq:2}");
+    gapless("a", "{series}-{seq:2}");
+    ok(generate("old", "series=A&ref=a"));
+    ok(generate("old", "series=B&ref=b"));
+    String file = export("old");
+
+    assertFalse(warnsOf(dryRun("id,ref\nA-01,a"), "issued again"));
+    assertTrue(warnsOf(dryRun(file), "after B-01 would be issued again"));
+    ok(server.post("/v1/namespaces/a/continue", json("{'after':'B-02'}")));
+    ok(server.post("/v1/namespaces/a/continue", json("{'after':'A-01'}")));
+    assertTrue(warnsOf(dryRun(file), "after A-01 would be issued again"));
+    ok(server.post("/v1/namespaces/a/continue", json("{'after':'A-02'}")));
+    assertFalse(warnsOf(dryRun(file), "issued again"));
+  }
+
+  @Test
+  void theImportItselfWarnsUnlessTheExportAddsNothing() throws Exception {
+    gapless("old", "N{seq:2}");
+    gapless("a", "N{seq:2}");
+    ok(generate("old", "ref=a"));
+    String file = export("old");
+
+    assertTrue(warnsOf(ok(server.post("/v1/namespaces/a/documents/import-file", file)), "voided"));
+    assertFalse(
+        warnsOf(ok(server.post("/v1/namespaces/old/documents/import-file", file)), "voided"));
+  }
+
+  @Test
+  void opaqueIdsFromElsewhereCallForAnotherTemplate() throws Exception {
+    gapless("a", "V-{opaque:12}");
+
+    assertTrue(warnsOf(dryRun("id,ref\nV-123456789012,a"), "another prefix or width"));
   }
 
   @Test

@@ -148,7 +148,7 @@ final class UploadsTest extends SharedServer {
 
     assertEquals(6, report.imported());
     assertEquals(List.of("null", "a", "b", "null"), listed("ref").subList(0, 4));
-    assertTrue(report.warnings().getLast().contains("imported without it"));
+    assertTrue(report.warnings().stream().anyMatch(each -> each.contains("imported without it")));
   }
 
   @Test

@@ -91,6 +91,7 @@ final class ImportPlan {
       checked.sort(ASCENDING);
       findRepeatedNumbers();
       findJumps(file, rows);
+      warnOfReissuedNumbers(file);
       exclusion(file, rows).forEach(findings::suggest);
     } catch (UnreadableFileException e) {
       findings.problem(e);
@@ -254,6 +255,35 @@ final class ImportPlan {
           "the column '%s' has several values (%s); unless all are numbered here, choose with"
               + " --where",
           file.typeHeading(), String.join(", ", types));
+    }
+  }
+
+  /** The source of the file may have handed out numbers that never became documents. */
+  private void warnOfReissuedNumbers(DocumentFile file) {
+    if (!totals.hasNewDocuments()) {
+      return;
+    }
+    boolean held = namespace.mark() != null && Boolean.TRUE.equals(namespace.mark().held());
+    if (IdFormat.isOpaque(namespace) && !held) {
+      findings.warn(
+          "each {opaque} sequence has its own order, so IDs from another cluster, tenant, namespace"
+              + " or system use up most of this one, and those that the file lacks can be issued"
+              + " again; for new IDs, use a template with another prefix or width");
+    } else if (file.isExport()) {
+      for (Checked each : checked.reversed()) {
+        ImportedLine line = totals.line(each.place().line());
+        if (line != null
+            && line.nextId() != null
+            && each.place().value() == line.to() - line.step()) {
+          findings.warn(
+              "an export lacks the numbers of voided, expired and open transactions, so any after"
+                  + " %s would be issued again; %s after the last number that was handed out in"
+                  + " each period and series",
+              each.place().id(),
+              held ? "resume" : "check the gap report of its source, and continue");
+          return;
+        }
+      }
     }
   }
 

@@ -41,6 +41,10 @@ final class ImportTotals {
             first.continued());
   }
 
+  boolean hasNewDocuments() {
+    return imported > 0;
+  }
+
   /** Returns a line, or null if the cluster's release doesn't report lines. */
   @Nullable ImportedLine line(String name) {
     return lines.get(name);

@@ -53,6 +53,11 @@ public final class IdFormat {
             : null);
   }
 
+  /** Returns whether a namespace prints its values in a secret order. */
+  public static boolean isOpaque(Namespace namespace) {
+    return templates(namespace.sequence()).stream().anyMatch(Template::isOpaque);
+  }
+
   private static List<Template> templates(Namespace.@Nullable SequenceSettings rule) {
     if (rule == null || rule.template() == null) {
       return List.of();

@@ -2,6 +2,7 @@ package io.tidemark.node.namespace.mark;
 
 import io.tidemark.core.line.ForeignValue;
 import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.DocumentDetails;
@@ -29,6 +30,11 @@ import java.util.Locale;
  */
 record LastId(String id, String series, PeriodSpan span, DocumentDetails details, long mark) {
 
+  /** The key of the permutation depends on the cluster's secret, the tenant and the name. */
+  static final String OPAQUE_ADVICE =
+      "IDs from another cluster, tenant, namespace or system can repeat here at any mark; to avoid"
+          + " them, use a template with another prefix or width";
+
   private static final DateTimeFormatter HOUR =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH", Locale.ROOT);
 
@@ -48,8 +54,11 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
     if (template != null && template.isOpaque()) {
       throw invalid(
           text,
-          "can't be continued from, because {opaque} prints the values in a random order; raise the"
-              + " mark to a value instead");
+          "can't be continued from, because {opaque} prints the values in a random order; "
+              + (RestoreHistory.isHeld(view, namespace)
+                  ? "a restore keeps that order, so import the missing documents, raise the mark"
+                        + " past any later values, and resume without an ID"
+                  : OPAQUE_ADVICE));
     }
     TypedIds.Match match;
     try {

@@ -33,6 +33,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.period.Period;
+import io.tidemark.template.Template;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.util.HashSet;
@@ -152,7 +153,7 @@ public final class MarkService {
       PeriodSpan span = spanOf(namespace, name, raise.period());
       Command command =
           new LineCommand.RaiseHighWaterMark(name, span.label(), raise.to(), span.proposed());
-      return new Raising(command, namespace, "", span.label(), List.of());
+      return new Raising(command, namespace, "", span.label(), opaqueWarning(namespace).toList());
     }
     NamespaceRecord namespace = StoredNamespaces.require(view, tenant, name);
     PeriodSpan span = spanOf(namespace, name, raise.period());
@@ -168,7 +169,20 @@ public final class MarkService {
             raise.reason());
     String series = Lines.areBySeries(namespace) ? raise.series() : "";
     return new Raising(
-        command, namespace, series, span.label(), SeriesWarnings.of(view, namespace, series));
+        command,
+        namespace,
+        series,
+        span.label(),
+        Stream.concat(SeriesWarnings.of(view, namespace, series).stream(), opaqueWarning(namespace))
+            .toList());
+  }
+
+  private static Stream<String> opaqueWarning(@Nullable NamespaceRecord namespace) {
+    SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+    Template template = rule == null ? null : rule.compiled();
+    return template != null && template.isOpaque()
+        ? Stream.of("each {opaque} sequence has its own order, so " + LastId.OPAQUE_ADVICE)
+        : Stream.empty();
   }
 
   /** Returns the period that a raise names. */
@@ -407,7 +421,7 @@ public final class MarkService {
    *
    * @param replayed whether the request was a replay and changed nothing
    * @param nextId the ID at the new mark; null if none is left
-   * @param warnings signs of a mistyped series
+   * @param warnings signs of a mistake, such as a mistyped series
    */
   public record Raised(
       long from, long to, boolean replayed, @Nullable String nextId, List<String> warnings) {}

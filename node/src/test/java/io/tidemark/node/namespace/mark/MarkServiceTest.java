@@ -143,6 +143,22 @@ final class MarkServiceTest {
   }
 
   @Test
+  void raisingAnOpaqueSequenceIsAdvisedOnlyAfterARestore() {
+    put("V-{opaque:6}", Reset.NONE);
+    String detail = problemOf(() -> continueAfter("V-123456")).detail();
+    assertTrue(detail.contains("another prefix") && !detail.contains("raise"), detail);
+    for (String reason : List.of("", "moved")) {
+      Raised raised = marks.previewRaise(CONTEXT, NAME, new Raise(Optional.empty(), "", 9, reason));
+      assertTrue(raised.warnings().getFirst().contains("can repeat"));
+    }
+
+    hold();
+    detail = problemOf(() -> marks.resume(CONTEXT, NAME, List.of("V-123456"), true)).detail();
+    assertTrue(detail.contains("raise the mark"), detail);
+    assertEquals(9, marks.raise(CONTEXT, NAME, new Raise(Optional.empty(), "", 9, ""), null).to());
+  }
+
+  @Test
   void aPlainRaiseStaysTheCommandThatOlderMembersKnow() {
     put("INV-{seq:4}", Reset.NONE);
     marks.raise(CONTEXT, NAME, new MarkService.Raise(Optional.empty(), "", 5, ""), null);
