@@ -4,6 +4,7 @@ import io.tidemark.node.config.ApiKeyFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,6 +62,7 @@ public final class ClientOptions {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "FORMAT",
+      preprocessor = CsvAlias.class,
       description = "One of ${COMPLETION-CANDIDATES} (default: table).")
   private Output output = Output.TABLE;
 
@@ -103,6 +105,11 @@ public final class ClientOptions {
         parseOption(
             "--ca-certificate or TIDEMARK_CA_CERTIFICATE", () -> Trust.in(Path.of(caCertificate)));
     return parsed.stream().map(endpoint -> endpoint.withTrust(trust)).toList();
+  }
+
+  /** Returns the tenant given by {@code --tenant}. */
+  public Optional<String> tenant() {
+    return Optional.of(tenant).filter(name -> !name.isEmpty());
   }
 
   /** Returns whether an API key was supplied. */

@@ -2,17 +2,15 @@ package io.tidemark.tools.document;
 
 import io.tidemark.http.api.file.SuggestedOption;
 import io.tidemark.http.file.table.Cells;
+import io.tidemark.tools.output.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Writes the user's command line with further options, quoted for a POSIX shell. */
 final class SuggestedCommand {
-
-  private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+:,./-][\\w@%+=:,./-]*");
 
   /** No option accepts this, so a command that is pasted unread decides nothing. */
   private static final String ANSWER = "ANSWER";
@@ -36,12 +34,12 @@ final class SuggestedCommand {
       }
       String alternatives =
           option.alternatives().stream()
-              .map(SuggestedCommand::quoted)
+              .map(ShellWords::quoted)
               .collect(Collectors.joining(" or "));
       explanations.add(
           "  %s %s%s"
               .formatted(
-                  joined(added),
+                  ShellWords.joined(added),
                   Cells.oneLine(option.reason()),
                   alternatives.isEmpty() ? "" : "; otherwise write " + alternatives));
     }
@@ -51,7 +49,7 @@ final class SuggestedCommand {
         options.stream().anyMatch(SuggestedOption::needsAnswer)
             ? "then run this, with your choice in place of each %s:".formatted(ANSWER)
             : "then run:");
-    lines.add("  " + spec.root().name() + " " + joined(words));
+    lines.add("  " + spec.root().name() + " " + ShellWords.joined(words));
     return lines;
   }
 
@@ -65,7 +63,7 @@ final class SuggestedCommand {
 
   private static String answers(CommandSpec spec, SuggestedOption question) {
     return Stream.concat(Stream.of(question.value()), question.alternatives().stream())
-        .map(value -> joined(words(spec, question.name(), value)))
+        .map(value -> ShellWords.joined(words(spec, question.name(), value)))
         .collect(Collectors.joining(" or "));
   }
 
@@ -88,13 +86,5 @@ final class SuggestedCommand {
         return;
       }
     }
-  }
-
-  private static String joined(List<String> words) {
-    return words.stream().map(SuggestedCommand::quoted).collect(Collectors.joining(" "));
-  }
-
-  private static String quoted(String word) {
-    return NEEDS_NO_QUOTES.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

@@ -43,6 +43,13 @@ public final class NewRoute {
     return CommandOutput.print(spec, result);
   }
 
+  /** Like {@link Fields#print}, but explains a 404. */
+  public static int printFields(CommandSpec spec, ClientOptions client, ApiResult result) {
+    return result instanceof ApiResult.Response response && response.succeeded()
+        ? Fields.print(spec, client, result)
+        : print(spec, result);
+  }
+
   private static boolean isFromEarlierRelease(ApiResult.Response response) {
     return response.status() == HttpURLConnection.HTTP_NOT_FOUND
         && response.text().contains("path_not_found");

@@ -92,8 +92,12 @@ public final class Pages {
       page = response.as(type);
       for (int i = 0; i < page.items().size(); i++) {
         T item = page.items().get(i);
-        if (filter.test(item)) {
+        if (!filter.test(item)) {
+          continue;
+        }
+        if (client.output() == ClientOptions.Output.JSON) {
           items.add(json.path(itemsField).get(i));
+        } else {
           rows.add(row.apply(item));
         }
       }
@@ -138,8 +142,9 @@ public final class Pages {
             + URLEncoder.encode(value, StandardCharsets.UTF_8);
   }
 
-  /** Returns the request for a page; the first one has no token. */
+  /** Returns the request for a page; the first one has no token. The path may set the size. */
   static ApiCall request(String path, @Nullable String token) {
-    return ApiCall.get(withParameter(withParameter(path, "limit", "1000"), "page_token", token));
+    String sized = path.matches(".*[?&]limit=.*") ? path : withParameter(path, "limit", "1000");
+    return ApiCall.get(withParameter(sized, "page_token", token));
   }
 }

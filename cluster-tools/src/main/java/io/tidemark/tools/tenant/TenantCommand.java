@@ -12,6 +12,11 @@ import picocli.CommandLine.Command;
       TenantListCommand.class,
       TenantGetCommand.class,
       TenantPutCommand.class,
-      TenantDeleteCommand.class
+      TenantUsageCommand.class,
+      TenantSuspendCommand.class,
+      TenantResumeCommand.class,
+      TenantDeleteCommand.class,
+      TenantUndeleteCommand.class,
+      TenantPurgeCommand.class
     })
 public final class TenantCommand {}

@@ -17,7 +17,9 @@ import picocli.CommandLine.Spec;
     name = "delete",
     description = {
       "Delete a tenant that has no keys or namespaces.",
-      "This is final. On a terminal, it asks for confirmation."
+      "Its token issuers and destinations are removed. Its documents are kept: 'tidemark tenant"
+          + " undelete' brings it back, and 'tidemark tenant purge' erases it.",
+      "On a terminal, it asks for confirmation."
     },
     footer = {"", "Example:", "  tidemark tenant delete acme"})
 final class TenantDeleteCommand implements Callable<Integer> {
@@ -32,8 +34,8 @@ final class TenantDeleteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     String consequence =
-        ("This can't be undone: %s loses its token issuers, and its documents can't be read. If it"
-             + " had numbers, documents or committed transactions, its name can't be used again.")
+        ("%s loses its token issuers and destinations for good. Its documents are kept, but can't"
+                + " be read unless you undelete it.")
             .formatted(name);
     if (!consent.confirmOnTerminal(consequence, name)) {
       return ExitCode.FAILED.code();

@@ -2,6 +2,7 @@ package io.tidemark.http.csv;
 
 import de.siegmar.fastcsv.writer.CsvWriter;
 import de.siegmar.fastcsv.writer.LineDelimiter;
+import io.tidemark.http.api.access.TenantUsage;
 import io.tidemark.http.api.id.ListedDocument;
 import io.tidemark.http.api.namespace.Gap;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +31,17 @@ public final class CsvTable<T> {
 
   private final CsvFormat format;
   private final List<String> columns;
-  private final Function<T, List<String>> row;
+  private final BiConsumer<T, Consumer<List<String>>> rows;
 
   private CsvTable(CsvFormat format, List<String> columns, Function<T, List<String>> row) {
+    this(format, columns, (item, out) -> out.accept(row.apply(item)));
+  }
+
+  private CsvTable(
+      CsvFormat format, List<String> columns, BiConsumer<T, Consumer<List<String>>> rows) {
     this.format = format;
     this.columns = columns;
-    this.row = row;
+    this.rows = rows;
   }
 
   /** Returns the table of documents. Plain cells are exact, so that they can be imported. */
@@ -92,6 +100,24 @@ public final class CsvTable<T> {
                 escaped(format, gap.transaction())));
   }
 
+  /** Returns the table of usage, with a line for each tenant and day. */
+  public static CsvTable<TenantUsage> usage(CsvFormat format) {
+    return new CsvTable<>(
+        format,
+        List.of("tenant", "date", "documents", "imported", "transactions"),
+        (usage, out) -> {
+          for (TenantUsage.Day day : usage.days()) {
+            out.accept(
+                List.of(
+                    format.text(usage.tenant()),
+                    format.text(day.date()),
+                    Long.toString(day.documents()),
+                    Long.toString(day.imported()),
+                    Long.toString(day.transactions())));
+          }
+        });
+  }
+
   private static String escaped(CsvFormat format, @Nullable Object value) {
     String text = Objects.toString(value, "");
     return !format.excel() && !text.isEmpty() && FORMULAS.indexOf(text.charAt(0)) >= 0
@@ -104,9 +130,9 @@ public final class CsvTable<T> {
     return format.preamble() + lines(List.of(columns));
   }
 
-  /** Returns one line for each item. */
+  /** Returns the lines of these items. */
   public String rows(List<T> items) {
-    return lines(items.stream().map(row).toList());
+    return lines(items.stream().<List<String>>mapMulti(rows).toList());
   }
 
   private String lines(List<List<String>> records) {
