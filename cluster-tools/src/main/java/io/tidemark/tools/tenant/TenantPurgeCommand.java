@@ -42,7 +42,8 @@ final class TenantPurgeCommand implements Callable<Integer> {
       "A purge is final: the tenant's namespaces, documents, refs, transactions and usage are"
           + " erased, and its name can't be used again.";
   static final String REMAINS =
-      "Its audit events and idempotency records remain until they expire. Earlier backups,"
+      "Its audit events and idempotency records remain until they expire, and erased rows"
+          + " stay on disk until compaction. Earlier backups,"
           + " archives and exports keep its data until you delete them.";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
