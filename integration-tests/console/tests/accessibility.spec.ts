@@ -42,6 +42,7 @@ const PAGES = {
   requests: '/logs?path=/v1/keys',
   keys: '/keys',
   tenants: '/tenants',
+  tenant: '/tenants/default',
 };
 
 async function violations(page: Page) {

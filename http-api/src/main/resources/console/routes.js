@@ -19,9 +19,10 @@ import { reconcilePage } from './pages/register/reconcile.js';
 import { registersPage } from './pages/register/registers.js';
 import { requestsPage } from './pages/requests.js';
 import { searchPage } from './pages/search.js';
-import { tenantsPage } from './pages/tenants.js';
+import { tenantPage, tenantsPage } from './pages/tenants.js';
 import { transactionPage } from './pages/transaction.js';
 import { transactionsPage } from './pages/transactions.js';
+import { usagePage } from './pages/usage.js';
 import { empty } from './ui/parts.js';
 
 /** @type {{ id: IconName, name: string, page: string, needs: Permission }[]} */
@@ -64,6 +65,8 @@ const ROUTES = [
   { path: '/logs', section: 'requests', needs: 'operate', open: requestsPage },
   { path: '/keys', section: 'access', needs: 'audit', open: keysPage },
   { path: '/tenants', section: 'access', needs: 'root', open: tenantsPage },
+  { path: '/tenants/*', section: 'access', needs: 'root', open: tenantPage },
+  { path: '/usage', section: 'access', needs: 'audit', open: usagePage },
 ];
 
 export function allowedSections() {

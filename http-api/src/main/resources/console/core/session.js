@@ -3,7 +3,7 @@
 /** @import { CallerIdentity } from '#api' */
 import { ApiError, call, credential, selectedTenant } from './api.js';
 
-/** @typedef {'issue' | 'read' | 'manage' | 'audit' | 'keys' | 'monitor' | 'operate' | 'root'} Permission */
+/** @typedef {'issue' | 'read' | 'manage' | 'audit' | 'keys' | 'monitor' | 'operate' | 'cluster_audit' | 'root'} Permission */
 
 /** @type {{ caller: CallerIdentity | null }} */
 export const session = { caller: null };

@@ -6,6 +6,7 @@ import { html, nothing } from 'lit-html';
 import { path } from '../core/api.js';
 import { can, session } from '../core/session.js';
 import { ask, inform, toast } from '../ui/dialog.js';
+import { filters } from '../ui/form.js';
 import { code, relativeTime, time } from '../ui/format.js';
 import { badge, copyable, empty, loaded, notice, tabs } from '../ui/parts.js';
 import { pagedTable } from '../ui/table.js';
@@ -31,9 +32,10 @@ const CLUSTER_ROLES = [
 export function accessTabs(current) {
   const links = [
     { name: 'API keys', page: '/keys' },
-    { name: 'Tenants', page: '/tenants' },
+    { name: 'Usage', page: '/usage' },
+    ...(can('root') ? [{ name: 'Tenants', page: '/tenants' }] : []),
   ];
-  return can('root') ? tabs(links.map((link) => ({ ...link, current: link.page === current }))) : nothing;
+  return tabs(links.map((link) => ({ ...link, current: link.page === current })));
 }
 
 /**
@@ -41,8 +43,9 @@ export function accessTabs(current) {
  * @returns {Page}
  */
 export function keysPage(view) {
+  const { search, page } = view.query;
   /** @type {Resource<KeyPage>} */
-  const list = view.load({ path: '/v1/keys', query: { page_token: view.query.page, limit: 50 } });
+  const list = view.load({ path: '/v1/keys', query: { search, page_token: page, limit: 50 } });
   /** @param {() => Promise<void>} change */
   const thenReload = (change) => () => change().then(list.reload);
 
@@ -59,12 +62,15 @@ export function keysPage(view) {
       ${accessTabs('/keys')}
       ${session.caller?.access === 'enforce' ? nothing : notice('warning', 'Access control is not enforced', 'Anyone who can reach a node can use it without a key.')}
       <section class="card">
+        ${filters(view, [{ name: 'search', label: 'Name or id contains', type: 'search' }])}
         ${loaded(list, (value) =>
           pagedTable({
             name: 'API keys',
             rows: value.keys,
             next: value.next_page_token,
-            whenEmpty: empty('No keys yet', 'Give each application and each person a key of their own.'),
+            whenEmpty: search
+              ? empty('No match', html`No key has ${code(search)} in its name or id.`)
+              : empty('No keys yet', 'Give each application and each person a key of their own.'),
             columns: [
               ['Key', nameCell, 'text'],
               ['Roles', roles, 'text'],

@@ -1,124 +1,133 @@
-// Tenants and their quotas.
+// The list of tenants, and the page of one.
 
 /** @import { Tenant, Tenants } from '#api' */
 /** @import { Page, Resource, View } from '../core/view.js' */
 import { html, nothing } from 'lit-html';
-import { ApiError, path } from '../core/api.js';
-import { href } from '../core/router.js';
+import { path } from '../core/api.js';
+import { here, href, navigate } from '../core/router.js';
 import { session } from '../core/session.js';
-import { ask, toast } from '../ui/dialog.js';
-import { count, time } from '../ui/format.js';
-import { loaded } from '../ui/parts.js';
-import { table } from '../ui/table.js';
+import { filters } from '../ui/form.js';
+import { count, counted, time } from '../ui/format.js';
+import { badge, card, empty, facts, loaded, notice } from '../ui/parts.js';
+import { pagedTable } from '../ui/table.js';
 import { accessTabs } from './keys.js';
+import { AFTER_A_PURGE, editTenant, tenantButtons } from './tenant-changes.js';
+import { quota, seesAllUsage, usageReport } from './usage.js';
 
-/** @type {[name: 'ids_per_second' | 'ids_per_day' | 'namespaces', label: string][]} */
-const QUOTAS = [
-  ['ids_per_second', 'IDs per second'],
-  ['ids_per_day', 'IDs per day'],
-  ['namespaces', 'Namespaces'],
-];
+const REFRESH_MILLIS = 2000;
 
 /**
  * @param {View} view
  * @returns {Page}
  */
 export function tenantsPage(view) {
+  const { search, state, page } = view.query;
   /** @type {Resource<Tenants>} */
-  const list = view.load({ path: '/v1/tenants' });
-  /** @param {() => Promise<void>} change */
-  const thenReload = (change) => () => change().then(list.reload);
-  const names = () => list.value?.tenants.map((tenant) => tenant.name) ?? [];
+  const list = view.load(
+    { path: '/v1/tenants', query: { search, state, page_token: page, limit: 50 } },
+    { every: state === 'purging' ? REFRESH_MILLIS : undefined },
+  );
+
+  async function create() {
+    const created = await editTenant(undefined);
+    // It may belong on another page.
+    if (created) navigate(href('/tenants', { search: created.name }));
+  }
 
   /** @param {Tenant} tenant */
-  const buttons = (tenant) => html`
-    <button type="button" aria-label="Quotas of ${tenant.name}" @click=${thenReload(() => edit(tenant, []))}>Quotas</button>
-    ${tenant.name === 'default' ? nothing : html`<button type="button" aria-label="Delete ${tenant.name}" @click=${thenReload(() => remove(tenant))}>Delete</button>`}`;
+  const details = ({ name }) =>
+    html`<a href=${href(path`/tenants/${name}`)} aria-label="Details of ${name}">Details</a>`;
 
   return {
     title: 'Tenants',
-    actions: () =>
-      html`<button type="button" class="primary" ?disabled=${!list.value} @click=${thenReload(() => edit(undefined, names()))}>New tenant</button>`,
+    actions: () => html`<button type="button" class="primary" @click=${create}>New tenant</button>`,
     content: () => html`
       ${accessTabs('/tenants')}
       <section class="card">
-        ${loaded(list, ({ tenants }) =>
-          table('Tenants', tenants, [
-            ['Tenant', nameCell],
-            ['Keys', (tenant) => count(tenant.keys), 'number'],
-            ['IDs per second', (tenant) => quota(tenant.limits.ids_per_second), 'number'],
-            ['IDs per day', (tenant) => quota(tenant.limits.ids_per_day), 'number'],
-            ['Namespaces', (tenant) => quota(tenant.limits.namespaces), 'number'],
-            ['Created', (tenant) => time(tenant.created_at)],
-            ['Actions', buttons, 'buttons'],
-          ]),
+        ${filters(view, [
+          { name: 'search', label: 'Name contains', type: 'search' },
+          {
+            name: 'state',
+            label: 'State',
+            options: [['', 'active or suspended'], 'active', 'suspended', 'deleted', 'purging', 'purged'],
+          },
+        ])}
+        ${loaded(list, (value) =>
+          pagedTable({
+            name: 'Tenants',
+            rows: value.tenants,
+            next: value.next_page_token,
+            whenEmpty: empty('No match', 'Change the name or the state.'),
+            columns: [
+              ['Tenant', nameCell, 'text'],
+              ['State', (tenant) => html`${badge(tenant.state ?? 'active')} ${details(tenant)}`],
+              ['Keys', (tenant) => count(tenant.keys), 'number'],
+              ['IDs per second', (tenant) => quota(tenant.limits.ids_per_second), 'number'],
+              ['IDs per day', (tenant) => quota(tenant.limits.ids_per_day), 'number'],
+              ['Namespaces', (tenant) => quota(tenant.limits.namespaces), 'number'],
+              ['Actions', (tenant) => tenantButtons(tenant, list.reload), 'buttons'],
+            ],
+          }),
         )}
       </section>`,
   };
-}
-
-/** @param {string | number | null | undefined} limit */
-function quota(limit) {
-  return limit == null ? html`<span class="muted">no limit</span>` : count(limit);
 }
 
 /**
  * Only a root key can enter another tenant, even while access control is off.
  * @param {Tenant} tenant
  */
-function nameCell({ name }) {
-  if (!session.caller?.root) return html`<strong>${name}</strong>`;
+function nameCell({ name, state }) {
+  if (!session.caller?.root || (state !== 'active' && state !== 'suspended')) return html`<strong>${name}</strong>`;
   return html`<a href=${href('/keys', { tenant: name === session.caller.tenant ? null : name })}><strong>${name}</strong></a>`;
 }
 
 /**
- * @param {Tenant | undefined} tenant undefined to create one
- * @param {string[]} taken names that a new tenant can't have, because PUT would replace their quotas
+ * @param {View} view
+ * @param {string} name
+ * @returns {Page}
  */
-async function edit(tenant, taken) {
-  const quotas = QUOTAS.map(([name, label]) => ({
-    name,
-    label,
-    value: String(tenant?.limits[name] ?? ''),
-    placeholder: 'no limit',
-  }));
-  /** @type {Tenant | undefined} */
-  const saved = await ask({
-    title: tenant ? `Quotas of ${tenant.name}` : 'New tenant',
-    fields: tenant ? quotas : [{ name: 'name', label: 'Name', required: true }, ...quotas],
-    confirm: tenant ? 'Save quotas' : 'Create tenant',
-    request: (values) => {
-      const name = tenant?.name ?? values.name ?? '';
-      if (taken.includes(name)) throw new ApiError(409, { title: 'The name is taken', detail: 'Choose another name.' });
-      const limits = Object.fromEntries(QUOTAS.map(([quota, label]) => [quota, wholeNumber(label, values[quota])]));
-      return { method: 'PUT', path: path`/v1/tenants/${name}`, body: { limits } };
-    },
-  });
-  if (saved) toast(`Saved tenant ${saved.name}.`);
-}
+export function tenantPage(view, name) {
+  /** @type {Resource<Tenant>} */
+  const tenant = view.load(
+    { path: path`/v1/tenants/${name}`, query: { include_deleted: 'true' } },
+    { every: REFRESH_MILLIS },
+  );
+  const usage =
+    seesAllUsage() || name === session.caller?.tenant
+      ? usageReport(view, name)
+      : () => empty('Usage is not shown', "Sign in with a root key to see another tenant's usage.");
 
-/**
- * @param {string} label
- * @param {string | undefined} text digits, perhaps grouped as the table shows them
- */
-function wholeNumber(label, text) {
-  if (!text) return null;
-  const number = /^(\d+|\d{1,3}([, ]\d{3})+)$/.test(text) ? Number(text.replace(/\D/g, '')) : Number.NaN;
-  if (Number.isSafeInteger(number)) return number;
-  throw new ApiError(422, {
-    title: `${label} is not valid`,
-    detail: 'Enter a whole number of up to 15 digits, or nothing for no limit.',
-  });
+  /** @param {Tenant} value */
+  const status = (value) =>
+    card(
+      'Status',
+      facts({
+        State: badge(value.state ?? 'active'),
+        Keys: count(value.keys),
+        Created: time(value.created_at),
+        Deleted: time(value.deleted_at),
+      }),
+    );
+  return {
+    title: `Tenant ${name}`,
+    actions: () => (tenant.value ? tenantButtons(tenant.value, () => navigate(here({}))) : nothing),
+    content: () => html`
+      ${accessTabs('/tenants')}
+      ${loaded(tenant, (value) => html`${status(value)}${value.purged_rows == null ? usage() : purgeProgress(value)}`)}`,
+  };
 }
 
 /** @param {Tenant} tenant */
-async function remove({ name }) {
-  const deleted = await ask({
-    title: `Delete tenant ${name}?`,
-    text: "Its applications can no longer get IDs, its documents can never be read again, and its token issuers and destinations are removed. If it had numbers or documents, its name can't be used again. You can't undo this.",
-    confirm: 'Delete tenant',
-    destructive: true,
-    request: () => ({ method: 'DELETE', path: path`/v1/tenants/${name}` }),
-  });
-  if (deleted) toast(`Deleted tenant ${name}.`);
+function purgeProgress({ state, purged_rows: rows }) {
+  const erased = `${counted(rows ?? 0, 'row')} erased`;
+  const progress =
+    state === 'purged'
+      ? notice('good', `Purged: ${erased}`, AFTER_A_PURGE)
+      : notice(
+          'info',
+          `Purging: ${erased}`,
+          'It continues if you leave this page. If the count stands still, look for another purge ahead of it, or check the overview.',
+        );
+  return html`<div role="status">${progress}</div>`;
 }

@@ -49,7 +49,7 @@ export function inform(title, content) {
  * @param {Field[] | ((values: FormValues) => Field[])} [question.fields] a function if they depend on a choice
  * @param {string} question.confirm the label of the button
  * @param {boolean} [question.destructive]
- * @param {(values: FormValues) => ApiRequest} question.request may throw an ApiError
+ * @param {(values: FormValues) => ApiRequest | Promise<ApiRequest>} question.request may throw an ApiError
  * @returns {Promise<T | undefined>} the response, unless the user declined
  */
 export async function ask({ title, text, warnings = [], fields = [], confirm, destructive, request }) {
@@ -62,7 +62,7 @@ export async function ask({ title, text, warnings = [], fields = [], confirm, de
     async function submit(values) {
       draw(dialog, true);
       try {
-        response = call(request(values));
+        response = Promise.resolve(request(values)).then((made) => call(made));
         await response;
         dialog.close();
       } catch (thrown) {

@@ -42,7 +42,7 @@ export function pagedTable({ name, rows, next, columns, whenEmpty }) {
   if (rows.length > 0) return html`${table(name, rows, columns)}${pager(next)}`;
   const unfinished = empty(
     'No match so far',
-    'One request searches only part of a long history. The next page continues.',
+    'One request searches only part of a long list. The next page continues.',
   );
   return html`${next ? unfinished : whenEmpty}${pager(next)}`;
 }

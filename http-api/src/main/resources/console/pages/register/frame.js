@@ -104,15 +104,13 @@ export function scopeChoices(view, { name, period: current, series_counter: hasS
     const lists = [];
     if (periods) {
       const used = periods.value?.periods.map((each) => each.period) ?? [];
-      lists.push({
-        name: 'period',
-        label: 'Period',
-        options: distinct([ALL_PERIODS, current, scope.period, ...used]).reverse(),
-      });
+      const known = distinct([ALL_PERIODS, current, scope.period, ...used]).reverse();
+      // With more periods or series than a list can hold, any of them can be typed.
+      if (periods.value?.next_page_token) lists.push({ name: 'period', label: 'Period', suggestions: known });
+      else lists.push({ name: 'period', label: 'Period', options: known });
     }
     if (series) {
       const used = distinct([scope.series, ...(series.value?.series.map((each) => each.series) ?? [])]);
-      // With more series than a list can hold, any of them can be typed.
       if (series.value?.next_page_token)
         lists.push({ name: 'series', label: 'Series', placeholder: 'all', suggestions: used });
       else lists.push({ name: 'series', label: 'Series', options: [['', 'all'], ...used] });

@@ -34,6 +34,7 @@ import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 @Controller(value = "/v1/keys", consumes = MediaType.ALL, produces = MediaType.ALL)
 @Tag(name = "Access")
 final class ApiKeysResource {
+
+  private static final int SEARCHED_KEYS_MAX = 10_000;
 
   private final Services services;
 
@@ -53,18 +56,34 @@ final class ApiKeysResource {
    *
    * @param limit the maximum number of items to return
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
+   * @param search list only the keys whose id or description contains this text, ignoring case. One
+   *     request examines 10,000 keys, so an empty page can have a next one
    */
   @Get
   @RequiresPermission(Permission.AUDIT)
   KeyPage listKeys(
       Exchange exchange,
       @QueryValue(defaultValue = "100") @Min(1) @Max(1_000) int limit,
-      @QueryValue("page_token") @Nullable String pageToken) {
+      @QueryValue("page_token") @Nullable String pageToken,
+      @QueryValue @Nullable String search) {
     AccessKeyId after = pageToken == null ? null : id(pageToken);
-    List<ApiKeyRecord> keys = access().keys(exchange.context(), after, limit + 1);
+    String text = Objects.requireNonNullElse(search, "").strip().toLowerCase(Locale.ROOT);
+    int examined = text.isEmpty() ? limit : SEARCHED_KEYS_MAX;
+    List<ApiKeyRecord> keys = access().keys(exchange.context(), after, examined + 1);
+    List<ApiKeyRecord> found =
+        keys.stream().limit(examined).filter(key -> matches(key, text)).toList();
     return new KeyPage(
-        keys.stream().limit(limit).map(Key::of).toList(),
-        keys.size() > limit ? keys.get(limit - 1).id().value() : null);
+        found.stream().limit(limit).map(Key::of).toList(),
+        found.size() > limit ? tokenAfter(found, limit) : tokenAfter(keys, examined));
+  }
+
+  private static boolean matches(ApiKeyRecord key, String text) {
+    return key.id().value().contains(text)
+        || key.terms().description().toLowerCase(Locale.ROOT).contains(text);
+  }
+
+  private static @Nullable String tokenAfter(List<ApiKeyRecord> keys, int count) {
+    return keys.size() > count ? keys.get(count - 1).id().value() : null;
   }
 
   /** Create an API key. */
