@@ -67,7 +67,7 @@ final class TenantsResource {
   @Get
   @RequiresPermission(Permission.ROOT)
   TenantList listTenants(
-      @QueryValue @Min(1) @Max(1_000) @Nullable Integer limit,
+      @QueryValue @Min(1) @Max(1_000_000) @Nullable Integer limit,
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue @Nullable String search,
       @QueryValue @Nullable TenantState state) {
