@@ -105,6 +105,12 @@ record ReleasePart(String name, String script) {
     return List.of(
         new ReleasePart("large-models", LARGE_MODELS),
         test("long-export", "cluster-tools", "LongExportTest -Dtidemark.test.events=1000000"),
+        new ReleasePart(
+            "large-purge",
+            MAVEN
+                + "-pl integration-tests -am verify -Dit.test=TenantPurgeIT -Dtest=none"
+                + " -Dsurefire.failIfNoSpecifiedTests=false -Dtidemark.it.full=true"
+                + " -Dtidemark.test.documents=1000000"),
         test("simulation", "statemachine", "SimulationTest -Dsimulation.seeds=20000"),
         test(
             "simulation-archive",
