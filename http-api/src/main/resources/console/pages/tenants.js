@@ -24,7 +24,7 @@ export function tenantsPage(view) {
   const { search, state, page } = view.query;
   /** @type {Resource<Tenants>} */
   const list = view.load(
-    { path: '/v1/tenants', query: { search, state, page_token: page, limit: 50 } },
+    { path: '/v1/tenants', query: { search, state, page_token: page, page_size: 50 } },
     { every: state === 'purging' ? REFRESH_MILLIS : undefined },
   );
 

@@ -220,10 +220,12 @@ final class TenantLifeTest extends RegisterServer {
     ok(byRoot("POST", "/v1/tenants/echo/suspend", ""));
 
     assertEquals(List.of("acme", "bolt", "default", "echo", "zeta"), names(""));
-    assertEquals("bolt", fields(ok(byRoot("GET", "/v1/tenants?limit=2", "")), "next_page_token"));
-    assertEquals(List.of("default", "echo"), names("?limit=2&page_token=bolt"));
+    assertEquals(names(""), names("?limit=2"));
+    assertEquals(
+        "bolt", fields(ok(byRoot("GET", "/v1/tenants?page_size=2", "")), "next_page_token"));
+    assertEquals(List.of("default", "echo"), names("?page_size=2&page_token=bolt"));
     assertEquals(List.of("bolt", "default"), names("?search=LT"));
-    assertEquals(List.of("echo"), names("?state=suspended&limit=1"));
+    assertEquals(List.of("echo"), names("?state=suspended&page_size=1"));
   }
 
   private void createKey() throws Exception {

@@ -50,7 +50,7 @@ final class TenantListCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws JsonProcessingException {
-    String path = Pages.withParameter(TenantPath.ALL, "search", search);
+    String path = Pages.withParameter(TenantPath.ALL + "?page_size=1000", "search", search);
     path = Pages.withParameter(path, "state", state == null ? null : ApiNames.of(state));
     return Pages.print(
         spec, client, path, TenantList.class, HEADER, this::row, _ -> "", this::matches);

@@ -79,7 +79,7 @@ final class TenantCommandsTest {
         FakeNode.answering(200, page(tenant("suspended"), null)).first(page("", "ab"))) {
       assertTrue(run(node, "list --state suspended --search AC").out().endsWith(" suspended\n"));
       assertEquals(
-          "GET /v1/tenants?search=AC&state=suspended&limit=1000&page_token=ab",
+          "GET /v1/tenants?page_size=1000&search=AC&state=suspended&limit=1000&page_token=ab",
           requests(node).getLast());
       assertEquals("acme\t-\t-\t-\t0\t-\n", run(node, "list -o plain").out());
       assertEquals("", run(node, "list -o plain --state deleted").out());

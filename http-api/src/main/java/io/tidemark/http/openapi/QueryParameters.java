@@ -49,9 +49,9 @@ public final class QueryParameters implements QueryCheck {
   private static final List<String> OF_READS =
       List.of("limit", "page_token", "after", "since", "namespace", "state", "wait");
 
-  /** Lists that are returned whole. The CLI sends {@code limit} with every list request. */
+  /** Lists that ignore {@code limit}, which the CLI sends with every list request. */
   private static final Set<String> UNPAGED =
-      Set.of( "GET /v1/token-issuers", "GET /v1/destinations");
+      Set.of("GET /v1/tenants", "GET /v1/token-issuers", "GET /v1/destinations");
 
   /** These change nothing, so they may ignore a request for a dry run. */
   private static final Set<String> READING_POSTS =

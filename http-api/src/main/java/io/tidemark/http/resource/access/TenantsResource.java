@@ -59,7 +59,7 @@ final class TenantsResource {
   /**
    * List tenants.
    *
-   * @param limit the maximum number of items to return; omit for all
+   * @param pageSize the maximum number of items to return; omit for all
    * @param pageToken {@code next_page_token} of the previous page; omit for the first page
    * @param search list only the tenants whose name contains this text, ignoring case
    * @param state list only the tenants in this state; omit for the active and suspended ones
@@ -67,11 +67,12 @@ final class TenantsResource {
   @Get
   @RequiresPermission(Permission.ROOT)
   TenantList listTenants(
-      @QueryValue @Min(1) @Max(1_000_000) @Nullable Integer limit,
+      @QueryValue("page_size") @Min(1) @Max(1_000) @Nullable Integer pageSize,
       @QueryValue("page_token") @Nullable String pageToken,
       @QueryValue @Nullable String search,
       @QueryValue @Nullable TenantState state) {
-    int size = limit == null ? Integer.MAX_VALUE - 1 : limit;
+    // Not named limit: the CLI of 1.1.0 sends that, and expects the whole list.
+    int size = pageSize == null ? Integer.MAX_VALUE - 1 : pageSize;
     List<TenantStatus> found =
         service()
             .tenants(

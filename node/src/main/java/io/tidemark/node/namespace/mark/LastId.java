@@ -57,7 +57,7 @@ record LastId(String id, String series, PeriodSpan span, DocumentDetails details
           "can't be continued from, because {opaque} prints the values in a random order; "
               + (RestoreHistory.isHeld(view, namespace)
                   ? "a restore keeps that order, so import the missing documents, raise the mark"
-                        + " past any later values, and resume without an ID"
+                      + " past any later values, and resume without an ID"
                   : OPAQUE_ADVICE));
     }
     TypedIds.Match match;
