@@ -100,6 +100,11 @@ public final class Authorization {
     Recurring.run(
         scheduler, "record refused requests", REFUSALS_MILLIS, () -> recordRefusals(proposer));
     Recurring.run(scheduler, "re-authenticate callers", RENEW_MILLIS, authorizer::renew);
+    Recurring.run(
+        scheduler,
+        "check for several tenants",
+        SWEEP_MILLIS,
+        () -> proposer.setShared(known.hasTenants()));
   }
 
   private static DailyQuota.Shares shares(ClientCommands commands, TenantId tenant) {

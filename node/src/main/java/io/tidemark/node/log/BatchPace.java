@@ -40,6 +40,19 @@ final class BatchPace {
   }
 
   /**
+   * Replaces {@link #sizeWanted} while commands are held back. A returning entry releases only
+   * about as many as it had, so waiting for an exact half would leave the log idle.
+   */
+  int backlogSizeMin() {
+    return 2 * sizeWanted() / 3;
+  }
+
+  /** Keeps the commands that are released together from merging into a single entry in flight. */
+  int backlogSizeMax() {
+    return Math.max(BUSY_COMMANDS, Math.ceilDiv(concurrency, 2));
+  }
+
+  /**
    * Returns how long a smaller batch waits. It grows when the log is slow, so batches still form.
    */
   long waitMillis() {

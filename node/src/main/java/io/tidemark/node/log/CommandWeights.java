@@ -13,7 +13,10 @@ import io.tidemark.node.config.NodeLimits;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** Weighs commands by their size and that of their replies, to bound the size of a log entry. */
+/**
+ * Weighs commands by their size and that of their replies, to bound the size of a log entry, and
+ * estimates the cost of applying them.
+ */
 final class CommandWeights {
 
   /**
@@ -36,7 +39,25 @@ final class CommandWeights {
    */
   private static final int ENTRY_TRANSACTIONS_MAX = 200;
 
+  /** This many rows of one command take about as long as a request for one document. */
+  private static final int ROWS_PER_COST = 3;
+
   private CommandWeights() {}
+
+  /** Returns about how long a command takes, in requests for one document. */
+  static int costOf(Command command) {
+    return switch (command) {
+      case RegisterCommand.Import c -> 1 + c.rows().size() / ROWS_PER_COST;
+      case RegisterCommand.Resume c -> 1 + c.marks().size() / ROWS_PER_COST;
+      case TransactionCommand.Reserve c ->
+          1
+              + c.compensations().size()
+              + weightOf(c.wanted(), wanted -> wanted.place().ids().size());
+      case TransactionCommand.Commit c -> 1 + weightOf(c.places(), place -> place.ids().size());
+      case IdempotentCommand.Execute c -> costOf(c.command());
+      default -> 1;
+    };
+  }
 
   /** Returns as how many plain commands this one counts. */
   static int of(Command command, NodeLimits limits) {

@@ -13,12 +13,12 @@ import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.issuer.IssuerCommand;
 import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NodeName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
 import io.tidemark.node.log.Submission.Committed;
 import io.tidemark.node.service.request.RequestContext;
 import java.time.InstantSource;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -32,13 +32,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Wraps commands in envelopes and batches the commands of all threads into log entries. {@link
- * BatchPace} decides when a batch is sent.
+ * BatchPace} decides when a batch is sent, {@link TenantQueue} what goes into it, and {@link
+ * LoadLimit} how much one of several tenants may have in flight.
  *
  * <ol>
  *   <li>A command is submitted at most once; there are no hidden retries.
  *   <li>An outcome is returned only if its reply echoes the command's incarnation and nonce.
  *   <li>At most {@code entriesInFlightMax} entries are in flight unless they wait for the archive,
- *       and at most {@code queuedCommandsMax} commands are queued.
+ *       and at most {@code queuedCommandsMax} commands are queued, besides as many urgent ones.
+ *   <li>Commands may overtake each other. One that depends on another must wait for its outcome.
  *   <li>The node halts when a reply says that this process is superseded.
  *   <li>Until the process is registered, only its registration is proposed. Any other command would
  *       be treated as coming from a superseded process.
@@ -53,6 +55,9 @@ public final class Proposer {
   /** The limit on entries in flight while the log holds their replies. */
   private static final int HELD_ENTRIES_MAX = 64;
 
+  /** One of several tenants may queue up to this many times the places that remain free. */
+  private static final long QUEUED_PER_FREE = 8;
+
   private final LogWriter log;
   private final NodeName self;
   private final InstantSource wall;
@@ -61,8 +66,8 @@ public final class Proposer {
   private final AtomicLong nonces;
   private final BatchTimer timer;
   private final Object lock = new Object();
-  private final ArrayDeque<Pending> queue = new ArrayDeque<>();
-  private long queuedWeight;
+  private final TenantQueue<Pending> queue = new TenantQueue<>();
+  private final LoadLimit loadLimit = new LoadLimit();
   private final BatchPace pace = new BatchPace();
 
   /** Completes when the batch that is waiting is sent; null if no timer runs. */
@@ -73,6 +78,7 @@ public final class Proposer {
   /** Whether the queued commands have waited long enough. */
   private boolean overdue;
 
+  private boolean shared;
   private boolean flushing;
   private boolean closed;
   private volatile IncarnationNumber incarnation = IncarnationNumber.NONE;
@@ -106,6 +112,18 @@ public final class Proposer {
   /** Reports how many nanoseconds each further proposal takes, whatever its result. */
   public void reportDurations(LongSupplier nanos, LongConsumer durations) {
     timing = new Timing(nanos, durations);
+  }
+
+  /** Sets whether the cluster has several tenants. A sole tenant is never held back. */
+  public void setShared(boolean several) {
+    synchronized (lock) {
+      shared = several;
+      limitLoad();
+    }
+  }
+
+  private void limitLoad() {
+    queue.limitLoad(shared ? loadLimit.get() : Long.MAX_VALUE);
   }
 
   /** Sets the incarnation for all further proposals. */
@@ -170,14 +188,22 @@ public final class Proposer {
       if (closed) {
         return refuse(pending, "the node is stopping");
       }
-      if (queue.size() >= limits.getInt(Limit.QUEUED_COMMANDS_MAX)) {
-        return refuse(pending, "%d commands are already queued".formatted(queue.size()));
+      if (!hasRoom(pending.tenant())) {
+        return refuse(pending, "too many commands are already queued");
       }
       queue.add(pending);
-      queuedWeight += pending.weight;
-      pace.queued(queue.size());
-      return !flushing && (waiting == null || maySend());
+      pace.queued(queue.readyCount());
+      return !flushing && queue.readyCount() > 0 && (waiting == null || maySend());
     }
+  }
+
+  private boolean hasRoom(@Nullable TenantId tenant) {
+    int max = limits.getInt(Limit.QUEUED_COMMANDS_MAX);
+    if (tenant == null) {
+      return queue.sizeOf(null) < max;
+    }
+    int free = max - queue.size();
+    return shared ? queue.sizeOf(tenant) < QUEUED_PER_FREE * free : free > 0;
   }
 
   /**
@@ -187,7 +213,7 @@ public final class Proposer {
    */
   public void awaitQuiet(long deadlineNanos, LongSupplier nanos) throws InterruptedException {
     synchronized (lock) {
-      while (pace.entriesInFlight() > 0 || !queue.isEmpty()) {
+      while (pace.entriesInFlight() > 0 || queue.size() > 0) {
         long leftMillis = (deadlineNanos - nanos.getAsLong()) / 1_000_000;
         if (leftMillis <= 0) {
           return;
@@ -202,9 +228,7 @@ public final class Proposer {
     List<Pending> left;
     synchronized (lock) {
       closed = true;
-      left = new ArrayList<>(queue);
-      queue.clear();
-      queuedWeight = 0;
+      left = queue.dropAll();
     }
     left.forEach(pending -> pending.result.complete(new Proposal.Refused("the node is stopping")));
   }
@@ -229,6 +253,7 @@ public final class Proposer {
     try {
       while (!ended) {
         List<Pending> batch;
+        long load = 0;
         synchronized (lock) {
           if (!maySend()) {
             flushing = false;
@@ -236,15 +261,18 @@ public final class Proposer {
             continue;
           }
           batch = takeBatch();
+          for (Pending pending : batch) {
+            load = Math.max(load, queue.loadOf(pending));
+          }
           pace.sent(batch.size());
           batchesSent++;
-          overdue &= !queue.isEmpty();
+          overdue &= queue.readyCount() > 0;
           if (waiting != null) {
             waiting.complete(true);
             waiting = null;
           }
         }
-        submit(batch);
+        submit(batch, load);
       }
       startTimer();
     } finally {
@@ -262,7 +290,7 @@ public final class Proposer {
     long batch;
     long millis;
     synchronized (lock) {
-      if (queue.isEmpty() || waiting != null) {
+      if (queue.readyCount() == 0 || waiting != null) {
         return;
       }
       sent = new CompletableFuture<>();
@@ -279,7 +307,7 @@ public final class Proposer {
         return;
       }
       overdue = true;
-      pace.timedOut(queue.size());
+      pace.timedOut(queue.readyCount());
     }
     flush();
   }
@@ -289,25 +317,26 @@ public final class Proposer {
     int inFlightMax =
         log.holdsReplies() ? HELD_ENTRIES_MAX : limits.getInt(Limit.ENTRIES_IN_FLIGHT_MAX);
     return pace.entriesInFlight() < inFlightMax
-        && !queue.isEmpty()
+        && queue.readyCount() > 0
         && (overdue
-            || queue.size() >= pace.sizeWanted()
-            || queuedWeight >= limits.getInt(Limit.ENTRY_COMMANDS_MAX));
+            || queue.readyCount() >= (queue.holdsBack() ? pace.backlogSizeMin() : pace.sizeWanted())
+            || queue.readyWeight() >= limits.getInt(Limit.ENTRY_COMMANDS_MAX));
   }
 
   private List<Pending> takeBatch() {
     List<Pending> batch = new ArrayList<>();
+    int sizeMax = queue.holdsBack() ? pace.backlogSizeMax() : Integer.MAX_VALUE;
     int weight = 0;
     for (Pending next = queue.peek(); next != null; next = queue.peek()) {
       weight += next.weight;
       if (!batch.isEmpty()
           && (weight > limits.getInt(Limit.ENTRY_COMMANDS_MAX)
+              || batch.size() == sizeMax
               || travelsAlone(next)
               || travelsAlone(batch.getFirst()))) {
         break;
       }
       batch.add(queue.remove());
-      queuedWeight -= next.weight;
     }
     return batch;
   }
@@ -317,19 +346,17 @@ public final class Proposer {
     return ArchiveRules.isExempt(pending.command);
   }
 
-  private void submit(List<Pending> batch) {
+  private void submit(List<Pending> batch, long load) {
     IncarnationNumber as = incarnation;
     long now = wall.millis();
     var _ =
         submitted(batch, as, now)
             .whenComplete(
                 (submission, thrown) -> {
-                  makeRoom(batch, wall.millis() - now);
-                  completeBatch(
-                      batch,
-                      as,
-                      now,
-                      thrown == null ? submission : new Submission.Unknown(thrown.toString()));
+                  Submission result =
+                      thrown == null ? submission : new Submission.Unknown(thrown.toString());
+                  makeRoom(batch, result, load, wall.millis() - now);
+                  completeBatch(batch, as, now, result);
                 });
   }
 
@@ -359,12 +386,30 @@ public final class Proposer {
         pending.command);
   }
 
-  private void makeRoom(List<Pending> returned, long entryMillis) {
+  private void makeRoom(List<Pending> returned, Submission result, long load, long entryMillis) {
+    List<Pending> dropped = new ArrayList<>();
     synchronized (lock) {
+      if (shared && result instanceof Committed committed) {
+        long cost = returned.stream().mapToLong(Pending::cost).sum();
+        loadLimit.route(committed.position().term(), log.holdsReplies());
+        loadLimit.committed(cost, load, entryMillis);
+        limitLoad();
+      } else if (result instanceof Submission.Unknown) {
+        // If the log has stalled, a backlog would take one timeout for each part that is released.
+        returned.forEach(pending -> dropped.addAll(queue.dropHeldBehind(pending)));
+      }
+      boolean heldBack = queue.holdsBack();
+      returned.forEach(queue::finish);
       pace.returned(returned.size(), entryMillis);
+      if (heldBack) {
+        pace.queued(queue.readyCount());
+      }
       lock.notifyAll();
     }
     flush();
+    if (result instanceof Submission.Unknown(String detail)) {
+      dropped.forEach(pending -> pending.result.complete(new Proposal.Refused(detail)));
+    }
   }
 
   private void completeBatch(
@@ -412,8 +457,10 @@ public final class Proposer {
     faults.halt(new Fault(cause, detail, null));
   }
 
-  private final class Pending {
+  private final class Pending implements TenantQueue.Item {
     final Command command;
+    final @Nullable TenantId tenant;
+    final int cost;
     final int weight;
     final long nonce;
     final RequestContext context;
@@ -421,9 +468,26 @@ public final class Proposer {
 
     Pending(Command command, long nonce, RequestContext context) {
       this.command = command;
+      this.tenant = TenantQueue.isUrgent(command) ? null : context.tenant();
+      this.cost = CommandWeights.costOf(command);
       this.weight = CommandWeights.of(command, limits);
       this.nonce = nonce;
       this.context = context;
+    }
+
+    @Override
+    public @Nullable TenantId tenant() {
+      return tenant;
+    }
+
+    @Override
+    public int cost() {
+      return cost;
+    }
+
+    @Override
+    public int weight() {
+      return weight;
     }
   }
 }

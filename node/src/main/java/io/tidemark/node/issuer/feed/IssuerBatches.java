@@ -4,14 +4,16 @@ import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.value.LogPosition;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.log.ReplicatedLog;
 import io.tidemark.node.log.Submission;
-import java.util.ArrayDeque;
+import io.tidemark.node.log.TenantQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the entries of many issuers into few. A log entry costs about the same whatever its size,
@@ -21,6 +23,7 @@ import java.util.function.LongSupplier;
  *   <li>Commands are submitted at most once. Those of one request stay in order, but requests may
  *       overtake each other, as they may on the network.
  *   <li>Few entries are in flight, so issuers can't crowd out the members' own commands.
+ *   <li>Requests with an urgent command come first, and the others take turns by tenant.
  *   <li>A request whose sender is about to give up is refused instead of submitted.
  * </ol>
  */
@@ -32,16 +35,27 @@ final class IssuerBatches {
 
   private final ReplicatedLog log;
   private final LongSupplier nanos;
-  private final ArrayDeque<Queued> queue = new ArrayDeque<>();
-  private long queuedBytes;
+  private final TenantQueue<Queued> queue = new TenantQueue<>();
   private int inFlight;
 
   private record Queued(
+      @Nullable TenantId tenant,
       List<Envelope> envelopes,
       int bytes,
       long timeoutMillis,
       long sinceNanos,
-      CompletableFuture<Submission> result) {}
+      CompletableFuture<Submission> result)
+      implements TenantQueue.Item {
+    @Override
+    public int cost() {
+      return Math.max(1, envelopes.size());
+    }
+
+    @Override
+    public int weight() {
+      return bytes;
+    }
+  }
 
   IssuerBatches(ReplicatedLog log, LongSupplier nanos) {
     this.log = log;
@@ -55,16 +69,31 @@ final class IssuerBatches {
    */
   CompletableFuture<Submission> submit(List<Envelope> envelopes, int bytes, long timeoutMillis) {
     Queued request =
-        new Queued(envelopes, bytes, timeoutMillis, nanos.getAsLong(), new CompletableFuture<>());
+        new Queued(
+            tenantOf(envelopes),
+            envelopes,
+            bytes,
+            timeoutMillis,
+            nanos.getAsLong(),
+            new CompletableFuture<>());
     synchronized (this) {
-      if (queuedBytes > QUEUED_BYTES_MAX) {
+      // There is as much room again for the requests that didn't fill the queue.
+      boolean reserve = request.tenant() == null || queue.sizeOf(request.tenant()) == 0;
+      if (queue.readyWeight() > (reserve ? 2 : 1) * QUEUED_BYTES_MAX) {
         return CompletableFuture.completedFuture(overloaded());
       }
       queue.add(request);
-      queuedBytes += bytes;
     }
     sendNext();
     return request.result();
+  }
+
+  /** Tenants have taken turns on the issuer too, so the last command is the busiest one's. */
+  private static @Nullable TenantId tenantOf(List<Envelope> envelopes) {
+    return envelopes.isEmpty()
+            || envelopes.stream().map(Envelope::command).anyMatch(TenantQueue::isUrgent)
+        ? null
+        : envelopes.getLast().tenant();
   }
 
   private void sendNext() {
@@ -89,14 +118,15 @@ final class IssuerBatches {
     List<Queued> batch = new ArrayList<>();
     int commands = 0;
     int bytes = 0;
-    while (inFlight < IN_FLIGHT_MAX && !queue.isEmpty()) {
-      Queued next = queue.getFirst();
+    for (Queued next = queue.peek();
+        next != null && inFlight < IN_FLIGHT_MAX;
+        next = queue.peek()) {
       if (!batch.isEmpty()
           && (commands + next.envelopes().size() > COMMANDS_MAX
               || bytes + next.bytes() > BYTES_MAX)) {
         break;
       }
-      queuedBytes -= queue.removeFirst().bytes();
+      queue.finish(queue.remove());
       if (TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - next.sinceNanos())
           > next.timeoutMillis() / 2) {
         late.add(next);

@@ -3,6 +3,8 @@ package io.tidemark.node.issuer.feed;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Reply;
@@ -86,6 +88,21 @@ final class IssuerBatchesTest {
     }
   }
 
+  @Test
+  void renewalsAndOtherTenantsPassATenantThatFilledTheQueue() throws Exception {
+    Sent first = fillUp();
+    Command take = new AccessCommand.TakeQuota(1, 1);
+    submit("busy", take, 100, 10);
+    submit("busy", take, 8 << 20, 11);
+    assertInstanceOf(Submission.Refused.class, submit("busy", take, 100, 12).getNow(null));
+    submit("quiet", take, 100, 20);
+    submit("default", new IssuerCommand.Renew(), 100, 30);
+    first.commit();
+
+    assertEquals(
+        List.of(30L, 10L, 20L), next().entry().envelopes().stream().map(Envelope::nonce).toList());
+  }
+
   /** Occupies every place in flight, and returns one of the entries. */
   private Sent fillUp() throws InterruptedException {
     Sent last = null;
@@ -101,6 +118,11 @@ final class IssuerBatchesTest {
   }
 
   private CompletableFuture<Submission> submit(long... nonces) {
+    return submit("default", new IssuerCommand.Leave(), 100, nonces);
+  }
+
+  private CompletableFuture<Submission> submit(
+      String tenant, Command command, int bytes, long... nonces) {
     return batches.submit(
         Arrays.stream(nonces)
             .mapToObj(
@@ -110,13 +132,13 @@ final class IssuerBatchesTest {
                         new IncarnationNumber(4),
                         0,
                         nonce,
-                        TenantId.DEFAULT,
+                        new TenantId(tenant),
                         "",
                         "",
                         FeatureLevel.ISSUERS,
-                        new IssuerCommand.Leave()))
+                        command))
             .toList(),
-        100,
+        bytes,
         TIMEOUT_MILLIS);
   }
 

@@ -1,0 +1,80 @@
+package io.tidemark.node.log;
+
+/**
+ * Decides how much one tenant may have in flight, in units of {@link CommandWeights#costOf}.
+ *
+ * <p>Nothing overtakes an entry in the log, so a backlog must wait outside it. A fixed limit would
+ * leave fast machines idle, and those with distant peers. So the limit grows while entries return
+ * within a target time, and shrinks when they don't.
+ *
+ * <p>Guarded by the {@link Proposer}'s lock.
+ */
+final class LoadLimit {
+
+  /** Below this, the fixed cost of each entry would lower the total rate. */
+  static final int MIN = 256;
+
+  private static final long TARGET_MILLIS_MIN = 25;
+
+  /** The limit changes by about one part in this many per round trip. */
+  private static final int STEP_PARTS = 4;
+
+  /**
+   * After this many late entries in a row at the lowest limit, the log itself has become slower.
+   */
+  static final int LATE_ENTRIES_MAX = 1_000;
+
+  private long limit = MIN;
+  private long term;
+  private boolean archived;
+
+  /** The shortest time of an entry. An average would rise with the limit, and raise it further. */
+  private long roundTripMillis = Long.MAX_VALUE;
+
+  private int lateEntries;
+
+  long get() {
+    return limit;
+  }
+
+  /** Starts over if entries now go to another leader, or begin or cease to wait for the archive. */
+  void route(long leaderTerm, boolean waitsForArchive) {
+    if (leaderTerm != term || waitsForArchive != archived) {
+      term = leaderTerm;
+      archived = waitsForArchive;
+      startOver();
+    }
+  }
+
+  /**
+   * Adapts the limit to a committed entry.
+   *
+   * @param cost of all its commands
+   * @param load the highest among its tenants when it was sent
+   */
+  void committed(long cost, long load, long millis) {
+    if (millis < 0) {
+      return; // The clock stepped back.
+    }
+    roundTripMillis = Math.min(roundTripMillis, millis);
+    // One entry is applied while the next is replicated. It may also wait for the previous put.
+    long targetMillis = Math.max(TARGET_MILLIS_MIN, (archived ? 4 : 2) * roundTripMillis);
+    long step = Math.min(cost, limit) / STEP_PARTS;
+    if (millis <= targetMillis) {
+      lateEntries = 0;
+      if (load >= limit - limit / STEP_PARTS) {
+        limit += step;
+      }
+    } else if (limit > MIN) {
+      limit = Math.max(MIN, limit - step);
+    } else if (++lateEntries == LATE_ENTRIES_MAX) {
+      startOver();
+    }
+  }
+
+  private void startOver() {
+    limit = MIN;
+    roundTripMillis = Long.MAX_VALUE;
+    lateEntries = 0;
+  }
+}
