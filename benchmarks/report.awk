@@ -89,7 +89,7 @@ function durability(name) {
   if (group == "encryption") return name ~ /^uuid7/ ? "windows: fsync of one process, before they are issued from" : "fsync of one process"
   if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
-  if (group == "paced" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
+  if (group == "paced" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
   if (name ~ /monotonic|with a key|transactions/) return "fsync of a majority of 3"
   if (name ~ /appendfsync/) return "fsync of one process"
   if (name ~ /^PostgreSQL/) return "fsync of one process, once in 32 values"

@@ -3,6 +3,8 @@
 -- "transactions" to open transactions and commit them.
 -- After "refs" may follow a number of series. A random one then replaces the seven # signs in the body, or, if a
 -- first series follows too, each in turn.
+-- With "imports", each request imports as many new documents as the depth says.
+-- If PAUSE_MS is in the environment, a connection waits that long on average before each request.
 
 -- The header that is unique to each request.
 local DIFFERING = { varied = "X-Request-Id", keyed = "Idempotency-Key", decoded = "X-Order" }
@@ -16,6 +18,7 @@ local threads = 0
 local transactions
 local opened = {} -- Transactions that wait for their commit.
 local refs
+local imports
 local series, next_series
 local before_series, after_series -- The two parts of head.
 
@@ -44,7 +47,13 @@ function init(arguments)
   if arguments[3] and arguments[3] ~= "" then
     wrk.headers["Accept"] = arguments[3]
   end
-  if arguments[4] == "transactions" then
+  local pause = tonumber(os.getenv("PAUSE_MS") or "0")
+  if pause > 0 then
+    delay = function() return math.random(0, 2 * pause) end
+  end
+  if arguments[4] == "imports" then
+    imports = true
+  elseif arguments[4] == "transactions" then
     transactions = run
     response = note_opened -- If this is defined, wrk parses every response.
   elseif arguments[4] == "refs" then
@@ -65,6 +74,14 @@ end
 function request()
   if requests then
     return requests
+  end
+  if imports then
+    local rows = {}
+    for i = 1, depth do
+      made = made + 1
+      rows[i] = string.format('{"id":"%d","ref":"order-%d"}', made, made)
+    end
+    return wrk.format(nil, nil, nil, '{"documents":[' .. table.concat(rows, ",") .. "]}")
   end
   if series then
     -- wrk discards the first request that it builds, so that one doesn't count.
