@@ -1,5 +1,6 @@
 package io.tidemark.node.log;
 
+import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.CompensationCommand;
@@ -54,7 +55,8 @@ final class CommandWeights {
               + c.compensations().size()
               + weightOf(c.wanted(), wanted -> wanted.place().ids().size());
       case TransactionCommand.Commit c -> 1 + weightOf(c.places(), place -> place.ids().size());
-      case IdempotentCommand.Execute c -> costOf(c.command());
+      case TenantCommand.PurgeRows c -> 1 + c.keys().list().size() / ROWS_PER_COST;
+case IdempotentCommand.Execute c -> costOf(c.command());
       default -> 1;
     };
   }
@@ -84,7 +86,8 @@ final class CommandWeights {
       case TokenCommand.RenewTokenIssuerKeys c -> 1 + JWK_WEIGHT * c.keys().size();
       case RegisterCommand.Import c -> 1 + c.rows().size() + c.scope().patterns().size() / 2;
       case RegisterCommand.Resume c -> 1 + c.marks().size();
-      case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
+      case TenantCommand.PurgeRows c -> 1 + c.keys().list().size();
+case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
       case IdempotentCommand.Execute c -> requestWeightOf(c.command());
       case IdempotentCommand.KeepIds c -> 1 + c.ids().size() / IDS_PER_WEIGHT;
       default -> 1;

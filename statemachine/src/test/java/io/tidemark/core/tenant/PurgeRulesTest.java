@@ -2,6 +2,7 @@ package io.tidemark.core.tenant;
 
 import static io.tidemark.core.TestCluster.assertRejected;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.tidemark.access.Principal;
 import io.tidemark.core.TestCommands;
@@ -9,6 +10,7 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.TenantLimits;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.lease.LeaseCommand;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
@@ -25,7 +27,10 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
+import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
+import io.tidemark.store.HybridStore;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +38,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -158,6 +164,40 @@ final class PurgeRulesTest extends TenantScenario {
     purge(Integer.MAX_VALUE);
 
     assertEquals(Set.of("persons"), tablesWith("support-agent"));
+  }
+
+  @Test
+  void aCursorStartsAgainWhenTheStoreGetsAnotherKey(@TempDir Path directory) {
+    fill(ACME, 1_100);
+    delete(ORDERS, PAYMENTS);
+    accepted(TenantId.DEFAULT, new TenantCommand.BeginPurge(ACME));
+    while (!cluster.store.read(cursor::next).orElseThrow().keys().table().equals(RefRecord.TABLE)) {
+      step(cursor);
+    }
+    step(cursor);
+
+    try (HybridStore encrypted = HybridStore.openEmpty(directory, 64 << 20, DataKey.generate())) {
+      encrypted.writeOnly(
+          tables -> {
+            tables.table(PurgeRules.QUEUE).put(ACME, RefRecord.TABLE.name());
+            cluster.corrupt(
+                plain ->
+                    plain
+                        .table(RefRecord.TABLE)
+                        .scanAll(
+                            (key, row) -> {
+                              tables.table(RefRecord.TABLE).put(key, row);
+                              return true;
+                            }));
+            tables.putCluster(cluster.cluster());
+          });
+      for (int page = 0; page < 2; page++) {
+        accepted(ACME, encrypted.read(cursor::next).orElseThrow());
+        cursor.advance();
+      }
+    }
+
+    assertFalse(tablesWith("acme").contains("refs"));
   }
 
   private void fill(TenantId tenant, int refs) {
