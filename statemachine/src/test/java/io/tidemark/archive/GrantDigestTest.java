@@ -29,7 +29,8 @@ final class GrantDigestTest {
   @Test
   void everySubjectIsDigestedOrKnownToGrantNoNumbers() {
     String digested = "command document incarnation issuer lease line register transaction window";
-    String withoutNumbers = "access archive compensation encryption event limit namespace time";
+    String withoutNumbers =
+        "access archive compensation encryption event limit namespace tenant time";
     Set<String> known = Set.of((digested + " " + withoutNumbers).split(" "));
     for (Class<?> outcome : Subtypes.recordsOf(Outcome.class)) {
       assertTrue(

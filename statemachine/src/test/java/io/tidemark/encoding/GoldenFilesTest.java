@@ -114,6 +114,7 @@ final class GoldenFilesTest {
     LeaseSamples.commands().forEach(command -> commands.add(command.getClass()));
     EventSamples.commands().forEach(command -> commands.add(command.getClass()));
     CompensationSamples.commands().forEach(command -> commands.add(command.getClass()));
+    TenantSamples.COMMANDS.forEach(command -> commands.add(command.getClass()));
     commands.add(LimitSamples.COMMAND.getClass());
     commands.add(TimeSamples.LIMIT.getClass());
     commands.add(TimeSamples.ACCEPT.getClass());
@@ -139,6 +140,7 @@ final class GoldenFilesTest {
                 EncryptionSamples.OUTCOMES,
                 IssuerSamples.OUTCOMES,
                 ArchiveSamples.OUTCOMES,
+                TenantSamples.OUTCOMES,
                 List.of(new EventOutcome.Recorded(), LimitSamples.OUTCOME, TimeSamples.OUTCOME))
             .flatMap(List::stream)
             .map(Object::getClass)
@@ -259,6 +261,7 @@ final class GoldenFilesTest {
     addTransactions(goldens);
     addLeases(goldens);
     addLimits(goldens);
+    addTenants(goldens);
     addRepairs(goldens);
     addClosings(goldens);
     addEncryption(goldens);
@@ -489,6 +492,19 @@ final class GoldenFilesTest {
     goldens.add(extended(RegisterSamples.SHORTENED));
   }
 
+  private static void addTenants(List<Golden<?>> goldens) throws IOException {
+    for (Command command : TenantSamples.COMMANDS) {
+      goldens.add(entry("entry-tenant-" + nameOf(command), 11, command));
+    }
+    goldens.add(replies("reply-tenant-states", TenantSamples.OUTCOMES));
+    goldens.add(variant(AccessEncoding.TENANTS, "suspended", TenantSamples.SUSPENDED));
+    goldens.add(variant(AccessEncoding.TENANTS, "with-a-predecessor", TenantSamples.SUCCESSOR));
+    goldens.add(variant(EventEncoding.PERSONS, "of-one-tenant", TenantSamples.PERSON));
+    addRow(goldens, TenantEncoding.DELETED, Samples.TENANT, TenantSamples.DELETED);
+    addRow(goldens, TenantEncoding.PURGES, Samples.TENANT, "ranges");
+    addRow(goldens, TenantEncoding.USAGE, TenantSamples.USAGE_KEY, TenantSamples.USAGE);
+  }
+
   private static void addLimits(List<Golden<?>> goldens) throws IOException {
     goldens.add(entry("entry-limits", 6, LimitSamples.COMMAND));
     goldens.add(replies("reply-limits", List.of(LimitSamples.OUTCOME)));
@@ -667,6 +683,15 @@ final class GoldenFilesTest {
             key,
             HexFormat.of().formatHex(encoding.encodeKey(key)),
             encoding::decodeKey));
+  }
+
+  private static <V> Golden<V> variant(TableEncoding<?, V> encoding, String name, V record)
+      throws IOException {
+    return cbor(
+        "record-%s-%s".formatted(encoding.id(), name),
+        record,
+        encoding.encode(record),
+        encoding::decode);
   }
 
   private static <T> Golden<T> cbor(String name, T value, byte[] bytes, Function<byte[], T> reader)

@@ -9,6 +9,9 @@ import io.tidemark.core.ReplicatedState;
 import io.tidemark.core.Subtypes;
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.DeletedTenant;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -31,6 +34,8 @@ import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterOutcome;
 import io.tidemark.core.state.View;
+import io.tidemark.core.tenant.DailyUsage;
+import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
@@ -209,6 +214,18 @@ final class StoresAgreeTest {
         traffic.learn(replies);
         replies.forEach(reply -> met.add(sortOf(reply.outcome().getClass())));
       }
+      TenantId gone = new TenantId("gone");
+      store.writeOnly(
+          tables ->
+              tables
+                  .table(DeletedTenant.TABLE)
+                  .put(
+                      gone,
+                      new DeletedTenant(
+                          new TenantRecord(gone, TenantLimits.NONE, 0, 0, 0, 0), 0, true, 0)));
+      Command purge =
+          new TenantCommand.PurgeRows(
+              gone, new TenantCommand.Keys<>(DailyUsage.TABLE, List.of()), true);
       // These are left out of the random traffic, because they change its rules.
       for (int i = 0; i < 20; i++) {
         Envelope sender = traffic.nextEntry().envelopes().getFirst();
@@ -219,6 +236,7 @@ final class StoresAgreeTest {
                     withCommand(sender, new LimitCommand.SetLimits(1_000, 1_000, 1_000)),
                     withCommand(sender, new TimeCommand.SetStepLimit(86_400_000)),
                     withCommand(sender, new EncryptionCommand.PadLog(1)),
+                    withCommand(sender, purge),
                     withCommand(sender, new ArchiveCommand.Enable("a1")),
                     withCommand(
                         sender,

@@ -12,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.tidemark.core.TestCluster;
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.TestProcess;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
@@ -116,13 +118,19 @@ final class LineRulesTest {
 
     @Test
     void theNamespaceOfAnotherTenantIsUnknown() {
+      TenantId acme = new TenantId("acme");
+      cluster.store.writeOnly(
+          tables ->
+              tables
+                  .table(TenantRecord.TABLE)
+                  .put(acme, new TenantRecord(acme, TenantLimits.NONE, 0, 0, 0, 0)));
       Envelope foreign =
           new Envelope(
               n1.node(),
               n1.incarnation(),
               cluster.nowMillis(),
               1,
-              new TenantId("acme"),
+              acme,
               "",
               "",
               1,
