@@ -41,12 +41,12 @@ final class AdminSteps {
             context -> client.node().tenants.putTenant(context, tenant, limits));
   }
 
-  static Step deleteTenant() {
+  static Step deleteTenant(TenantId tenant) {
     return client ->
         client.send(
             TenantId.DEFAULT,
-            "delete tenant " + Dice.OTHER_TENANT,
-            context -> client.node().tenants.deleteTenant(context, Dice.OTHER_TENANT));
+            "delete tenant " + tenant,
+            context -> client.node().tenants.deleteTenant(context, tenant));
   }
 
   static Step setLimits(Dice dice) {

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Backups {
   private static final long INCARNATIONS_MAX = 1_000;
 
-  private record Backup(Path file, Ledger.Copy ledger, Map<LineKey, Long> marks) {}
+  private record Backup(
+      Path file, Ledger.Copy ledger, TenantLedger tenants, Map<LineKey, Long> marks) {}
 
   /** Aborts the transaction of a trial restore. */
   private static final class TrialOver extends RuntimeException {
@@ -47,6 +48,8 @@ final class Backups {
   }
 
   private final Path directory;
+  private final Map<NamespaceKey, Long> notedAdvances = new HashMap<>();
+  private long notedEarlyMillis;
   private @Nullable Backup latest;
 
   Backups(Path directory) {
@@ -59,7 +62,19 @@ final class Backups {
         .log()
         .read(view -> rows(view, LineRecord.TABLE))
         .forEach((key, line) -> marks.put(key, line.highWaterMark()));
-    latest = new Backup(write(cluster, "backup"), cluster.ledger.copy(), marks);
+    latest =
+        new Backup(write(cluster, "backup"), cluster.ledger.copy(), cluster.tenants.copy(), marks);
+    notedAdvances.clear();
+    notedEarlyMillis = 0;
+  }
+
+  /** Notes the bounds for the next restore, which a purge is about to erase from the state. */
+  void noteBounds(Cluster cluster) {
+    Backup backup = latest;
+    if (backup != null) {
+      notedAdvances.putAll(cluster.log().read(view -> advancedSince(backup, view)));
+      notedEarlyMillis = cluster.log().read(this::longestEarly);
+    }
   }
 
   /**
@@ -91,6 +106,7 @@ final class Backups {
       throw e;
     }
     cluster.ledger.restore(backup.ledger());
+    cluster.tenants.restore(backup.tenants());
     cluster.clock.set(restoration.cutoff().millis());
     cluster.replaceBy(store);
     return restoration;
@@ -134,7 +150,7 @@ final class Backups {
     return NamespacePattern.parse(key.tenant() + "/" + key.name()).orElseThrow();
   }
 
-  private static Restoration restoration(
+  private Restoration restoration(
       Cluster cluster,
       long values,
       List<RestoreHistory.Bound> bounds,
@@ -146,7 +162,7 @@ final class Backups {
         INCARNATIONS_MAX,
         new Cutoff(cluster.clock.latestMillis(), 0),
         Cluster.ROOT,
-        new NamespaceBounds(bounds, holds, cluster.log().read(Backups::longestEarly)));
+        new NamespaceBounds(bounds, holds, cluster.log().read(this::longestEarly)));
   }
 
   private Path write(Cluster cluster, String name) {
@@ -160,7 +176,7 @@ final class Backups {
   }
 
   /** Returns, for each sequence, the most values that one of its lines has advanced. */
-  private static Map<NamespaceKey, Long> advancedSince(Backup backup, View view) {
+  private Map<NamespaceKey, Long> advancedSince(Backup backup, View view) {
     Map<Long, NamespaceRecord> owners = new HashMap<>();
     rows(view, NamespaceRecord.TABLE).values().forEach(owner -> owners.put(owner.number(), owner));
     rows(view, SeriesRecord.TABLE)
@@ -168,7 +184,7 @@ final class Backups {
             (key, series) ->
                 owners.put(
                     series.number(), Objects.requireNonNull(owners.get(key.namespaceNumber()))));
-    Map<NamespaceKey, Long> advanced = new HashMap<>();
+    Map<NamespaceKey, Long> advanced = new HashMap<>(notedAdvances);
     rows(view, LineRecord.TABLE)
         .forEach(
             (key, line) -> {
@@ -180,12 +196,11 @@ final class Backups {
     return advanced;
   }
 
-  private static long longestEarly(View view) {
+  private long longestEarly(View view) {
     return rows(view, NamespaceRecord.TABLE).values().stream()
         .flatMap(namespace -> Stream.ofNullable(namespace.rule().sequence()))
         .mapToLong(rule -> rule.numbering().earlyMillis())
-        .max()
-        .orElse(0);
+        .reduce(notedEarlyMillis, Math::max);
   }
 
   static <K extends Comparable<? super K>, V> SortedMap<K, V> rows(View view, TableId<K, V> table) {

@@ -34,6 +34,8 @@ record Client(Cluster cluster, NodeName nodeName, String prefix) {
   /** A user of an external token, whom events name by a pseudonym. */
   static final Principal PERSON = Principal.ofToken("login", "ann");
 
+  static final String REQUEST_ID = "request";
+
   ServedNode node() {
     return cluster.node(nodeName);
   }
@@ -54,8 +56,12 @@ record Client(Cluster cluster, NodeName nodeName, String prefix) {
   }
 
   RequestContext context(TenantId tenant, Principal principal) {
+    return context(tenant, principal, Grants.ROOT);
+  }
+
+  RequestContext context(TenantId tenant, Principal principal, Grants grants) {
     return new RequestContext(
-        new Caller(principal, tenant, Grants.ROOT, true, "", "", IdQuota.UNLIMITED), "request");
+        new Caller(principal, tenant, grants, true, "", "", IdQuota.UNLIMITED), REQUEST_ID);
   }
 
   /**

@@ -19,6 +19,7 @@ import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TimeStepRecord;
 import io.tidemark.core.state.View;
+import io.tidemark.core.tenant.PurgeRules;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.value.DocumentDetails;
@@ -52,6 +53,7 @@ final class Cluster implements AutoCloseable {
 
   final StepClock clock = new StepClock();
   final Ledger ledger = new Ledger();
+  final TenantLedger tenants = new TenantLedger(this);
   final Backups backups;
 
   private final Machine machine;
@@ -61,6 +63,7 @@ final class Cluster implements AutoCloseable {
   private final Map<NodeName, ServedNode> nodes = new ConcurrentSkipListMap<>();
   private final AtomicBoolean changed = new AtomicBoolean();
   private EncodedLog log;
+  private Purges purges = new Purges();
   private int level;
   private int stores;
   private int processes;
@@ -101,6 +104,18 @@ final class Cluster implements AutoCloseable {
 
   ServedNode node(NodeName name) {
     return Objects.requireNonNull(nodes.get(name));
+  }
+
+  Purges purges() {
+    return purges;
+  }
+
+  boolean hasLevel(int needed) {
+    return log.read(View::cluster).featureLevel() >= needed;
+  }
+
+  void reached(Coverage.Milestone milestone) {
+    machine.coverage().reached(milestone);
   }
 
   void note(String line) {
@@ -168,6 +183,10 @@ final class Cluster implements AutoCloseable {
     log.store().close();
     nodes.clear();
     log = new EncodedLog(restored, this::applied);
+    purges = new Purges();
+    if (log.read(view -> view.table(PurgeRules.QUEUE).rows() > 0)) {
+      reached(Coverage.Milestone.RESTORED_WHILE_PURGING);
+    }
     level = Math.max(level, log.read(View::cluster).featureLevel());
     startNodes();
   }
@@ -197,6 +216,7 @@ final class Cluster implements AutoCloseable {
       changed.set(true);
       machine.coverage().accepted(envelope.command());
     }
+    tenants.applied(envelope, outcome);
     ledger.noteExpiries(this);
     nodes.values().forEach(node -> node.applied(envelope, outcome));
   }

@@ -19,6 +19,16 @@ import java.util.stream.Stream;
 
 /** Which commands the core has accepted, and which values the fields of their rules had. */
 final class Coverage {
+  /** What takes several steps that all succeed. */
+  enum Milestone {
+    REPLAY_WHILE_SUSPENDED,
+    UNDELETED,
+    NAME_REUSED,
+    RESTORED_WHILE_PURGING,
+    PURGED
+  }
+
+  private final Set<Milestone> milestones = ConcurrentHashMap.newKeySet();
   private final Set<Class<?>> commands = ConcurrentHashMap.newKeySet();
   private final Map<String, Set<Object>> ruleValues = new ConcurrentHashMap<>();
 
@@ -29,7 +39,17 @@ final class Coverage {
   }
 
   boolean isComplete() {
-    return missingCommands().isEmpty() && missingRuleFields().isEmpty();
+    return missingCommands().isEmpty()
+        && missingRuleFields().isEmpty()
+        && missingMilestones().isEmpty();
+  }
+
+  void reached(Milestone milestone) {
+    milestones.add(milestone);
+  }
+
+  List<Milestone> missingMilestones() {
+    return Stream.of(Milestone.values()).filter(each -> !milestones.contains(each)).toList();
   }
 
   void accepted(Command command) {

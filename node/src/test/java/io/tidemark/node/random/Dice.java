@@ -11,6 +11,10 @@ import java.util.SplittableRandom;
 /** The random choices of one script. Its names are few, so that the features collide. */
 final class Dice {
   static final TenantId OTHER_TENANT = new TenantId("acme");
+
+  /** Its keys directly follow those of {@link #OTHER_TENANT}. */
+  static final TenantId THIRD_TENANT = new TenantId("acme2");
+
   static final List<String> SERIES = List.of("A", "A1");
 
   private final SplittableRandom random;
@@ -64,6 +68,11 @@ final class Dice {
   void focusOnNew() {
     focus = new NamespaceKey(tenant(), new NamespaceName("new" + namespaces.size()));
     namespaces.add(focus);
+  }
+
+  /** Turns the following steps to the namespace of the same name in a tenant. */
+  void focusOn(TenantId tenant) {
+    focus = new NamespaceKey(tenant, focus.name());
   }
 
   NamespaceKey namespace() {

@@ -112,6 +112,11 @@ final class IssueSteps {
           .ifPresent(
               issued -> {
                 record(cluster, key, issued, owner, beforeMillis);
+                if (!issued.replayed()
+                    && (idempotency instanceof Idempotency.ByRef
+                        || cluster.issuing(key).isGapless())) {
+                  cluster.tenants.bill(key.tenant(), issued.ids().size(), 0, 0);
+                }
                 if (!issued.replayed() && ruleBefore.equals(cluster.liveSequence(key))) {
                   ruleBefore.ifPresent(
                       rule -> checkRestrictions(rule.numbering(), issued, particulars.series()));

@@ -4,6 +4,7 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,14 +33,16 @@ final class Ledger {
     ACKNOWLEDGED,
     /** Another system issued it, and the cluster was told to continue after it. */
     EXTERNAL,
+    /** It was acknowledged to a former tenant of that name. */
+    FORMER,
     /** It was acknowledged or external after the backup that was restored. */
     LOST
   }
 
   /** An ID, and the rule under which it got its owner. */
   record Claim(NamespaceKey namespace, NamespaceRule rule, String id, Owner owner, Status status) {
-    Claim lost() {
-      return new Claim(namespace, rule, id, owner, Status.LOST);
+    Claim with(Status changed) {
+      return new Claim(namespace, rule, id, owner, changed);
     }
 
     /** A restore has a bound on {@code early}, so that may differ. */
@@ -207,10 +210,19 @@ final class Ledger {
     claims.replaceAll(
         (key, claim) -> {
           Claim then = backup.claims().get(key);
-          return then != null && then.status() != Status.LOST ? then : claim.lost();
+          return then != null && then.status() != Status.LOST ? then : claim.with(Status.LOST);
         });
     refs.clear();
     refs.putAll(backup.refs());
+  }
+
+  /** The IDs of the former tenant stay taken, but the new one can't look them up. */
+  void nameReused(TenantId tenant) {
+    claims.replaceAll(
+        (_, claim) ->
+            claim.namespace().tenant().equals(tenant) && claim.status() == Status.ACKNOWLEDGED
+                ? claim.with(Status.FORMER)
+                : claim);
   }
 
   /** Drops the lost IDs that an operator who resumes the namespace under this rule can't name. */

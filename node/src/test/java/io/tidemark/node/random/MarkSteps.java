@@ -211,6 +211,7 @@ final class MarkSteps {
     if (result == null || dryRun || result.imported() == 0) {
       return;
     }
+    client.cluster().tenants.bill(key.tenant(), 0, result.imported(), 0);
     NamespaceRecord namespace = client.cluster().namespace(key).orElseThrow();
     for (int i = 0; i < rows.size(); i++) {
       ImportService.Row row = rows.get(i);

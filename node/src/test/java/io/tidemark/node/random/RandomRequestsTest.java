@@ -21,7 +21,7 @@ final class RandomRequestsTest {
   private static final int QUICK_SEEDS = 10;
   private static final int FIXED_SEEDS_MIN = 60;
 
-  /** More of the fixed seeds are run only while a command or a rule field is missing. */
+  /** More of the fixed seeds are run only while the coverage is incomplete. */
   private static final int FIXED_SEEDS_MAX = 600;
 
   /** The only seed to run, or the first one of a timed run. */
@@ -80,6 +80,7 @@ final class RandomRequestsTest {
     if (failures.isEmpty()) {
       assertEquals(List.of(), coverage.missingCommands(), "add steps to ScriptWriter");
       assertEquals(List.of(), coverage.missingRuleFields(), "add values to RuleSteps");
+      assertEquals(List.of(), coverage.missingMilestones(), "make them likelier in ScriptWriter");
     }
   }
 

@@ -1,16 +1,24 @@
 package io.tidemark.node.random;
 
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.View;
+import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.node.access.TenantQuery;
 import io.tidemark.node.access.TenantState;
 import io.tidemark.node.access.TenantStatus;
 import io.tidemark.node.namespace.NamespaceService;
 import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.namespace.mark.MarkService;
+import io.tidemark.node.operate.search.SearchService;
+import io.tidemark.node.random.TenantLedger.Possession;
 import io.tidemark.node.register.compensation.CompensationService;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.register.event.EventFilter;
@@ -21,6 +29,7 @@ import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +48,10 @@ record Reads(Client client) {
   private static final String UUID7 = "[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f-]{21}";
   private static final int PAGES_MAX = 500;
 
+  /** May read all of one tenant, and nothing of the cluster. */
+  private static final Grants OF_TENANT =
+      new Grants(List.of(new Grant(Role.ADMIN), new Grant(Role.AUDITOR)));
+
   void check() {
     ServedNode node = client.node();
     expect("limits", () -> node.limits.get());
@@ -47,10 +60,18 @@ record Reads(Client client) {
     for (TenantStatus tenant :
         expect(
             "tenants",
-            () -> node.tenants.tenants(new TenantQuery(TenantState.LIVE, "", null, 10)))) {
-      checkTenant(client.context(tenant.name()));
+            () ->
+                node.tenants.tenants(
+                    new TenantQuery(EnumSet.allOf(TenantState.class), "", null, 10)))) {
+      checkAccount(tenant);
+      if (TenantState.LIVE.contains(tenant.state())) {
+        checkTenant(client.context(tenant.name()));
+      }
     }
-    List<Ledger.Claim> claims = client.ledger().claims(Ledger.Status.ACKNOWLEDGED);
+    List<Ledger.Claim> claims =
+        client.ledger().claims(Ledger.Status.ACKNOWLEDGED).stream()
+            .filter(claim -> !tenants().isErased(claim.namespace().tenant()))
+            .toList();
     claims.forEach(this::checkDecodes);
     if (!claims.isEmpty()) {
       // One search per step is enough, because each has to wait for the scan thread.
@@ -60,17 +81,79 @@ record Reads(Client client) {
     client.ledger().refs().forEach(this::checkRef);
   }
 
+  /** Searches for what any tenant may have. Each search has to wait for the scan thread. */
+  void checkSearches(TenantId tenant, String... texts) {
+    if (TenantState.LIVE.contains(tenants().state(tenant))) {
+      Stream.of(texts).forEach(text -> checkSearch(tenant, text));
+    }
+  }
+
+  private void checkSearch(TenantId tenant, String text) {
+    SearchService.Found found =
+        expect("search", () -> client.node().search.find(confined(tenant), text, Optional.empty()));
+    found.events().forEach(event -> tenants().requireOwn(tenant, event));
+    for (SearchService.Match match : found.matches()) {
+      switch (match) {
+        case SearchService.Match.OfDocument m -> requireOwn(tenant, m.namespace(), m.document());
+        case SearchService.Match.OfTransaction m ->
+            tenants().requireOwn(tenant, Possession.transaction(m.transaction().id()));
+        default -> {}
+      }
+    }
+  }
+
+  private void requireOwn(TenantId tenant, NamespaceName name, DocumentService.Document document) {
+    if (!document.transaction().isEmpty()) {
+      tenants().requireOwn(tenant, Possession.transaction(document.transaction()));
+    } else if (!document.ref().isEmpty()) {
+      tenants().requireOwn(tenant, Possession.ref(name, document.ref()));
+    }
+  }
+
+  private void checkAccount(TenantStatus tenant) {
+    TenantId name = tenant.name();
+    if (tenant.state() != tenants().state(name)) {
+      throw new Violation(
+          "a tenant keeps its state", "%s was %s".formatted(tenant, tenants().state(name)));
+    }
+    if (client.cluster().hasLevel(FeatureLevel.TENANT_USAGE) && !tenants().isErased(name)) {
+      List<DailyUsage> days =
+          expect("usage", () -> client.node().tenants.usage(confined(name).caller(), name, true))
+              .days();
+      if (!days.equals(tenants().usage(name))) {
+        throw new Violation(
+            "the usage is what was acknowledged",
+            "%s has %s, not %s".formatted(name, days, tenants().usage(name)));
+      }
+    }
+  }
+
+  private RequestContext confined(TenantId tenant) {
+    return client.context(tenant, Client.PERSON, OF_TENANT);
+  }
+
+  private TenantLedger tenants() {
+    return client.cluster().tenants;
+  }
+
   private void checkTenant(RequestContext context) {
     ServedNode node = client.node();
+    TenantId tenant = context.tenant();
     Optional<String> first = Optional.empty();
     expect("keys", () -> node.access.keys(context, null, 10));
     expect("destinations", () -> node.destinations.all(context));
-    expect("events", () -> node.events.before(context, first, EventFilter.ALL, 10));
-    expect("lease", () -> node.leases.holder(context, AdminSteps.LEASE));
+    expect("events", () -> node.events.before(confined(tenant), first, EventFilter.ALL, 10))
+        .events()
+        .forEach(event -> tenants().requireOwn(tenant, event));
+    expect("lease", () -> node.leases.holder(context, AdminSteps.LEASE))
+        .ifPresent(held -> tenants().requireOwn(tenant, Possession.lease(held.token())));
     pages(
-        "transactions",
-        token -> node.transactions.list(context, null, null, PAGE, token),
-        TransactionService.Page::nextPageToken);
+            "transactions",
+            token -> node.transactions.list(context, null, null, PAGE, token),
+            TransactionService.Page::nextPageToken)
+        .stream()
+        .flatMap(page -> page.transactions().stream())
+        .forEach(listed -> tenants().requireOwn(tenant, Possession.transaction(listed.id())));
     pages(
         "compensations",
         token -> node.compensations.list(context, null, null, false, PAGE, token),
@@ -84,6 +167,7 @@ record Reads(Client client) {
         .stream()
         .flatMap(page -> page.namespaces().stream())
         .forEach(listed -> checkNamespace(context, listed.namespace(), documents));
+    documents.forEach((id, document) -> requireOwn(tenant, id.namespace(), document));
     checkLinks(documents);
   }
 
@@ -211,10 +295,13 @@ record Reads(Client client) {
             .filter(text -> !text.isEmpty())
             .toList();
     String text = texts.get(Math.floorMod(turn / 2, texts.size()));
-    expect("search", () -> client.node().search.find(context, text, Optional.empty()));
+    checkSearch(context.tenant(), text);
   }
 
   private void checkRef(Ledger.Ref ref, Ledger.Binding binding) {
+    if (tenants().isErased(ref.namespace().tenant())) {
+      return;
+    }
     RequestContext context = client.context(ref.namespace().tenant());
     Result<DocumentService.Document> result =
         attempt(() -> client.node().documents.find(context, ref.namespace().name(), ref.name()));

@@ -1,5 +1,6 @@
 package io.tidemark.node.random;
 
+import io.tidemark.core.value.TenantId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +82,7 @@ final class ScriptWriter {
   private static final List<Function<Dice, Step>> ADMINISTRATION =
       List.of(
           AdminSteps::putTenant,
-          _ -> AdminSteps.deleteTenant(),
+          _ -> AdminSteps.deleteTenant(Dice.OTHER_TENANT),
           AdminSteps::setLimits,
           AdminSteps::createKey,
           AdminSteps::changeKey,
@@ -96,6 +97,12 @@ final class ScriptWriter {
           NodeSteps::changeEncryptionKey,
           NodeSteps::trustTokenIssuer,
           NodeSteps::visitOfIssuerNode);
+
+  private static final List<Function<Dice, Step>> REPLAYABLE =
+      List.of(IssueSteps::byRef, IssueSteps::byKey, TransactionSteps::open);
+
+  private static final List<Function<Dice, Step>> LEASES =
+      List.of(AdminSteps::acquireLease, AdminSteps::claimWorkerNumber);
 
   private static final List<Function<Dice, Step>> TIME =
       List.of(NodeSteps::pass, NodeSteps::pass, NodeSteps::pass, NodeSteps::stepClock);
@@ -171,7 +178,126 @@ final class ScriptWriter {
     if (dice.percent(35)) {
       closed();
     }
+    if (dice.percent(20)) {
+      reused();
+    }
+    boolean hasHistory =
+        dice.namespaces().stream().anyMatch(key -> key.tenant().equals(Dice.OTHER_TENANT));
+    if (dice.percent(hasHistory ? 80 : 10)) {
+      leaving(Dice.OTHER_TENANT);
+    }
     return List.copyOf(steps);
+  }
+
+  /**
+   * A tenant that mostly has no documents is deleted, and its successor sends the same requests.
+   */
+  private void reused() {
+    TenantId tenant = Dice.THIRD_TENANT;
+    dice.focusOn(tenant);
+    Step requests =
+        Step.of(
+            RuleSteps.putOtherKind(dice),
+            IssueSteps.byKey(dice),
+            TransactionSteps.openWithoutItems(dice),
+            AdminSteps.acquireLease(dice),
+            dice.pick(dice.pick(List.of(LEASES, ISSUING, TRANSACTIONS, RULES))).apply(dice));
+    steps.add(Step.of(TenantSteps.put(tenant), requests, TenantSteps.delete(tenant)));
+    steps.add(dice.pick(NodeSteps.upgrade(), NodeSteps.backup(dice), NodeSteps.stepClock(dice)));
+    // The second attempt comes after the leases have ended.
+    steps.add(TenantSteps.put(tenant));
+    steps.add(Step.of(NodeSteps.pass(Duration.ofSeconds(45)), TenantSteps.put(tenant)));
+    search(tenant);
+    steps.add(requests);
+    interruption();
+  }
+
+  /** A tenant is suspended, deleted, perhaps brought back, and mostly purged. */
+  private void leaving(TenantId tenant) {
+    dice.focusOn(tenant);
+    dice.focusOnNew();
+    steps.add(
+        Step.of(
+            TenantSteps.put(tenant),
+            RuleSteps.putSequence(dice),
+            IssueSteps.byRef(dice),
+            TransactionSteps.openWithoutItems(dice),
+            dice.pick(LEASES).apply(dice)));
+    if (dice.percent(60)) {
+      suspended(tenant);
+    }
+    search(tenant);
+    if (dice.percent(35)) {
+      steps.add(TenantSteps.delete(tenant));
+      interruption();
+      steps.add(Step.of(TenantSteps.undelete(tenant), RuleSteps.putAgain(dice)));
+      add(REPLAYABLE, 1);
+    }
+    if (dice.percent(85)) {
+      purged(tenant);
+    }
+  }
+
+  private void suspended(TenantId tenant) {
+    Step request = dice.pick(REPLAYABLE).apply(dice);
+    Step suspend = TenantSteps.setSuspended(tenant, true);
+    steps.add(
+        dice.percent(75)
+            ? Step.of(request, suspend, request)
+            : new Step.Overtaken(request, suspend));
+    if (dice.percent(30)) {
+      interruption();
+    }
+    List.of(ISSUING, TRANSACTIONS, MARKS, LEASES, dice.pick(SUBJECTS))
+        .forEach(kinds -> add(kinds, 1));
+    if (dice.percent(60)) {
+      steps.add(
+          Step.of(TenantSteps.setSuspended(tenant, false), dice.pick(REPLAYABLE).apply(dice)));
+    }
+  }
+
+  /** The purge overtakes a request of its tenant, and advances while another tenant works. */
+  private void purged(TenantId tenant) {
+    Step begin = Step.of(TenantSteps.delete(tenant), TenantSteps.beginPurge(tenant));
+    steps.add(
+        new Step.Overtaken(
+            dice.pick(REPLAYABLE).apply(dice),
+            Step.of(begin, TenantSteps.continuePurge(dice, tenant, dice.pick(0, 0, 5, 20)))));
+    dice.refocus();
+    dice.focusOn(TenantId.DEFAULT);
+    for (int rounds = 2 + dice.below(2); rounds > 0; rounds--) {
+      interruption();
+      steps.add(
+          Step.of(
+              begin,
+              TenantSteps.continuePurge(dice, tenant, 1 + dice.below(20)),
+              dice.pick(dice.pick(SUBJECTS)).apply(dice)));
+    }
+    steps.add(TenantSteps.continuePurge(dice, tenant, Purges.COMMANDS_MAX));
+    steps.add(
+        Step.of(
+            TenantSteps.put(tenant),
+            TenantSteps.undelete(tenant),
+            client -> Purges.checkLater(client, tenant)));
+  }
+
+  private void search(TenantId tenant) {
+    String ref = dice.ref();
+    String transaction = dice.transaction();
+    steps.add(
+        client -> new Reads(client).checkSearches(tenant, ref, transaction, Client.REQUEST_ID));
+  }
+
+  private void interruption() {
+    steps.add(
+        dice.pick(
+            NodeSteps.pass(dice),
+            NodeSteps.pass(dice),
+            NodeSteps.restart(dice),
+            NodeSteps.upgrade(),
+            NodeSteps.backup(dice),
+            NodeSteps.restore(dice),
+            Step.of(ArchiveSteps.enable(), ArchiveSteps.restoreExactly())));
   }
 
   /** Requests of all kinds meet closed books. */
@@ -254,7 +380,7 @@ final class ScriptWriter {
     steps.add(RuleSteps.delete(dice));
     add(dice.pick(SUBJECTS), dice.below(3));
     if (dice.percent(40)) {
-      steps.add(AdminSteps.deleteTenant());
+      steps.add(AdminSteps.deleteTenant(Dice.OTHER_TENANT));
       steps.add(AdminSteps.putTenant(dice));
     }
     add(RULES, dice.below(2));

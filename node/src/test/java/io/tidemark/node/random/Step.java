@@ -1,5 +1,7 @@
 package io.tidemark.node.random;
 
+import java.util.List;
+
 /**
  * One request or event of a script. All its random choices are made when it is created. What
  * depends on the state, such as the ID to import, is worked out when it runs, so a step stays
@@ -8,6 +10,11 @@ package io.tidemark.node.random;
 @FunctionalInterface
 interface Step {
   void run(Client client);
+
+  /** Joins steps, so that no time passes and no reads are checked between them. */
+  static Step of(Step... steps) {
+    return client -> List.of(steps).forEach(step -> step.run(client));
+  }
 
   /**
    * Two requests on different nodes. The second one is decided after the first has read the state,

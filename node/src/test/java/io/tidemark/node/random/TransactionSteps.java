@@ -100,6 +100,25 @@ final class TransactionSteps {
     };
   }
 
+  /** Opens a transaction that no namespace knows of, so it can outlast its tenant. */
+  static Step openWithoutItems(Dice dice) {
+    TenantId tenant = dice.tenant();
+    String id = dice.newTransaction();
+    var request =
+        new OpenRequest(
+            new OpenRequest.Name.Given(id),
+            List.of(),
+            dice.ref(),
+            Duration.ofMinutes(dice.pick(1, 2)),
+            List.of());
+    return client ->
+        send(
+            client,
+            tenant,
+            "open %s without items".formatted(id),
+            context -> client.node().transactions.reserve(context, request));
+  }
+
   /** Opens a transaction that is dated today, and commits it after its period has ended. */
   static Step commitLate(Dice dice, Step meanwhile) {
     NamespaceKey key = dice.namespace();
@@ -323,6 +342,14 @@ final class TransactionSteps {
   }
 
   private static void record(Client client, TenantId tenant, TransactionStatus status) {
+    TenantLedger tenants = client.cluster().tenants;
+    tenants.requireOwn(tenant, TenantLedger.Possession.transaction(status.id()));
+    if (!status.replayed() && status.state() == TransactionState.OPEN) {
+      tenants.bill(tenant, 0, 0, 1);
+    } else if (!status.replayed() && status.state() == TransactionState.COMMITTED) {
+      tenants.bill(
+          tenant, status.numbers().stream().mapToInt(each -> each.ids().size()).sum(), 0, 0);
+    }
     int place = 0;
     for (TransactionStatus.Numbers numbers : status.numbers()) {
       for (String id : numbers.ids()) {
