@@ -12,6 +12,7 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.command.Command;
@@ -19,6 +20,7 @@ import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import java.util.ArrayList;
@@ -32,6 +34,8 @@ final class AccessWorkload {
 
   private static final int KEYS = 6;
   private static final TenantId ACME = new TenantId("acme");
+  private static final Command PUT_ACME =
+      new AccessCommand.PutTenant(ACME, new TenantLimits(0, 10, 2));
   private static final List<Grants> GRANTS =
       List.of(
           Grants.ROOT,
@@ -72,6 +76,7 @@ final class AccessWorkload {
 
   private void change(IssuingProcess process, Principal by, Replica replica) {
     TenantId tenant = chance.percent(70) ? TenantId.DEFAULT : ACME;
+    TenantRecord acme = TenantRecord.of(replica.store(), ACME);
     Command command =
         switch (chance.between(0, 19)) {
           case 0, 1, 2, 3 ->
@@ -80,14 +85,18 @@ final class AccessWorkload {
           case 4 -> new AccessCommand.RotateKey(anyKey(), secret(), chance.between(0L, 5_000L));
           case 5, 6, 7 -> new AccessCommand.RevokeKey(storedKey(replica));
           case 8 -> new AccessCommand.SetAccessMode(chance.oneOf(List.of(AccessMode.values())));
-          case 9, 15, 16 -> new AccessCommand.PutTenant(ACME, new TenantLimits(0, 10, 2));
-          case 10 -> new AccessCommand.DeleteTenant(ACME);
+          case 9, 15 -> PUT_ACME;
+          case 16 ->
+              acme == null ? PUT_ACME : new TenantCommand.SetSuspended(ACME, !acme.suspended());
+          case 10 -> new AccessCommand.DeleteTenant(tenant.equals(ACME) ? TenantId.DEFAULT : ACME);
           case 11, 17, 18 -> new AccessCommand.TakeQuota(chance.between(1L, 8L), 8);
           case 13 -> new TokenCommand.DeleteTokenIssuer(new TokenIssuerName("nobody"));
           case 12 -> new AccessCommand.NoteKeyUse(List.of(anyKey(), anyKey()));
           default -> namespace();
         };
-    process.proposer().proposeAs(by, tenant, command);
+    // A command in a tenant that doesn't exist is rejected, even one that would create it.
+    boolean inDefault = command.equals(PUT_ACME) || command instanceof AccessCommand.DeleteTenant;
+    process.proposer().proposeAs(by, inDefault ? TenantId.DEFAULT : tenant, command);
   }
 
   private Command namespace() {

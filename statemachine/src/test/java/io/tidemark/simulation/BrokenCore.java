@@ -35,6 +35,7 @@ import io.tidemark.core.state.IdempotencyRecordKey;
 import io.tidemark.core.state.OneRow;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.TimeStepRecord;
+import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionKey;
@@ -46,6 +47,7 @@ import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.core.window.WindowCommand;
 import io.tidemark.core.window.WindowOwner;
@@ -78,6 +80,27 @@ final class BrokenCore {
           }
         }
         return Decider.REAL.apply(tables, position, entry);
+      };
+
+  /** Counts a document for each replay. */
+  static final Decider BILLS_REPLAYS =
+      (tables, position, entry) -> {
+        List<Reply> replies = Decider.REAL.apply(tables, position, entry);
+        long replays = replies.stream().map(Reply::outcome).filter(UsageLedger::isReplay).count();
+        List<DailyUsage> days = DailyUsage.of(tables, TenantId.DEFAULT);
+        if (!days.isEmpty()) {
+          DailyUsage last = days.getLast();
+          tables
+              .table(DailyUsage.TABLE)
+              .put(
+                  new DailyUsage.Key(TenantId.DEFAULT, (int) (last.day() % DailyUsage.DAYS_KEPT)),
+                  new DailyUsage(
+                      last.day(),
+                      last.documents() + replays,
+                      last.imported(),
+                      last.transactions()));
+        }
+        return replies;
       };
 
   /** Restarts a line whose mark is missing. */

@@ -106,6 +106,8 @@ enum Invariant {
    * has arrived or timed out. None is called for an open or committed transaction.
    */
   COMPENSATION_IN_TURN,
+  /** Neither a replay nor a rejected command changes a tenant's usage. */
+  REPLAY_IS_FREE,
   /** Applying a well-formed entry to an undamaged state never throws. */
   APPLY_NEVER_THROWS,
   /** Nothing is stamped in a window that was held for longer than the bound. */

@@ -60,6 +60,7 @@ final class Ledger {
   private final RegisterLedger register;
   private final AttemptLedger attempts = new AttemptLedger();
   private final LeaseLedger leases = new LeaseLedger();
+  private final UsageLedger usage = new UsageLedger();
   private final EventLedger events = new EventLedger();
   private final CompensationLedger compensations;
   private final Map<IncarnationNumber, EnumSet<Service>> served = new HashMap<>();
@@ -94,6 +95,7 @@ final class Ledger {
     times.beginAt(LostCluster.TIME_MILLIS);
     events.beginAt(EventHead.of(rows));
     register.restoredFrom(old);
+    usage.applied(List.of(), rows);
   }
 
   /**
@@ -130,6 +132,7 @@ final class Ledger {
         events.checkChain(replies, after);
         compensations.checkRows(after);
         issuers.applied(after);
+        usage.applied(replies, after);
       }
     }
   }

@@ -139,6 +139,9 @@ enum Mutant {
       Invariant.WINDOWS_DISJOINT,
       Invariant.SNOWFLAKE_ISSUED_ONCE),
 
+  /** A replay counts as another document. */
+  REPLAY_BILLED(BrokenCore.BILLS_REPLAYS, Invariant.REPLAY_IS_FREE),
+
   /** The age of a holding is measured by a clock that stops while the machine sleeps. */
   SLEEP_UNNOTICED(Invariant.HOLDING_EXPIRES, Invariant.RULE_ENDS, Invariant.UNLISTED_HAS_STOPPED),
 
