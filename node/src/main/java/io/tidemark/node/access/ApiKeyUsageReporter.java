@@ -3,10 +3,14 @@ package io.tidemark.node.access;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.node.log.Proposal;
 import io.tidemark.node.log.Proposer;
 import io.tidemark.node.service.request.RequestContext;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Records the hour in which each key was last used, batching many keys into one log entry. If a
@@ -19,6 +23,12 @@ public final class ApiKeyUsageReporter {
   private final Authorizer authorizer;
   private final AccessState state;
   private final Proposer proposer;
+  private final LinkedHashSet<AccessKeyId> waiting = new LinkedHashSet<>();
+
+  /** The keys reported in this hour. An issuer's copy of a key doesn't show its latest use. */
+  private final Set<AccessKeyId> reported = ConcurrentHashMap.newKeySet();
+
+  private long hour;
 
   /** Creates a reporter for the keys that the authorizer sees. */
   public ApiKeyUsageReporter(Authorizer authorizer, AccessState state, Proposer proposer) {
@@ -27,20 +37,40 @@ public final class ApiKeyUsageReporter {
     this.proposer = proposer;
   }
 
-  /** Reports the used keys that have no recorded use in this hour. Call it periodically. */
-  public void report() {
-    long hour = state.replicatedMillis() / HOUR_MILLIS * HOUR_MILLIS;
-    List<AccessKeyId> unreported = new ArrayList<>();
-    for (AccessKeyId id : authorizer.takeUsed()) {
+  /**
+   * Begins to report the used keys that have no recorded use in this hour. Call it periodically.
+   */
+  public synchronized void report() {
+    long current = state.replicatedMillis() / HOUR_MILLIS * HOUR_MILLIS;
+    if (current != hour) {
+      hour = current;
+      reported.clear();
+    }
+    authorizer.takeUsed().stream().filter(id -> !reported.contains(id)).forEach(waiting::add);
+    reportNext();
+  }
+
+  /** Reports one more batch, so that many keys don't hold up the log. Call it more often. */
+  synchronized void reportNext() {
+    List<AccessKeyId> batch = new ArrayList<>();
+    for (int i = 0; i < AccessCommand.NoteKeyUse.IDS_MAX && !waiting.isEmpty(); i++) {
+      AccessKeyId id = waiting.removeFirst();
       ApiKeyRecord key = state.key(id);
-      if (key != null
-          && key.usedMillis() < hour
-          && unreported.size() < AccessCommand.NoteKeyUse.IDS_MAX) {
-        unreported.add(id);
+      reported.add(id);
+      if (key == null ? !state.isAbsent(id) : key.usedMillis() < hour) {
+        batch.add(id);
       }
     }
-    if (!unreported.isEmpty()) {
-      var _ = proposer.propose(new AccessCommand.NoteKeyUse(unreported), RequestContext.ofNode());
+    if (!batch.isEmpty()) {
+      var _ =
+          proposer
+              .propose(new AccessCommand.NoteKeyUse(batch), RequestContext.ofNode())
+              .thenAccept(
+                  proposal -> {
+                    if (!(proposal instanceof Proposal.Decided)) {
+                      batch.forEach(reported::remove);
+                    }
+                  });
     }
   }
 }

@@ -15,6 +15,7 @@ import io.tidemark.node.config.Network;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.IdQuota;
+import io.tidemark.node.support.cache.Caches;
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.List;
@@ -44,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Authenticator {
 
-  /** The maximum number of cached credentials. The cache is cleared when it is full. */
-  private static final int CACHED_MAX = 20_000;
+  /** The maximum number of cached tokens and invalid credentials, which can be long. */
+  private static final int OTHERS_MAX = 20_000;
 
   /** Longer invalid credentials are not cached, because any client can make them up. */
   private static final int INVALID_LENGTH_MAX = 2_048;
@@ -60,9 +61,13 @@ final class Authenticator {
   private final TokenVerifier tokens;
   private final Quotas allowances;
   private final LongSupplier nanos;
-  private final Map<String, Cached> cached = new ConcurrentHashMap<>();
   private final Set<AccessKeyId> used = ConcurrentHashMap.newKeySet();
   private volatile Settings settings;
+
+  /** Valid API keys have their own cache, so that made-up credentials can't evict them. */
+  private volatile Map<String, Cached> validKeys = new ConcurrentHashMap<>();
+
+  private volatile Map<String, Cached> others = new ConcurrentHashMap<>();
 
   /** The earliest expiry among the credentials of cached callers. */
   private long nextEndMillis = Long.MAX_VALUE;
@@ -96,7 +101,9 @@ final class Authenticator {
   synchronized void renew() {
     nextEndMillis = Long.MAX_VALUE;
     settings = new Settings(state.access().mode(), settings.generation() + 1);
-    cached.clear();
+    // Clearing would take time in proportion to the largest size that a map ever had.
+    validKeys = new ConcurrentHashMap<>();
+    others = new ConcurrentHashMap<>();
   }
 
   /** Starts a new generation if a cached credential has expired. Call it periodically. */
@@ -135,7 +142,10 @@ final class Authenticator {
           ? Caller.ANYONE
           : Caller.unknown(isOpen(now), "", credential.from().getHostAddress());
     }
-    Cached known = cached.get(text);
+    Cached known = validKeys.get(text);
+    if (known == null || known.generation() != now.generation()) {
+      known = others.get(text);
+    }
     if (known == null
         || known.generation() != now.generation()
         || (!known.caller().fault().isEmpty()
@@ -298,10 +308,11 @@ final class Authenticator {
     if (text.length() > INVALID_LENGTH_MAX && !known.caller().fault().isEmpty()) {
       return known;
     }
-    if (cached.size() >= CACHED_MAX) {
-      cached.clear();
+    if (known.caller().fault().isEmpty() && !Credential.isToken(text)) {
+      Caches.put(validKeys, Caches.ENTRIES_MAX, text, known);
+    } else {
+      Caches.put(others, OTHERS_MAX, text, known);
     }
-    cached.put(text, known);
     return known;
   }
 

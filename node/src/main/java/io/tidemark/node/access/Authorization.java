@@ -97,6 +97,7 @@ public final class Authorization {
     ApiKeyUsageReporter use = new ApiKeyUsageReporter(authorizer, known, proposer);
     Recurring.run(scheduler, "expire keys", SWEEP_MILLIS, authorizer::sweep);
     Recurring.run(scheduler, "report keys in use", USE_MILLIS, use::report);
+    Recurring.run(scheduler, "report more keys in use", SWEEP_MILLIS, use::reportNext);
     Recurring.run(
         scheduler, "record refused requests", REFUSALS_MILLIS, () -> recordRefusals(proposer));
     Recurring.run(scheduler, "re-authenticate callers", RENEW_MILLIS, authorizer::renew);

@@ -10,6 +10,7 @@ import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.node.access.jwt.SignedToken;
 import io.tidemark.node.access.jwt.SigningKey;
+import io.tidemark.node.support.cache.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,9 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>Thread-safe.
  */
 final class TokenVerifier {
-
-  /** The maximum number of cached tokens. The cache is cleared when it is full. */
-  private static final int CACHED_MAX = 10_000;
 
   private static final int SECRET_NAME_LENGTH = 16;
 
@@ -105,10 +103,7 @@ final class TokenVerifier {
       return reading;
     }
     if (known == null) {
-      if (cached.size() >= CACHED_MAX) {
-        cached.clear();
-      }
-      cached.put(text, ofKey);
+      Caches.put(cached, Caches.ENTRIES_MAX, text, ofKey);
     }
     return isExpired(ofKey.endMillis()) ? new Verification.Invalid("the token has expired") : ofKey;
   }

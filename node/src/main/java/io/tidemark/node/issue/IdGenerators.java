@@ -20,6 +20,7 @@ import io.tidemark.node.issue.window.StampedGenerator;
 import io.tidemark.node.issue.window.TimeLine;
 import io.tidemark.node.issue.window.WorkerLine;
 import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.support.cache.Caches;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class IdGenerators {
 
   /** The maximum number of unused namespaces whose holdings are kept; each takes a kilobyte. */
-  private static final int QUIET_MAX = 20_000;
+  private static final int QUIET_MAX = Math.max(20_000, Caches.ENTRIES_MAX);
 
   private final IssuingContext context;
   private final Function<NamespaceKey, @Nullable NamespaceRecord> rules;

@@ -12,6 +12,7 @@ import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.encoding.Schema;
 import io.tidemark.node.access.AccessKeyIds;
@@ -19,17 +20,20 @@ import io.tidemark.node.access.AccessState;
 import io.tidemark.node.access.TokenState;
 import io.tidemark.node.cluster.exchange.IssuerPoll;
 import io.tidemark.node.issue.support.AppliedState;
+import io.tidemark.node.support.cache.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the replicated state that an issuer needs. Namespaces and API keys are loaded on
- * demand, and the other access settings whole. Thread-safe; one thread at a time applies updates.
+ * demand, and the other access settings whole. Polls then bring only the tenants and keys that have
+ * changed. Thread-safe; one thread at a time applies updates.
  *
  * <ol>
  *   <li>Everything here is at least as new as {@link #appliedIndex}.
@@ -38,13 +42,13 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  */
 public final class CachedState implements AppliedState, AccessState, TokenState {
-  private static final int NAMESPACES_MAX = 20_000;
-  private static final int KEYS_MAX = 5_000;
+  /** How many keys are reloaded if any may have changed. The rest load on their next use. */
+  private static final int RELOADED_KEYS_MAX = 5_000;
 
   private final OnDemand<NamespaceKey, NamespaceRecord> namespaces =
-      new OnDemand<>(NamespaceRecord.TABLE, NAMESPACES_MAX);
+      new OnDemand<>(NamespaceRecord.TABLE, Caches.ENTRIES_MAX);
   private final OnDemand<AccessKeyId, ApiKeyRecord> keys =
-      new OnDemand<>(ApiKeyRecord.TABLE, KEYS_MAX);
+      new OnDemand<>(ApiKeyRecord.TABLE, Caches.ENTRIES_MAX);
   private final AtomicLong replicatedMillis = new AtomicLong();
   private volatile @Nullable ClusterRecord cluster;
   private volatile @Nullable AccessSettings settings;
@@ -66,10 +70,17 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
       Map<TenantId, TenantRecord> tenants,
       Map<AccessKeyId, SigningKeyRecord> signingKeys,
       List<TokenIssuerRecord> tokenIssuers) {
-    static AccessSettings of(IssuerPoll.Access rows) {
+    /** Applies the rows of tenants to the map, which the result shares. */
+    static AccessSettings of(IssuerPoll.Access rows, Map<TenantId, TenantRecord> tenants) {
+      for (IssuerPoll.Row row : rows.tenants()) {
+        row.valueIn(TenantRecord.TABLE)
+            .ifPresentOrElse(
+                tenant -> tenants.put(tenant.name(), tenant),
+                () -> tenants.remove(row.keyIn(TenantRecord.TABLE)));
+      }
       return new AccessSettings(
           rows.settings().getFirst().valueIn(AccessRecord.TABLE).orElseThrow(),
-          decode(rows.tenants(), TenantRecord.TABLE),
+          tenants,
           decode(rows.signingKeys(), SigningKeyRecord.TABLE),
           List.copyOf(decode(rows.tokenIssuers(), TokenIssuerRecord.TABLE).values()));
     }
@@ -91,7 +102,9 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   IssuerPoll.Request request(
       long incarnation, String processNonce, boolean withAccess, long timeoutMillis) {
     Stream<AccessKeyId> ids =
-        withAccess ? Stream.concat(keys.missing(), keys.loaded()) : keys.missing();
+        withAccess
+            ? Stream.concat(keys.missing(), keys.loaded().limit(RELOADED_KEYS_MAX))
+            : keys.missing();
     return new IssuerPoll.Request(
         incarnation,
         processNonce,
@@ -102,6 +115,7 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
             .toList(),
         ids.map(AccessKeyId::value).toList(),
         withAccess,
+        true,
         timeoutMillis);
   }
 
@@ -115,8 +129,7 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
     }
     IssuerPoll.Access access = update.access();
     if (access != null) {
-      settings = AccessSettings.of(access);
-      namespaces.forgetAbsent(); // A new tenant has an implicit namespace.
+      applyAccess(access, update.keys());
     }
     keys.store(update.keys());
     List<NamespaceKey> changed = update.changed().stream().map(namespaces::update).toList();
@@ -132,6 +145,25 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
       }
     }
     appliedIndex = update.index();
+  }
+
+  /** A new tenant has an implicit namespace, which may be cached as absent. */
+  private void applyAccess(IssuerPoll.Access access, List<IssuerPoll.Row> requestedKeys) {
+    List<IssuerPoll.Row> changedKeys = access.changedKeys();
+    if (changedKeys == null) {
+      keys.retain(requestedKeys);
+      requestedKeys.forEach(keys::update);
+      settings = AccessSettings.of(access, new ConcurrentHashMap<>());
+      namespaces.forgetAbsent();
+      return;
+    }
+    // Keys go first, so that a revoked one is never seen with the next tenant of the same name.
+    changedKeys.forEach(keys::update);
+    settings = AccessSettings.of(access, settings().tenants());
+    for (IssuerPoll.Row tenant : access.tenants()) {
+      namespaces.forgetAbsent(
+          new NamespaceKey(tenant.keyIn(TenantRecord.TABLE), NamespaceName.DEFAULT));
+    }
   }
 
   void observeTime(long millis) {

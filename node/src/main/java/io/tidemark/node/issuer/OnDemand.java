@@ -2,11 +2,13 @@ package io.tidemark.node.issuer;
 
 import io.tidemark.core.state.TableId;
 import io.tidemark.node.cluster.exchange.IssuerPoll;
+import io.tidemark.node.support.cache.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +65,7 @@ final class OnDemand<K extends Comparable<? super K>, V> {
   /** Absent rows go first, so that requests for made-up names can't evict the rows in use. */
   private void evict() {
     forgetAbsent();
-    if (loaded.size() > rowsMax) {
-      loaded.clear();
-    }
+    Caches.shrink(loaded, rowsMax);
   }
 
   /** Replaces a row if it is loaded, and returns its key. */
@@ -77,6 +77,17 @@ final class OnDemand<K extends Comparable<? super K>, V> {
 
   void forgetAbsent() {
     loaded.values().removeIf(Optional::isEmpty);
+  }
+
+  void forgetAbsent(K key) {
+    loaded.remove(key, Optional.empty());
+  }
+
+  /** Forgets all rows but these. */
+  void retain(List<IssuerPoll.Row> rows) {
+    loaded
+        .keySet()
+        .retainAll(rows.stream().map(row -> row.keyIn(table)).collect(Collectors.toSet()));
   }
 
   void clear() {

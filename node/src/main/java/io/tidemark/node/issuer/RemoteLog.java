@@ -39,6 +39,9 @@ public final class RemoteLog implements ReplicatedLog {
   private static final long POLL_MILLIS_MAX = 1_500;
   private static final long FAILURE_PAUSE_MILLIS = 100;
 
+  /** A response with all tenants can have several megabytes. */
+  private static final long ACCESS_POLL_MILLIS_MAX = 5_000;
+
   /** The voter gives up earlier than the issuer, so that its reason arrives. */
   private static final long VOTER_MILLIS_MAX = 1_200;
 
@@ -162,7 +165,11 @@ public final class RemoteLog implements ReplicatedLog {
     IssuerPoll.Request request =
         state.request(incarnation.value(), processNonce, withAccess, VOTER_MILLIS_MAX);
     return voters
-        .call(voter, PeerRpc.ISSUER_POLL, request, POLL_MILLIS_MAX)
+        .call(
+            voter,
+            PeerRpc.ISSUER_POLL,
+            request,
+            withAccess ? ACCESS_POLL_MILLIS_MAX : POLL_MILLIS_MAX)
         .exceptionally(
             thrown ->
                 IssuerPoll.Response.of(IssuerPoll.Verdict.UNREACHABLE, Causes.message(thrown)))

@@ -247,6 +247,18 @@ final class AccessControlServiceTest {
     assertEquals(reports, node.log.submitted(AccessCommand.NoteKeyUse.class).size());
   }
 
+  @Test
+  void theUseOfManyKeysIsReportedInBatches() {
+    for (int i = 0; i <= AccessCommand.NoteKeyUse.IDS_MAX; i++) {
+      var _ = by(create(root, ISSUER).key());
+    }
+    ApiKeyUsageReporter use =
+        new ApiKeyUsageReporter(authorizer, new StoredAccess(stored(), false), node.proposer);
+    use.report();
+    use.reportNext();
+    assertTrue(service.keys(root, null, 1_000).stream().allMatch(key -> key.usedMillis() > 0));
+  }
+
   private StateReader stored() {
     return new StateReader() {
       @Override

@@ -7,6 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.AccessKeyId;
+import io.tidemark.access.ApiKeyText;
+import io.tidemark.access.Grant;
+import io.tidemark.access.Grants;
+import io.tidemark.access.Role;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceCommand;
@@ -15,8 +22,10 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.node.access.ApiKeyGenerator;
 import io.tidemark.node.cluster.exchange.IssuerPoll;
 import io.tidemark.node.issuer.feed.FakeVoter;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -133,5 +142,79 @@ final class CachedStateTest implements CachedState.Listener {
     assertNull(state.key(id));
     assertTrue(state.isAbsent(id));
     assertEquals(List.of(), state.request(incarnation, NONCE, true, 1).keys());
+  }
+
+  private AccessKeyId loadKey(Grants grants) {
+    voter.putTenant("acme");
+    ApiKeyText key = new ApiKeyGenerator(voter.secret, new SecureRandom()).generate();
+    voter.commitAsRoot(
+        new AccessCommand.CreateKey(key.id(), key.hash(), "", grants, List.of(), 0, 0));
+    assertNull(state.key(key.id()));
+    poll();
+    assertNotNull(state.key(key.id()));
+    heard.clear();
+    return key.id();
+  }
+
+  @Test
+  void aPollBringsOnlyTheTenantsAndKeysThatChanged() {
+    AccessKeyId key = loadKey(new Grants(List.of(new Grant(Role.ISSUER))));
+    TenantId shop = new TenantId("shop");
+    voter.commitAsRoot(new AccessCommand.PutTenant(shop, TenantLimits.NONE));
+    voter.commitAsRoot(new AccessCommand.RevokeKey(key));
+
+    IssuerPoll.Update update =
+        Objects.requireNonNull(
+            voter.service.poll(state.request(incarnation, NONCE, false, 1_000)).join().update());
+    assertEquals(1, Objects.requireNonNull(update.access()).tenants().size());
+    state.apply(update, voter.cluster());
+    assertEquals(List.of("access"), heard);
+    assertTrue(state.isAbsent(key));
+    assertNotNull(state.tenant(shop));
+    assertNotNull(state.tenant(new TenantId("acme")));
+
+    voter.commitAsRoot(new AccessCommand.DeleteTenant(shop));
+    poll();
+    assertNull(state.tenant(shop));
+  }
+
+  @Test
+  void aResetOfTheRootKeyRemovesTheOtherRootKeys() {
+    AccessKeyId key = loadKey(Grants.ROOT);
+    voter.putTenant("acme"); // It resets the root key first.
+    poll();
+    assertTrue(state.isAbsent(key));
+  }
+
+  @Test
+  void aRevocationThatTheVoterHasForgottenStillArrives() {
+    AccessKeyId key = loadKey(Grants.ROOT);
+    voter.commitAsRoot(new AccessCommand.RevokeKey(key));
+    for (int i = 0; i < 1_000; i++) {
+      voter.commitAsRoot(new AccessCommand.PutTenant(new TenantId("t" + i), TenantLimits.NONE));
+    }
+    poll();
+    assertTrue(state.isAbsent(key));
+    assertEquals(List.of("access"), heard);
+  }
+
+  @Test
+  void aKeyThatIsNotReloadedWithAllSettingsIsForgotten() {
+    AccessKeyId key = loadKey(Grants.ROOT);
+    var withoutKeys =
+        new IssuerPoll.Request(
+            incarnation, NONCE, state.appliedIndex(), List.of(), List.of(), true, true, 1_000);
+    state.apply(
+        Objects.requireNonNull(voter.service.poll(withoutKeys).join().update()), voter.cluster());
+    assertNull(state.key(key));
+    assertFalse(state.isAbsent(key));
+  }
+
+  @Test
+  void aNewSigningKeyArrives() {
+    AccessKeyId id = new AccessKeyId("0123456789abcdef");
+    voter.commit(new TokenCommand.RegisterSigningKey(id, "public"));
+    poll();
+    assertNotNull(state.signingKey(id));
   }
 }

@@ -66,4 +66,13 @@ final class OnDemandTest {
     assertTrue(rows.loaded().count() <= 4);
     assertEquals(IssuerPoll.MISSING_MAX, rows.missing().count());
   }
+
+  @Test
+  void aFullCacheKeepsMostOfItsRows() {
+    OnDemand<TenantId, TenantRecord> many = new OnDemand<>(TenantRecord.TABLE, 80);
+    for (int i = 0; i < 82; i++) {
+      many.store(List.of(IssuerPoll.Row.of(TenantRecord.TABLE, new TenantId("t" + i), ROW)));
+    }
+    assertEquals(71, many.loaded().count());
+  }
 }

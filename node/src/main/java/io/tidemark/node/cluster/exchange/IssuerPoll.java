@@ -24,8 +24,10 @@ public final class IssuerPoll {
    * @param sinceIndex the index of the last response that the issuer has applied
    * @param namespaces the encoded keys of the namespaces to return
    * @param keys the ids of the API keys to return
-   * @param withAccess whether to return the access settings. The issuer then lists every API key
-   *     that it has cached
+   * @param withAccess whether to return the access settings. The issuer then lists every cached API
+   *     key that it will keep
+   * @param acceptsChanges whether the issuer can apply an {@link Access} that has only changes.
+   *     Older versions neither send nor read this
    * @param timeoutMillis how long the sender waits for the response
    */
   public record Request(
@@ -35,6 +37,7 @@ public final class IssuerPoll {
       List<byte[]> namespaces,
       List<String> keys,
       boolean withAccess,
+      boolean acceptsChanges,
       long timeoutMillis) {}
 
   /**
@@ -69,7 +72,7 @@ public final class IssuerPoll {
    * @param holdMillisMax how long the voter tells clients that a change may take
    * @param changed the namespaces whose rules or marks have changed
    * @param namespaces the requested ones
-   * @param access null unless it was requested
+   * @param access null unless it was requested or has changed
    */
   public record Update(
       long term,
@@ -82,9 +85,18 @@ public final class IssuerPoll {
       List<Row> keys,
       @Nullable Access access) {}
 
-  /** The access settings other than API keys, as whole tables. */
+  /**
+   * The access settings.
+   *
+   * @param tenants all if {@code changedKeys} is null, and otherwise those that have changed
+   * @param changedKeys the API keys that have changed; null if any may have
+   */
   public record Access(
-      List<Row> settings, List<Row> tenants, List<Row> signingKeys, List<Row> tokenIssuers) {}
+      List<Row> settings,
+      List<Row> tenants,
+      List<Row> signingKeys,
+      List<Row> tokenIssuers,
+      @Nullable List<Row> changedKeys) {}
 
   /**
    * A row in the encoding of the stores.

@@ -1,10 +1,18 @@
 package io.tidemark.node.issuer.feed;
 
+import io.tidemark.access.AccessKeyId;
+import io.tidemark.core.access.AccessCommand;
+import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.TokenOutcome;
+import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
+import io.tidemark.core.command.Envelope;
+import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.Reply;
 import io.tidemark.core.state.ClusterRecord;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.core.value.TenantId;
 import io.tidemark.replica.AppliedListener;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -13,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latest changes that this member has applied, for the issuers that poll it. Thread-safe.
@@ -27,15 +36,43 @@ public final class ChangeFeed implements AppliedListener {
 
   private final AppliedListener next;
   private final ArrayDeque<Kept> kept = new ArrayDeque<>();
+  private final ArrayDeque<KeptAccess> keptAccess = new ArrayDeque<>();
   private final Set<CompletableFuture<Boolean>> watches = ConcurrentHashMap.newKeySet();
 
   /** Every change after this index is known. */
   private long completeAfterIndex;
 
+  /** Every tenant and API key that has changed after this index is known. */
+  private long accessCompleteAfterIndex = -1;
+
   private long accessIndex = -1;
   private volatile long latestIndex = -1;
 
   private record Kept(long index, NamespaceKey namespace) {}
+
+  private record KeptAccess(long index, AccessChanges changes) {}
+
+  /** The tenants and API keys that were stored or deleted. */
+  record AccessChanges(Set<TenantId> tenants, Set<AccessKeyId> keys) {
+
+    /** Returns null if the command may have changed any of them. */
+    static @Nullable AccessChanges of(Command command, Outcome outcome) {
+      return switch (outcome) {
+        case AccessOutcome.ApiKeyStored stored
+            when !(command instanceof AccessCommand.ResetRootKey) ->
+            new AccessChanges(Set.of(), Set.of(stored.key().id()));
+        case AccessOutcome.ApiKeyRevoked revoked ->
+            new AccessChanges(Set.of(), Set.of(revoked.id()));
+        case AccessOutcome.TenantStored stored ->
+            new AccessChanges(Set.of(stored.tenant().name()), Set.of());
+        // Only a tenant without keys can be deleted.
+        case AccessOutcome.TenantDeleted deleted ->
+            new AccessChanges(Set.of(deleted.tenant()), Set.of());
+        case TokenOutcome _ -> new AccessChanges(Set.of(), Set.of());
+        default -> null;
+      };
+    }
+  }
 
   /**
    * What has changed after some index.
@@ -62,6 +99,22 @@ public final class ChangeFeed implements AppliedListener {
     return new Changes(false, accessIndex > index, namespaces);
   }
 
+  /** Returns null if any tenant or key may have changed after the index. */
+  synchronized @Nullable AccessChanges accessSince(long index) {
+    if (index < Math.max(completeAfterIndex, accessCompleteAfterIndex)) {
+      return null;
+    }
+    AccessChanges all = new AccessChanges(new HashSet<>(), new HashSet<>());
+    for (KeptAccess change : keptAccess.reversed()) {
+      if (change.index() <= index) {
+        break;
+      }
+      all.tenants().addAll(change.changes().tenants());
+      all.keys().addAll(change.changes().keys());
+    }
+    return all;
+  }
+
   /** Returns the index of the latest change, or -1. */
   long latestIndex() {
     return latestIndex;
@@ -83,12 +136,33 @@ public final class ChangeFeed implements AppliedListener {
   @Override
   public void applied(LogPosition position, Entry entry, List<Reply> replies) {
     for (int i = 0; i < replies.size(); i++) {
-      StateChange change = StateChange.of(entry.envelopes().get(i), replies.get(i).outcome());
+      Envelope envelope = entry.envelopes().get(i);
+      Outcome outcome = replies.get(i).outcome();
+      // A new signing key invalidates nothing on a member, but issuers need a copy of it.
+      StateChange change =
+          outcome instanceof TokenOutcome.SigningKeyRegistered
+              ? new StateChange.Access()
+              : StateChange.of(envelope, outcome);
+      if (change instanceof StateChange.Access) {
+        keepAccess(position.index(), AccessChanges.of(envelope.command(), outcome));
+      }
       if (change != null) {
         add(position.index(), change);
       }
     }
     next.applied(position, entry, replies);
+  }
+
+  private synchronized void keepAccess(long index, @Nullable AccessChanges changes) {
+    if (changes == null) {
+      keptAccess.clear();
+      accessCompleteAfterIndex = index;
+      return;
+    }
+    keptAccess.add(new KeptAccess(index, changes));
+    if (keptAccess.size() > KEPT_MAX) {
+      accessCompleteAfterIndex = keptAccess.remove().index();
+    }
   }
 
   private synchronized void add(long index, StateChange change) {
@@ -107,6 +181,7 @@ public final class ChangeFeed implements AppliedListener {
   public void stateReplaced(ClusterRecord cluster) {
     synchronized (this) {
       kept.clear();
+      keptAccess.clear();
       completeAfterIndex = Math.max(0, cluster.applied().index());
       latestIndex = completeAfterIndex;
     }

@@ -166,6 +166,10 @@ public final class IssuerFeedService implements IssuerFeed {
 
   private IssuerPoll.Response respond(IssuerPoll.Request request, LogPosition position) {
     ChangeFeed.Changes changes = feed.since(request.sinceIndex());
+    ChangeFeed.AccessChanges access =
+        changes.access() && request.acceptsChanges() && !request.withAccess()
+            ? feed.accessSince(request.sinceIndex())
+            : null;
     return state.read(
         view -> {
           IssuerRecord issuer = find(view, request.incarnation(), request.processNonce());
@@ -177,11 +181,13 @@ public final class IssuerFeedService implements IssuerFeed {
             return IssuerPoll.Response.of(
                 IssuerPoll.Verdict.RENEW, "the lease must be renewed first");
           }
-          if (changes.access() && !request.withAccess()) {
+          if (changes.access() && !request.withAccess() && access == null) {
             return IssuerPoll.Response.of(IssuerPoll.Verdict.ACCESS_CHANGED, "access has changed");
           }
           return new IssuerPoll.Response(
-              IssuerPoll.Verdict.CONFIRMED, updates.of(view, position, changes, request), "");
+              IssuerPoll.Verdict.CONFIRMED,
+              updates.of(view, position, changes, access, request),
+              "");
         });
   }
 

@@ -22,6 +22,7 @@ import io.tidemark.node.issue.IssuingRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the response to an issuer's poll from this member's state. */
 final class IssuerUpdates {
@@ -39,9 +40,14 @@ final class IssuerUpdates {
   /**
    * @param view at or after the position
    * @param changes all that the issuer lacks up to the position, and possibly later ones
+   * @param access null if the issuer needs no access settings, or has requested all
    */
   IssuerPoll.Update of(
-      View view, LogPosition position, ChangeFeed.Changes changes, IssuerPoll.Request request) {
+      View view,
+      LogPosition position,
+      ChangeFeed.Changes changes,
+      ChangeFeed.@Nullable AccessChanges access,
+      IssuerPoll.Request request) {
     TableEncoding<NamespaceKey, NamespaceRecord> namespaces =
         Schema.CURRENT.encodingOf(NamespaceRecord.TABLE);
     return new IssuerPoll.Update(
@@ -54,12 +60,8 @@ final class IssuerUpdates {
         rules(
             view,
             request.namespaces().stream().limit(IssuerPoll.MISSING_MAX).map(namespaces::decodeKey)),
-        request.keys().stream()
-            .distinct()
-            .map(AccessKeyId::new)
-            .map(id -> Row.of(ApiKeyRecord.TABLE, id, view.table(ApiKeyRecord.TABLE).get(id)))
-            .toList(),
-        request.withAccess() ? access(view) : null);
+        rows(view, ApiKeyRecord.TABLE, request.keys().stream().distinct().map(AccessKeyId::new)),
+        request.withAccess() || access != null ? access(view, access) : null);
   }
 
   private static List<Row> rules(View view, Stream<NamespaceKey> keys) {
@@ -68,12 +70,15 @@ final class IssuerUpdates {
         .toList();
   }
 
-  private IssuerPoll.Access access(View view) {
+  private IssuerPoll.Access access(View view, ChangeFeed.@Nullable AccessChanges changes) {
     return new IssuerPoll.Access(
         List.of(Row.of(AccessRecord.TABLE, OneRow.KEY, StoredAccess.of(view, beginsClosed))),
-        all(view, TenantRecord.TABLE),
+        changes == null
+            ? all(view, TenantRecord.TABLE)
+            : rows(view, TenantRecord.TABLE, changes.tenants().stream()),
         all(view, SigningKeyRecord.TABLE),
-        all(view, TokenIssuerRecord.TABLE));
+        all(view, TokenIssuerRecord.TABLE),
+        changes == null ? null : rows(view, ApiKeyRecord.TABLE, changes.keys().stream()));
   }
 
   private static <K extends Comparable<? super K>, V> List<Row> all(
@@ -81,5 +86,10 @@ final class IssuerUpdates {
     List<Row> rows = new ArrayList<>();
     view.table(table).scanAll((key, value) -> rows.add(Row.of(table, key, value)));
     return rows;
+  }
+
+  private static <K extends Comparable<? super K>, V> List<Row> rows(
+      View view, TableId<K, V> table, Stream<K> keys) {
+    return keys.map(key -> Row.of(table, key, view.table(table).get(key))).toList();
   }
 }

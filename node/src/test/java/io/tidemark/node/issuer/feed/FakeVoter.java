@@ -144,6 +144,11 @@ public final class FakeVoter {
         Principal.of(root.id()).text());
   }
 
+  /** Commits a command with the root key of {@link #putTenant}. */
+  public long commitAsRoot(Command command) {
+    return commit(command, Principal.of(new AccessKeyId("r".repeat(AccessKeyId.LENGTH))).text());
+  }
+
   /** Registers a process of the issuer, and returns its incarnation. */
   public long register(String nonce) {
     Submission submission =

@@ -54,7 +54,7 @@ final class IssuerFeedServiceTest {
   private IssuerPoll.Response poll(String nonce, long since, List<byte[]> namespaces) {
     return voter
         .service
-        .poll(new IssuerPoll.Request(own, nonce, since, namespaces, List.of(), false, 1_000))
+        .poll(new IssuerPoll.Request(own, nonce, since, namespaces, List.of(), false, false, 1_000))
         .join();
   }
 
