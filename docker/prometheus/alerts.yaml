@@ -248,13 +248,13 @@ groups:
       - alert: TidemarkTableFull
         expr: >-
           max by (table) (
-            tidemark_state_table_rows{job="tidemark", table=~"refs|transactions|answers|gaps|compensations"}
-            / tidemark_state_table_rows_max{job="tidemark"}) > 0.7
+            tidemark_state_table_rows{job="tidemark", table!="events"}
+            / (tidemark_state_table_rows_max{job="tidemark"} > 0)) > 0.7
         for: 1m
         labels: {severity: warning}
         annotations:
           summary: "table {{ $labels.table }} has {{ $value | humanizePercentage }} of its rows; from 80 % on new rows are refused"
-          action: "Raise the limit with tidemark cluster limits set; see docs/operations/limits.md, Show and change the limits."
+          action: "Remove what is unused, or raise the limit if tidemark cluster limits set can; see docs/operations/limits.md, Show and change the limits."
 
       - alert: TidemarkCompensationDead
         expr: max(tidemark_compensations_dead{job="tidemark"}) > 0

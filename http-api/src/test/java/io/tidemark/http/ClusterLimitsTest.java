@@ -2,7 +2,10 @@ package io.tidemark.http;
 
 import static io.tidemark.http.ProblemAssertions.assertProblem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.http.RunningServer.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -35,13 +38,25 @@ final class ClusterLimitsTest extends SharedServer {
     assertEquals(
         "{\"documents\":{\"used\":1,\"limit\":10},\"transactions\":{\"used\":2,\"limit\":20},"
             + "\"idempotency_records\":{\"used\":3,\"limit\":30}}",
-        server.get(PATH).json().toString());
+        ((ObjectNode) server.get(PATH).json()).remove(List.of("tenants", "tables")).toString());
     assertEquals(200, patch("{\"documents\":5000000000,\"idempotency_records\":7}").status());
     assertEquals(
-        List.of("5000000000", "20", "7"), server.get(PATH).json().findValuesAsText("limit"));
+        List.of("5000000000", "20", "7"),
+        server.get(PATH).json().findValuesAsText("limit").subList(0, 3));
     for (String invalid :
         List.of("{\"documents\":0}", "{\"transactions\":1000000000001}", "{\"refs\":5}")) {
       assertProblem(patch(invalid), 422, "request_invalid");
+    }
+  }
+
+  @Test
+  void cappedTablesAreListedButNotIndexesOrSettings() throws Exception {
+    JsonNode limits = server.get(PATH).json();
+    assertEquals(100_000, limits.at("/tenants/limit").asLong());
+    assertEquals(200_000, limits.at("/tables/destinations/limit").asLong());
+    assertEquals(800_000, limits.at("/tables/open_dates/limit").asLong());
+    for (String table : List.of("refs", "lease_ends", "access")) {
+      assertFalse(limits.path("tables").has(table), table);
     }
   }
 }

@@ -5,6 +5,7 @@ import static io.tidemark.encoding.RowKeyCodec.concat;
 import static io.tidemark.encoding.RowKeyCodec.unsigned;
 
 import io.tidemark.access.AccessKeyId;
+import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.access.TokenIssuerName;
 import io.tidemark.core.compensation.CompensationKey;
 import io.tidemark.core.compensation.CompensationTurn;
@@ -111,6 +112,11 @@ final class RowKeys {
   static final RowKeyCodec<String> CLUSTER_NAME = clusterWide(ASCII);
   static final RowKeyCodec<AccessKeyId> KEY_ID =
       CLUSTER_NAME.map(AccessKeyId::new, AccessKeyId::value);
+  static final RowKeyCodec<KeyOfTenant> KEY_OF_TENANT =
+      concat(
+          KeyOfTenant::new,
+          TENANT.of(KeyOfTenant::tenant),
+          ASCII.map(AccessKeyId::new, AccessKeyId::value).of(KeyOfTenant::id));
   static final RowKeyCodec<TokenIssuerName> TOKEN_ISSUER =
       CLUSTER_NAME.map(TokenIssuerName::new, TokenIssuerName::value);
   static final RowKeyCodec<IncarnationNumber> INCARNATION =

@@ -70,7 +70,8 @@ public final class Schema {
               RegisterEncoding.OPEN_DATES,
               TenantEncoding.DELETED,
               TenantEncoding.PURGES,
-              TenantEncoding.USAGE));
+              TenantEncoding.USAGE,
+              TokenEncoding.KEYS_BY_TENANT));
 
   private static final int ABSENT = -1;
 

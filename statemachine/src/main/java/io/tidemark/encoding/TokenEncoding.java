@@ -8,6 +8,7 @@ import static io.tidemark.encoding.ValueEncoding.KEY_ID;
 import static io.tidemark.encoding.ValueEncoding.TENANT;
 
 import io.tidemark.access.AccessKeyId;
+import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.access.RequiredClaims;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TokenCommand.DeleteTokenIssuer;
@@ -22,6 +23,7 @@ import io.tidemark.core.access.TokenOutcome.TokenIssuerDeleted;
 import io.tidemark.core.access.TokenOutcome.TokenIssuerStored;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
+import io.tidemark.core.state.OneRow;
 
 /** Encodes the commands, outcomes and records of tokens. */
 final class TokenEncoding {
@@ -70,6 +72,9 @@ final class TokenEncoding {
 
   static final TableEncoding<TokenIssuerName, TokenIssuerRecord> ISSUERS =
       new TableEncoding<>(TokenIssuerRecord.TABLE, RowKeys.TOKEN_ISSUER, ISSUER);
+
+  static final TableEncoding<KeyOfTenant, OneRow> KEYS_BY_TENANT =
+      new TableEncoding<>(KeyOfTenant.TABLE, RowKeys.KEY_OF_TENANT, ValueEncoding.NO_FIELDS);
 
   private TokenEncoding() {}
 

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.Subtypes;
 import io.tidemark.core.TestCommands;
 import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
+import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Entry;
@@ -330,6 +332,11 @@ final class GoldenFilesTest {
   }
 
   private static void addAccess(List<Golden<?>> goldens) throws IOException {
+    addRow(
+        goldens,
+        TokenEncoding.KEYS_BY_TENANT,
+        new KeyOfTenant(new TenantId("acme"), new AccessKeyId("0123456789abcdef")),
+        OneRow.KEY);
     for (Command command : AccessSamples.commands()) {
       goldens.add(entry("entry-access-" + nameOf(command), command));
     }

@@ -15,11 +15,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Shows the limits of the history. */
+/** Shows the cluster's limits. */
 @Command(
     name = "limits",
     description =
-        "Show the limits of documents, transactions and idempotency records, and their use.",
+        "Show the limits of documents, tenants and all other capped tables, and their use.",
     subcommands = LimitsSetCommand.class,
     footer = {"", "Example:", "  tidemark cluster limits"})
 final class LimitsCommand implements Callable<Integer> {
@@ -41,10 +41,7 @@ final class LimitsCommand implements Callable<Integer> {
     }
     LimitsReport limits = response.as(LimitsReport.class);
     List<List<String>> rows =
-        List.of(
-            row("documents", limits.documents()),
-            row("transactions", limits.transactions()),
-            row("idempotency_records", limits.idempotencyRecords()));
+        limits.byName().entrySet().stream().map(use -> row(use.getKey(), use.getValue())).toList();
     CommandOutput.print(
         spec,
         switch (client.output()) {

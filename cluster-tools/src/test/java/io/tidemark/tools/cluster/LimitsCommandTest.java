@@ -37,6 +37,18 @@ final class LimitsCommandTest {
   }
 
   @Test
+  void everyReportedTableIsShown() {
+    String more =
+        """
+        },"tenants":{"used":4,"limit":40},"tables":{"open_dates":{"used":5,"limit":50}}}
+        """;
+    try (FakeNode node = FakeNode.answering(200, LIMITS.replace("}}", more))) {
+      String out = run("cluster", "limits", "-o", "plain", "--endpoints", node.url()).out();
+      assertTrue(out.endsWith("tenants\t4\t40\nopen_dates\t5\t50\n"), out);
+    }
+  }
+
+  @Test
   void aChangeFailsOverOnlyIfItWasNotSent() throws IOException {
     try (FakeNode node = FakeNode.answering(200, LIMITS);
         FakeNode silent = FakeNode.hangingUp()) {

@@ -1,5 +1,6 @@
 package io.tidemark.http.check;
 
+import io.tidemark.core.event.EventRecord;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.EncryptionNode;
 import io.tidemark.http.api.cluster.EncryptionStatus;
@@ -192,9 +193,9 @@ public record ClusterChecks(Cluster cluster) {
       measures.add(new Measure("rows", rows, "%", thresholds));
     }
     if (limits != null) {
-      add(measures, "documents", limits.documents(), thresholds);
-      add(measures, "transactions", limits.transactions(), thresholds);
-      add(measures, "idempotency_records", limits.idempotencyRecords(), thresholds);
+      Map<String, LimitUse> uses = limits.byName();
+      uses.remove(EventRecord.TABLE.name()); // At its limit, it drops the oldest events.
+      uses.forEach((name, use) -> add(measures, name, use, thresholds));
     }
     return measures;
   }

@@ -75,19 +75,31 @@ public final class Diagnosis {
           null,
           "%s%% of the limit of %s is used"
               .formatted(Tenths.plain(use.value()), use.label().replace('_', ' ')),
-          use.label().equals("rows")
-              ? Remedy.of(
-                  "The state stops growing at this limit. Stop creating namespaces and series;"
-                      + " deleting them frees no rows")
-              : found.needingQuorum(
-                  "Make sure that the disks have room, and raise the limit",
-                  "tidemark cluster limits set --%s NEW_LIMIT"
-                      .formatted(use.label().replace('_', '-'))));
+          limitRemedy(use.label()));
     }
     found.otherwiseOk("limits", "The state and its history are within their limits");
     NamespaceFindings.add(found, state.risks(), caller);
     CompensationFindings.add(found, state, caller);
     TenantFindings.add(found, state.tenants(), caller, now);
+  }
+
+  private Remedy limitRemedy(String limit) {
+    return switch (limit) {
+      case "rows" ->
+          Remedy.of(
+              "The state stops growing at this limit. Stop creating namespaces and series;"
+                  + " deleting them frees no rows");
+      case "documents", "transactions", "idempotency_records" ->
+          found.needingQuorum(
+              "Make sure that the disks have room, and raise the limit",
+              "tidemark cluster limits set --%s NEW_LIMIT".formatted(limit.replace('_', '-')));
+      case "gaps" -> limitRemedy("documents");
+      default ->
+          found.needingQuorum(
+              "This limit can't be set. Remove what is unused, or put new tenants on another"
+                  + " cluster. To see all limits",
+              "tidemark cluster limits");
+    };
   }
 
   /** Checks the keys of a cluster that is encrypted. */

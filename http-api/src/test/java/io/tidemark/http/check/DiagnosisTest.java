@@ -87,7 +87,7 @@ final class DiagnosisTest {
   private static StateReport state(long documents, long deadLetters, Risk... risks) {
     return new StateReport(
         new LimitService.Status(
-            new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0),
+            new HistoryLimits(100_000_000, 100_000_000, 100_000_000), documents, 0, 0, List.of()),
         false,
         deadLetters,
         List.of(),
@@ -323,5 +323,21 @@ final class DiagnosisTest {
         new Caller(
             new Principal("key:a"), TenantId.DEFAULT, grants, false, "", "", IdQuota.UNLIMITED));
     return bad(diagnosis);
+  }
+
+  @Test
+  void everyTableThatRefusesRowsWarnsBeforehand() throws IOException {
+    List<LimitService.TableUse> tables =
+        List.of(
+            new LimitService.TableUse("tenants", 81, 100),
+            new LimitService.TableUse("destinations", 91, 100),
+            new LimitService.TableUse("events", 100, 100));
+    var limits = new LimitService.Status(state(0, 0).limits().limits(), 0, 0, 0, tables);
+    Diagnosis diagnosis = of("enforce", UP, UP);
+    diagnosis.checkState(
+        new StateReport(limits, false, 0, List.of(), List.of(), TenantReport.EMPTY), Caller.ANYONE);
+
+    assertEquals(List.of("critical limits null", "warning limits null"), summary(diagnosis));
+    assertEquals("tidemark cluster limits", diagnosis.findings().findings().getFirst().command());
   }
 }

@@ -11,6 +11,7 @@ import io.tidemark.core.access.AccessCommand;
 import io.tidemark.core.access.AccessOutcome;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.ClusterSecret;
@@ -186,22 +187,7 @@ public final class AccessControlService {
 
   /** Returns the tenant's keys, ordered by id. */
   public List<ApiKeyRecord> keys(RequestContext context, @Nullable AccessKeyId after, int limit) {
-    return state.read(
-        view -> {
-          List<ApiKeyRecord> keys = new ArrayList<>();
-          view.table(ApiKeyRecord.TABLE)
-              .scanAll(
-                  (id, key) -> {
-                    boolean wanted =
-                        key.tenant().equals(context.tenant())
-                            && (after == null || id.compareTo(after) > 0);
-                    if (wanted) {
-                      keys.add(key);
-                    }
-                    return keys.size() < limit;
-                  });
-          return keys;
-        });
+    return state.read(view -> KeyOfTenant.list(view, context.tenant(), after, limit));
   }
 
   /**

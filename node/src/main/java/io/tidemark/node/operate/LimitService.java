@@ -6,14 +6,22 @@ import io.tidemark.core.limit.LimitOutcome;
 import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.IdempotencyBatch;
+import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionRecord;
+import io.tidemark.encoding.Schema;
+import io.tidemark.encoding.TableEncoding;
 import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.RequestContext;
+import java.util.List;
+import java.util.Set;
 
 /** Reads and changes the limits of the history, through the replicated log. */
 public final class LimitService {
+
+  private static final Set<TableId<?, ?>> ADJUSTABLE =
+      Set.of(RefRecord.TABLE, TransactionRecord.TABLE, IdempotencyBatch.TABLE);
 
   private final ClientCommands commands;
   private final ClusterState state;
@@ -45,10 +53,31 @@ public final class LimitService {
         limits,
         TableLimits.used(view, RefRecord.TABLE),
         TableLimits.used(view, TransactionRecord.TABLE),
-        TableLimits.used(view, IdempotencyBatch.TABLE));
+        TableLimits.used(view, IdempotencyBatch.TABLE),
+        Schema.CURRENT.tables().stream()
+            .<TableId<?, ?>>map(TableEncoding::id)
+            .filter(table -> TableLimits.isCapped(table) && !ADJUSTABLE.contains(table))
+            .map(
+                table ->
+                    new TableUse(
+                        table.name(),
+                        TableLimits.used(view, table),
+                        TableLimits.limit(view, table)))
+            .toList());
   }
 
-  /** The limits in effect, and how many records of each kind are stored. */
+  /**
+   * The limits in effect, and how many records of each kind are stored.
+   *
+   * @param tables the other capped tables
+   */
   public record Status(
-      HistoryLimits limits, long documents, long transactions, long idempotencyRecords) {}
+      HistoryLimits limits,
+      long documents,
+      long transactions,
+      long idempotencyRecords,
+      List<TableUse> tables) {}
+
+  /** The rows of a table, and the number at which it stops growing. */
+  public record TableUse(String name, long used, long limit) {}
 }

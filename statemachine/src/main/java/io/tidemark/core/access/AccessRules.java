@@ -291,6 +291,7 @@ public final class AccessRules {
     }
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withKeys(tenant.keys() + 1));
     transition.put(ApiKeyRecord.TABLE, key.id(), key);
+    KeyOfTenant.add(transition, key);
     put(transition, root ? access.with(key.id()) : access);
     return new AccessOutcome.ApiKeyStored(key);
   }
@@ -303,6 +304,7 @@ public final class AccessRules {
     }
     transition.put(TenantRecord.TABLE, tenant.name(), tenant.withKeys(tenant.keys() - 1));
     transition.delete(ApiKeyRecord.TABLE, key.id());
+    KeyOfTenant.remove(transition, key);
     put(transition, AccessRecord.of(transition.view()).without(key.id()));
   }
 

@@ -27,7 +27,7 @@ public record TenantRecord(
 
   /** Where these records are stored. */
   public static final TableId<TenantId, TenantRecord> TABLE =
-      new TableId<>("tenants", 9, FeatureLevel.ACCESS, 10_000);
+      new TableId<>("tenants", 9, FeatureLevel.ACCESS, 125_000, 10_000);
 
   /** The default tenant before its first change. */
   public static final TenantRecord BEGINNING =

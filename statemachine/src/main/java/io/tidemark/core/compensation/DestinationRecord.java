@@ -28,7 +28,7 @@ public record DestinationRecord(
 
   /** Where these records are stored. */
   public static final TableId<NamespaceKey, DestinationRecord> TABLE =
-      new TableId<>("destinations", 37, FeatureLevel.COMPENSATIONS, 1_000);
+      new TableId<>("destinations", 37, FeatureLevel.COMPENSATIONS, 250_000, 1_000);
 
   /** How long the previous secret stays in use after a rotation. */
   public static final long OVERLAP_MILLIS = 86_400_000;

@@ -7,6 +7,7 @@ import io.tidemark.core.access.ApiKeyRecord;
 import io.tidemark.core.access.ApiKeyRecord.Lifetime;
 import io.tidemark.core.access.ApiKeyRecord.Secrets;
 import io.tidemark.core.access.ApiKeyRecord.Terms;
+import io.tidemark.core.access.KeyOfTenant;
 import io.tidemark.core.access.RootKey;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantRecord;
@@ -45,6 +46,7 @@ final class AccessRestoration {
       return;
     }
     deleteAll(tables, ApiKeyRecord.TABLE);
+    deleteAll(tables, KeyOfTenant.TABLE);
     deleteAll(tables, SigningKeyRecord.TABLE);
     deleteAll(tables, TokenIssuerRecord.TABLE);
     for (TenantRecord tenant : tenants(tables)) {

@@ -1,5 +1,7 @@
 package io.tidemark.core.state;
 
+import io.tidemark.core.value.FeatureLevel;
+
 /**
  * Identifies a table of the replicated state and the types of its rows. Replicas base decisions on
  * these fields, so they must never change after a release.
@@ -10,12 +12,13 @@ package io.tidemark.core.state;
  *     may have to read the state, and would reject an unknown table
  * @param rowsMax the table's own row limit; {@link #SHARED} if its rows count toward {@link
  *     ClusterRecord#rowsMax}
+ * @param formerRowsMax the row limit below {@link FeatureLevel#MANY_TENANTS}
  * @param <K> key
  * @param <V> immutable record
  */
 @SuppressWarnings("UnusedTypeParameter") // They type the reads and writes that use this id.
 public record TableId<K extends Comparable<? super K>, V>(
-    String name, int tag, int featureLevel, long rowsMax) {
+    String name, int tag, int featureLevel, long rowsMax, long formerRowsMax) {
 
   /** The table shares the cluster's row limit. */
   public static final long SHARED = 0;
@@ -33,6 +36,11 @@ public record TableId<K extends Comparable<? super K>, V>(
     }
   }
 
+  /** A table with the same row limit at every level. */
+  public TableId(String name, int tag, int featureLevel, long rowsMax) {
+    this(name, tag, featureLevel, rowsMax, rowsMax);
+  }
+
   /** A table that every version knows, and whose rows share the cluster's limit. */
   public TableId(String name, int tag) {
     this(name, tag, 1, SHARED);
@@ -45,7 +53,12 @@ public record TableId<K extends Comparable<? super K>, V>(
 
   /** Returns the size at which users can no longer add rows: 80 % of the table's own limit. */
   public long userRowsMax() {
-    return rowsMax / 5 * 4;
+    return userRowsMax(FeatureLevel.LATEST);
+  }
+
+  /** Returns that size in a cluster at this feature level. */
+  public long userRowsMax(int level) {
+    return (level < FeatureLevel.MANY_TENANTS ? formerRowsMax : rowsMax) / 5 * 4;
   }
 
   @Override

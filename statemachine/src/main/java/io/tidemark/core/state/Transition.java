@@ -343,7 +343,7 @@ public final class Transition {
 
   /** Returns whether a table with a fixed row limit is too full for users to add rows. */
   public boolean isNearlyFull(TableId<?, ?> id) {
-    return tables.table(id).rows() >= id.userRowsMax();
+    return tables.table(id).rows() >= id.userRowsMax(featureLevel);
   }
 
   /** Returns the limits in effect, including this entry's changes. */

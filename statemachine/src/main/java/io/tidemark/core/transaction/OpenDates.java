@@ -28,6 +28,9 @@ public final class OpenDates {
   /** In every time zone, a day begins at a multiple of this. */
   private static final long QUARTER_HOUR_MILLIS = 900_000;
 
+  /** The second half of the table is only for tenants with fewer rows than this. */
+  static final int TENANT_ROWS_MAX = 100;
+
   private OpenDates() {}
 
   /** Returns whether a closing covers the date of an open transaction. */
@@ -62,10 +65,24 @@ public final class OpenDates {
     }
     for (OpenDateKey key : keysOf(tenant, opened)) {
       Long count = transition.view().table(TABLE).get(key);
-      if (count != null || !transition.isNearlyFull(TABLE)) {
+      if (count != null || hasRoom(transition.view(), tenant, TABLE.userRowsMax())) {
         transition.put(TABLE, key, count == null ? 1 : count + 1);
       }
     }
+  }
+
+  static boolean hasRoom(View view, TenantId tenant, long rowsMax) {
+    long rows = view.table(TABLE).rows();
+    if (rows < rowsMax / 2) {
+      return true;
+    }
+    int[] own = new int[1];
+    view.table(TABLE)
+        .scanGroup(
+            new OpenDateKey(NamespaceKey.first(tenant), false, 0),
+            key -> key.namespace().tenant().equals(tenant),
+            (_, _) -> ++own[0] < TENANT_ROWS_MAX);
+    return rows < rowsMax && own[0] < TENANT_ROWS_MAX;
   }
 
   /** Stops counting an open transaction. */

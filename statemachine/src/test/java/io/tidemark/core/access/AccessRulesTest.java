@@ -21,6 +21,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.command.RejectionReason;
+import io.tidemark.core.limit.TableLimits;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import java.util.List;
@@ -303,5 +304,53 @@ final class AccessRulesTest {
     assertInstanceOf(
         AccessOutcome.ApiKeyRevoked.class,
         propose(Principal.of(root), ACME, new AccessCommand.RevokeKey(id("old"))));
+  }
+
+  private List<AccessKeyId> listed(TenantId tenant, @Nullable AccessKeyId after, int limit) {
+    return cluster.store.read(view -> KeyOfTenant.list(view, tenant, after, limit)).stream()
+        .map(ApiKeyRecord::id)
+        .toList();
+  }
+
+  @Test
+  void keysFromBeforeTheIndexAreListedAndThenIndexed() {
+    TenantId shop = new TenantId("shop");
+    cluster.changeFeatureLevel(FeatureLevel.MANY_TENANTS - 1);
+    makeRoot();
+    byRoot(new AccessCommand.PutTenant(shop, TenantLimits.NONE));
+    for (String name : List.of("a", "b", "d")) {
+      propose(Principal.of(root), shop, create(name, ISSUER));
+    }
+    cluster.changeFeatureLevel(FeatureLevel.MANY_TENANTS);
+    propose(Principal.of(root), shop, new AccessCommand.RevokeKey(id("b")));
+    assertEquals(List.of(id("d")), listed(shop, id("a"), 9));
+
+    propose(Principal.of(root), shop, create("c", ISSUER));
+    assertEquals(4L, cluster.store.<Long>read(view -> view.table(KeyOfTenant.TABLE).rows()));
+    assertEquals(List.of(id("c")), listed(shop, id("a"), 1));
+    assertEquals(List.of(root), listed(TenantId.DEFAULT, null, 9));
+
+    propose(Principal.of(root), shop, new AccessCommand.RevokeKey(id("c")));
+    assertEquals(3L, cluster.store.<Long>read(view -> view.table(KeyOfTenant.TABLE).rows()));
+    assertEquals(List.of(id("a"), id("d")), listed(shop, null, 9));
+  }
+
+  @Test
+  void theLimitOfTenantsRisesWithTheFeatureLevel() {
+    cluster.changeFeatureLevel(FeatureLevel.MANY_TENANTS - 1);
+    makeRoot();
+    cluster.corrupt(
+        tables -> {
+          for (int i = 1; i < 8_000; i++) {
+            tables.table(TenantRecord.TABLE).put(new TenantId("t" + i), TenantRecord.BEGINNING);
+          }
+        });
+    Command another = new AccessCommand.PutTenant(new TenantId("shop"), TenantLimits.NONE);
+    assertRejected(RejectionReason.LIMIT_REACHED, byRoot(another));
+    assertEquals(
+        8_000L, cluster.store.<Long>read(view -> TableLimits.limit(view, TenantRecord.TABLE)));
+
+    cluster.changeFeatureLevel(FeatureLevel.MANY_TENANTS);
+    assertInstanceOf(AccessOutcome.TenantStored.class, byRoot(another));
   }
 }

@@ -30,7 +30,7 @@ final class LimitsResource {
     this.services = services;
   }
 
-  /** Get the limits of documents, transactions and idempotency records, and their use. */
+  /** Get the limits of documents, tenants and all other capped tables, and their use. */
   @Get
   @RequiresPermission(Permission.MONITOR)
   LimitsReport getLimits() {

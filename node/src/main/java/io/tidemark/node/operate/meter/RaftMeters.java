@@ -66,7 +66,7 @@ public final class RaftMeters {
         .description("Issuers that can have a lease at the same time")
         .register(registry);
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {
-      if (table.id().hasBudget()) {
+      if (TableLimits.isCapped(table.id())) {
         budget(registry, member, table.id());
       }
     }
