@@ -10,7 +10,7 @@ import io.tidemark.core.access.TokenIssuerRecord;
 import io.tidemark.core.value.ClusterSecret;
 import io.tidemark.node.access.jwt.SignedToken;
 import io.tidemark.node.access.jwt.SigningKey;
-import io.tidemark.node.support.cache.Caches;
+import io.tidemark.node.service.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

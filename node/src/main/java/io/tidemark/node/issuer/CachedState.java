@@ -20,7 +20,7 @@ import io.tidemark.node.access.AccessState;
 import io.tidemark.node.access.TokenState;
 import io.tidemark.node.cluster.exchange.IssuerPoll;
 import io.tidemark.node.issue.support.AppliedState;
-import io.tidemark.node.support.cache.Caches;
+import io.tidemark.node.service.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.tidemark.node.issuer;
 
 import io.tidemark.core.state.TableId;
 import io.tidemark.node.cluster.exchange.IssuerPoll;
-import io.tidemark.node.support.cache.Caches;
+import io.tidemark.node.service.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.tidemark.node.support.cache;
+package io.tidemark.node.service;
 
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;

@@ -1,5 +1,0 @@
-/** The size and eviction of caches. */
-@NullMarked
-package io.tidemark.node.support.cache;
-
-import org.jspecify.annotations.NullMarked;
