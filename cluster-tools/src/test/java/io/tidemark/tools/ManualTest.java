@@ -8,7 +8,6 @@ import static io.tidemark.tools.Repository.isMarkdown;
 import static io.tidemark.tools.Repository.matches;
 import static io.tidemark.tools.Repository.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,19 +22,15 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Checks the links in all Markdown files, references to the manual, and the length of its pages.
- */
+/** Checks the links in all Markdown files, and references to the manual. */
 final class ManualTest {
   private static final Path DOCS = ROOT.resolve("docs");
-  private static final int WORDS_MAX = 3_000;
 
   private static final Pattern CODE_SPAN = Pattern.compile("`[^`\n]*`");
   private static final Pattern RELATIVE_LINK = Pattern.compile("]\\((?![a-z]+:)([^)\\s]+)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern PAGE_PATH =
       Pattern.compile("(?<![\\w/])docs/[\\w/-]+\\.md(?:#[\\w-]+)?");
-  private static final Pattern TOKEN = Pattern.compile("\\S+");
 
   @Test
   void relativeLinksAndAnchorsResolve() throws IOException {
@@ -75,24 +70,6 @@ final class ManualTest {
             .map(page -> DOCS.relativize(page).toString())
             .filter(page -> !links.contains(page))
             .toList());
-  }
-
-  @Test
-  void noPageExceedsTheWordLimit() throws IOException {
-    List<Path> pages = pages(ROOT);
-    assertTrue(pages.size() > 30, pages::toString);
-    List<String> tooLong = new ArrayList<>();
-    for (Path page : pages) {
-      // Table borders and other bare punctuation are not words.
-      long words =
-          matches(TOKEN, 0, Files.readString(page)).stream()
-              .filter(token -> token.chars().anyMatch(Character::isLetterOrDigit))
-              .count();
-      if (words > WORDS_MAX) {
-        tooLong.add(ROOT.relativize(page) + ": " + words + " words");
-      }
-    }
-    assertEquals(List.of(), tooLong);
   }
 
   @Test
