@@ -51,8 +51,7 @@ public record StoredAccess(StateReader state, boolean beginsClosed) implements A
 
   @Override
   public boolean hasTenants() {
-    return state.read(
-        view -> TenantRecord.areSeveral(view) || view.table(DeletedTenant.TABLE).rows() > 0);
+    return state.read(view -> TenantRecord.areSeveral(view) || DeletedTenant.exists(view));
   }
 
   @Override

@@ -69,7 +69,8 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
       AccessRecord access,
       Map<TenantId, TenantRecord> tenants,
       Map<AccessKeyId, SigningKeyRecord> signingKeys,
-      List<TokenIssuerRecord> tokenIssuers) {
+      List<TokenIssuerRecord> tokenIssuers,
+      boolean hasDeletedTenants) {
     /** Applies the rows of tenants to the map, which the result shares. */
     static AccessSettings of(IssuerPoll.Access rows, Map<TenantId, TenantRecord> tenants) {
       for (IssuerPoll.Row row : rows.tenants()) {
@@ -82,7 +83,8 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
           rows.settings().getFirst().valueIn(AccessRecord.TABLE).orElseThrow(),
           tenants,
           decode(rows.signingKeys(), SigningKeyRecord.TABLE),
-          List.copyOf(decode(rows.tokenIssuers(), TokenIssuerRecord.TABLE).values()));
+          List.copyOf(decode(rows.tokenIssuers(), TokenIssuerRecord.TABLE).values()),
+          rows.hasDeletedTenants());
     }
 
     private static <K extends Comparable<? super K>, V> Map<K, V> decode(
@@ -224,7 +226,8 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
 
   @Override
   public boolean hasTenants() {
-    return settings().tenants().keySet().stream().anyMatch(name -> !name.equals(TenantId.DEFAULT));
+    return settings().hasDeletedTenants()
+        || settings().tenants().keySet().stream().anyMatch(name -> !name.equals(TenantId.DEFAULT));
   }
 
   @Override

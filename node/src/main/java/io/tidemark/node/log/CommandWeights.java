@@ -1,6 +1,5 @@
 package io.tidemark.node.log;
 
-import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.access.TokenCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.CompensationCommand;
@@ -8,6 +7,7 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.encryption.EncryptionCommand;
 import io.tidemark.core.namespace.NamespaceCommand;
 import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.tenant.TenantCommand;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.config.NodeLimits;
@@ -56,7 +56,7 @@ final class CommandWeights {
               + weightOf(c.wanted(), wanted -> wanted.place().ids().size());
       case TransactionCommand.Commit c -> 1 + weightOf(c.places(), place -> place.ids().size());
       case TenantCommand.PurgeRows c -> 1 + c.keys().list().size() / ROWS_PER_COST;
-case IdempotentCommand.Execute c -> costOf(c.command());
+      case IdempotentCommand.Execute c -> costOf(c.command());
       default -> 1;
     };
   }
@@ -87,7 +87,7 @@ case IdempotentCommand.Execute c -> costOf(c.command());
       case RegisterCommand.Import c -> 1 + c.rows().size() + c.scope().patterns().size() / 2;
       case RegisterCommand.Resume c -> 1 + c.marks().size();
       case TenantCommand.PurgeRows c -> 1 + c.keys().list().size();
-case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
+      case EncryptionCommand.PadLog c -> 1 + c.bytes() / PADDING_BYTES_PER_WEIGHT;
       case IdempotentCommand.Execute c -> requestWeightOf(c.command());
       case IdempotentCommand.KeepIds c -> 1 + c.ids().size() / IDS_PER_WEIGHT;
       default -> 1;

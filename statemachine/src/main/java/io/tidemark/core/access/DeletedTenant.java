@@ -21,6 +21,11 @@ public record DeletedTenant(
   public static final TableId<TenantId, DeletedTenant> TABLE =
       new TableId<>("deleted_tenants", 72, FeatureLevel.TENANT_STATES, 1_000_000);
 
+  /** Returns whether the cluster has any. */
+  public static boolean exists(View view) {
+    return view.table(TABLE).rows() > 0;
+  }
+
   /** Returns whether the tenant's purge has begun, so that any of its rows may be missing. */
   public static boolean isPermanent(View view, TenantId name) {
     DeletedTenant deleted = view.table(TABLE).get(name);

@@ -17,6 +17,8 @@ import io.tidemark.core.state.IdempotencyBatch;
 import io.tidemark.core.state.IdempotencyCount;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.View;
+import io.tidemark.core.tenant.DailyUsage;
+import io.tidemark.core.tenant.PurgeRules;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.transaction.TransactionLimits;
@@ -43,7 +45,9 @@ public final class TableLimits {
           LeaseEnd.TABLE,
           CompensationTurn.TABLE,
           CompensationRecord.DEAD,
-          KeyOfTenant.TABLE);
+          KeyOfTenant.TABLE,
+          PurgeRules.QUEUE,
+          DailyUsage.TABLE);
 
   private TableLimits() {}
 

@@ -28,6 +28,7 @@ import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.core.value.TimeWindow;
 import io.tidemark.crypto.DataKey;
+import io.tidemark.crypto.MasterKey;
 import io.tidemark.encoding.Schema;
 import io.tidemark.store.HybridStore;
 import java.nio.file.Path;
@@ -55,7 +56,7 @@ final class PurgeRulesTest extends TenantScenario {
               "incarnations workers access signing_keys answer_count age event_head limits"
                   + " encryption issuers issuer_pace archive time_step",
           "a deleted tenant has no rows in them",
-              "tenants keys compensation_turns compensations_dead",
+              "tenants keys keys_by_tenant compensation_turns compensations_dead",
           "the purge deletes them when it begins, or with their objects",
               "token_issuers transaction_ends lease_ends",
           "they age out",
@@ -176,7 +177,8 @@ final class PurgeRulesTest extends TenantScenario {
     }
     step(cursor);
 
-    try (HybridStore encrypted = HybridStore.openEmpty(directory, 64 << 20, DataKey.generate())) {
+    try (HybridStore encrypted =
+        HybridStore.openEmpty(directory, 64 << 20, DataKey.generate(MasterKey.generate()))) {
       encrypted.writeOnly(
           tables -> {
             tables.table(PurgeRules.QUEUE).put(ACME, RefRecord.TABLE.name());

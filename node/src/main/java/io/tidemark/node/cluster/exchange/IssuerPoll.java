@@ -96,7 +96,8 @@ public final class IssuerPoll {
       List<Row> tenants,
       List<Row> signingKeys,
       List<Row> tokenIssuers,
-      @Nullable List<Row> changedKeys) {}
+      @Nullable List<Row> changedKeys,
+      boolean hasDeletedTenants) {}
 
   /**
    * A row in the encoding of the stores.

@@ -3,6 +3,7 @@ package io.tidemark.node.issuer.feed;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.core.access.AccessRecord;
 import io.tidemark.core.access.ApiKeyRecord;
+import io.tidemark.core.access.DeletedTenant;
 import io.tidemark.core.access.SigningKeyRecord;
 import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.access.TokenIssuerRecord;
@@ -78,7 +79,8 @@ final class IssuerUpdates {
             : rows(view, TenantRecord.TABLE, changes.tenants().stream()),
         all(view, SigningKeyRecord.TABLE),
         all(view, TokenIssuerRecord.TABLE),
-        changes == null ? null : rows(view, ApiKeyRecord.TABLE, changes.keys().stream()));
+        changes == null ? null : rows(view, ApiKeyRecord.TABLE, changes.keys().stream()),
+        DeletedTenant.exists(view));
   }
 
   private static <K extends Comparable<? super K>, V> List<Row> all(
