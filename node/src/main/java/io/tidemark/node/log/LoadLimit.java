@@ -20,9 +20,10 @@ final class LoadLimit {
   private static final int STEP_PARTS = 4;
 
   /**
-   * After this many late entries in a row at the lowest limit, the log itself has become slower.
+   * Once late entries in a row at the lowest limit add up to this, the log itself has become
+   * slower.
    */
-  static final int LATE_ENTRIES_MAX = 1_000;
+  static final int LATE_MILLIS_MAX = 20_000;
 
   private long limit = MIN;
   private long term;
@@ -31,7 +32,7 @@ final class LoadLimit {
   /** The shortest time of an entry. An average would rise with the limit, and raise it further. */
   private long roundTripMillis = Long.MAX_VALUE;
 
-  private int lateEntries;
+  private long lateMillis;
 
   long get() {
     return limit;
@@ -61,20 +62,23 @@ final class LoadLimit {
     long targetMillis = Math.max(TARGET_MILLIS_MIN, (archived ? 4 : 2) * roundTripMillis);
     long step = Math.min(cost, limit) / STEP_PARTS;
     if (millis <= targetMillis) {
-      lateEntries = 0;
+      lateMillis = 0;
       if (load >= limit - limit / STEP_PARTS) {
         limit += step;
       }
     } else if (limit > MIN) {
       limit = Math.max(MIN, limit - step);
-    } else if (++lateEntries == LATE_ENTRIES_MAX) {
-      startOver();
+    } else {
+      lateMillis += millis;
+      if (lateMillis >= LATE_MILLIS_MAX) {
+        startOver();
+      }
     }
   }
 
   private void startOver() {
     limit = MIN;
     roundTripMillis = Long.MAX_VALUE;
-    lateEntries = 0;
+    lateMillis = 0;
   }
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -394,9 +395,15 @@ public final class Proposer {
         loadLimit.route(committed.position().term(), log.holdsReplies());
         loadLimit.committed(cost, load, entryMillis);
         limitLoad();
-      } else if (result instanceof Submission.Unknown) {
+      }
+      if (queue.holdsBack()) {
         // If the log has stalled, a backlog would take one timeout for each part that is released.
-        returned.forEach(pending -> dropped.addAll(queue.dropHeldBehind(pending)));
+        long queuedBefore =
+            result instanceof Submission.Unknown
+                ? Long.MAX_VALUE
+                : wall.millis() - limits.get(Limit.CHANGE_MILLIS_MAX) / 2;
+        Predicate<Pending> tooOld = held -> held.queuedMillis < queuedBefore;
+        returned.forEach(pending -> dropped.addAll(queue.dropHeldBehind(pending, tooOld)));
       }
       boolean heldBack = queue.holdsBack();
       returned.forEach(queue::finish);
@@ -407,9 +414,11 @@ public final class Proposer {
       lock.notifyAll();
     }
     flush();
-    if (result instanceof Submission.Unknown(String detail)) {
-      dropped.forEach(pending -> pending.result.complete(new Proposal.Refused(detail)));
-    }
+    String why =
+        result instanceof Submission.Unknown(String detail)
+            ? detail
+            : "this tenant has queued more than the log can take in time";
+    dropped.forEach(pending -> pending.result.complete(new Proposal.Refused(why)));
   }
 
   private void completeBatch(
@@ -463,6 +472,7 @@ public final class Proposer {
     final int cost;
     final int weight;
     final long nonce;
+    final long queuedMillis = wall.millis();
     final RequestContext context;
     final CompletableFuture<Proposal> result = new CompletableFuture<>();
 

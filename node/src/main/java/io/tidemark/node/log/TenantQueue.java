@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,11 +126,16 @@ public final class TenantQueue<T extends TenantQueue.Item> {
     }
   }
 
-  /** Removes and returns the items that are held back behind an unfinished one. */
-  List<T> dropHeldBehind(T item) {
+  /**
+   * Removes and returns the items that are held back behind an unfinished one, up to the first that
+   * is not overdue.
+   */
+  List<T> dropHeldBehind(T item, Predicate<T> overdue) {
     Lane<T> lane = laneOf(item);
-    List<T> dropped = List.copyOf(lane.heldBack);
-    lane.heldBack.clear();
+    List<T> dropped = new ArrayList<>();
+    while (!lane.heldBack.isEmpty() && overdue.test(lane.heldBack.getFirst())) {
+      dropped.add(lane.heldBack.remove());
+    }
     lane.size -= dropped.size();
     size -= dropped.size();
     return dropped;
@@ -140,7 +146,7 @@ public final class TenantQueue<T extends TenantQueue.Item> {
     List<T> dropped = new ArrayList<>();
     for (Lane<T> lane : lanes.values()) {
       if (!lane.heldBack.isEmpty()) {
-        dropped.addAll(dropHeldBehind(lane.heldBack.getFirst()));
+        dropped.addAll(dropHeldBehind(lane.heldBack.getFirst(), _ -> true));
       }
     }
     while (!ready.isEmpty()) {

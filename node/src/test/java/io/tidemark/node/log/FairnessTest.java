@@ -60,6 +60,7 @@ final class FairnessTest {
       new RegisterCommand.Import(new NamespaceName("a"), 1, Collections.nCopies(500, ROW));
 
   private final ArrayDeque<Sent> sent = new ArrayDeque<>();
+  private final TestingClock clock = new TestingClock();
   private final Proposer proposer =
       new Proposer(
           (entry, _) -> {
@@ -67,7 +68,7 @@ final class FairnessTest {
             return sent.getLast().result();
           },
           new NodeName("n1"),
-          new TestingClock(),
+          clock,
           LIMITS,
           new RecordedFaults(),
           1,
@@ -168,6 +169,16 @@ final class FairnessTest {
   }
 
   @Test
+  void aBacklogBehindSlowCommitsIsRefusedBeforeItsRequestsTimeOut() {
+    var old = propose(3, IMPORT, BUSY).getLast();
+    clock.stepMillis(LIMITS.get(Limit.CHANGE_MILLIS_MAX) / 2 + 1);
+    var recent = proposer.propose(IMPORT, BUSY);
+    commitAll();
+    assertInstanceOf(Proposal.Refused.class, old.getNow(null));
+    assertInstanceOf(Proposal.Decided.class, recent.getNow(null));
+  }
+
+  @Test
   void closingRefusesABacklog() {
     var imports = propose(3, IMPORT, BUSY);
     proposer.close();
@@ -208,7 +219,7 @@ final class FairnessTest {
     LoadLimit limit = new LoadLimit();
     assertTrue(carriesFullLoad(limit, 100, 2));
     assertFalse(carriesFullLoad(limit, 100, 40));
-    assertTrue(carriesFullLoad(limit, LoadLimit.LATE_ENTRIES_MAX, 40));
+    assertTrue(carriesFullLoad(limit, LoadLimit.LATE_MILLIS_MAX / 40, 40));
     limit.route(2, false);
     assertTrue(carriesFullLoad(limit, 100, 100), "with another leader");
     limit.route(2, true);
