@@ -51,6 +51,7 @@ const (
 	CodeSequenceExhausted      Code = "sequence_exhausted"
 	CodeSeriesInvalid          Code = "series_invalid"
 	CodeStateFull              Code = "state_full"
+	CodeTenantSuspended        Code = "tenant_suspended"
 	CodeTimeHeld               Code = "time_held"
 	CodeTokenKeyPending        Code = "token_key_pending"
 	CodeTransactionEnded       Code = "transaction_ended"

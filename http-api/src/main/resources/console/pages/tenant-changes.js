@@ -57,17 +57,20 @@ export async function editTenant(tenant) {
 }
 
 /**
- * A PUT would replace the quotas of an existing tenant.
+ * A PUT would replace the quotas of an existing tenant, or erase what a deleted one has left.
  * @param {string} name
  */
 async function requireFree(name) {
   try {
-    await call({ path: path`/v1/tenants/${name}` });
+    await call({ path: path`/v1/tenants/${name}`, query: { include_deleted: 'true' } });
   } catch (thrown) {
     if (ApiError.of(thrown).status === 404) return;
     throw thrown;
   }
-  throw new ApiError(409, { title: 'The name is taken', detail: 'Choose another name.' });
+  throw new ApiError(409, {
+    title: 'The name is taken',
+    detail: 'Choose another name. If that tenant was deleted, you can list the deleted ones and undelete it.',
+  });
 }
 
 /**

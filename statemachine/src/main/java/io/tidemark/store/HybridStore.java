@@ -5,6 +5,7 @@ import io.tidemark.core.state.Store;
 import io.tidemark.core.state.TableId;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
+import io.tidemark.core.transaction.TransactionDeadline;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.encoding.Schema;
@@ -299,6 +300,11 @@ public final class HybridStore implements Store {
             found |=
                 rocks.dropDeleted(
                     HistoryTables.key(table.tag(), from), HistoryTables.key(table.tag(), end));
+          }
+          if (found) {
+            // These keys begin with a time, and end with the id of a transaction.
+            int deadlines = TransactionDeadline.TABLE.tag();
+            rocks.compact(HistoryTables.start(deadlines), HistoryTables.end(deadlines));
           }
           return found;
         });

@@ -157,16 +157,21 @@ final class RocksDatabase implements AutoCloseable {
     try (Reader reader = new Reader()) {
       reader.impatientCursor(from, end, 1).close();
     }
-    if (counters.getInternalDeleteSkippedCount() == 0) {
-      return false;
+    boolean found = counters.getInternalDeleteSkippedCount() > 0;
+    if (found) {
+      compact(from, end);
     }
+    return found;
+  }
+
+  /** Rewrites all files that hold a range. */
+  void compact(byte[] from, byte[] end) {
     try (CompactRangeOptions thorough =
         new CompactRangeOptions()
             .setExclusiveManualCompaction(false)
             .setBottommostLevelCompaction(
                 CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)) {
       db.compactRange(db.getDefaultColumnFamily(), from, end, thorough);
-      return true;
     } catch (RocksDBException e) {
       throw failed(directory, e);
     }

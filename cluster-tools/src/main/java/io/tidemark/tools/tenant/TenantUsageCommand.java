@@ -1,6 +1,7 @@
 package io.tidemark.tools.tenant;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.access.AccessMode;
 import io.tidemark.access.Permission;
 import io.tidemark.http.api.access.CallerIdentity;
 import io.tidemark.http.api.access.TenantQuotas;
@@ -83,6 +84,12 @@ final class TenantUsageCommand implements Callable<Integer> {
     boolean seesAll =
         caller.permissions().stream()
             .anyMatch(held -> held.permission().equals(Permission.CLUSTER_AUDIT.word()));
+    if (seesAll && !caller.root() && !caller.access().equals(AccessMode.ENFORCE.word())) {
+      // Every permission is listed then, but other tenants still need a grant.
+      seesAll =
+          !(client.call(ApiCall.get("/v1/usage?limit=1")) instanceof ApiResult.Response tried
+              && (tried.status() == 401 || tried.status() == 403));
+    }
     return seesAll ? printAll() : printOne(caller.tenant());
   }
 

@@ -45,7 +45,8 @@ final class TenantCommandsTest {
   }
 
   private static String caller(String permission) {
-    return "{\"tenant\":\"acme\",\"permissions\":[{\"permission\":\"%s\"}]}".formatted(permission);
+    return "{\"tenant\":\"acme\",\"access\":\"enforce\",\"permissions\":[{\"permission\":\"%s\"}]}"
+        .formatted(permission);
   }
 
   private static String page(String item, @Nullable String next) {
@@ -193,6 +194,14 @@ final class TenantCommandsTest {
           "GET /v1/usage?limit=200&from=2026-12-01&page_token=ab", requests(node).getLast());
       node.first(caller("cluster_audit"));
       assertEquals("acme\t7\t9\t1\tdeleted\n", run(node, "usage -o plain").out());
+    }
+  }
+
+  @Test
+  void withAccessOffACallerWithoutAKeyGetsItsOwnUsage() {
+    try (FakeNode node = FakeNode.answering(200, USAGE)) {
+      node.first(caller("cluster_audit").replace("enforce", "off")).first(401, "{}");
+      assertEquals(CSV, run(node, "usage --csv").out());
     }
   }
 }

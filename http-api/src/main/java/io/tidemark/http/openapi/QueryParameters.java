@@ -318,6 +318,9 @@ public final class QueryParameters implements QueryCheck {
       // Released clients may tag their requests with these.
       refused.remove("from");
       refused.remove("order");
+      // No route had these in 1.1.0, so all ignored them.
+      refused.remove("page_size");
+      refused.remove("include_deleted");
       if (!call.bodyFields().contains("overwrite")) {
         refused.remove("overwrite");
       }

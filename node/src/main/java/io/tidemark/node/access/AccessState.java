@@ -31,8 +31,11 @@ public interface AccessState {
   /** Returns the tenant with this name, or null if it doesn't exist. */
   @Nullable TenantRecord tenant(TenantId name);
 
-  /** Returns whether any tenant other than the default one exists, or is known to have existed. */
+  /** Returns whether any tenant other than the default one exists. */
   boolean hasTenants();
+
+  /** Returns whether any tenant is known to have been deleted. */
+  boolean hasDeletedTenants();
 
   /** Returns the secret used to generate key ids, or null if the cluster has none. */
   @Nullable ClusterSecret secret();

@@ -213,7 +213,9 @@ final class Authenticator {
 
   /** Returns whether an invalid key can only have belonged to the default tenant. */
   private boolean mayBeOfDefault(@Nullable ApiKeyRecord stored) {
-    return stored == null ? !state.hasTenants() : stored.tenant().equals(TenantId.DEFAULT);
+    return stored == null
+        ? !state.hasTenants() && !state.hasDeletedTenants()
+        : stored.tenant().equals(TenantId.DEFAULT);
   }
 
   /** Looks up a token. The cluster's own tokens act as their key while both are valid. */

@@ -51,7 +51,12 @@ public record StoredAccess(StateReader state, boolean beginsClosed) implements A
 
   @Override
   public boolean hasTenants() {
-    return state.read(view -> TenantRecord.areSeveral(view) || DeletedTenant.exists(view));
+    return state.read(TenantRecord::areSeveral);
+  }
+
+  @Override
+  public boolean hasDeletedTenants() {
+    return state.read(DeletedTenant::exists);
   }
 
   @Override

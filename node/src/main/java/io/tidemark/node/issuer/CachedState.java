@@ -225,9 +225,13 @@ public final class CachedState implements AppliedState, AccessState, TokenState 
   }
 
   @Override
+  public boolean hasDeletedTenants() {
+    return settings().hasDeletedTenants();
+  }
+
+  @Override
   public boolean hasTenants() {
-    return settings().hasDeletedTenants()
-        || settings().tenants().keySet().stream().anyMatch(name -> !name.equals(TenantId.DEFAULT));
+    return settings().tenants().keySet().stream().anyMatch(name -> !name.equals(TenantId.DEFAULT));
   }
 
   @Override

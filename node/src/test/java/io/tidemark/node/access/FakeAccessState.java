@@ -146,6 +146,11 @@ public final class FakeAccessState implements AccessState, TokenState, Freshness
   }
 
   @Override
+  public boolean hasDeletedTenants() {
+    return false;
+  }
+
+  @Override
   public boolean hasTenants() {
     return !tenants.isEmpty();
   }

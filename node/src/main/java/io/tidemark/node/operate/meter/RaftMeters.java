@@ -66,7 +66,7 @@ public final class RaftMeters {
         .description("Issuers that can have a lease at the same time")
         .register(registry);
     for (TableEncoding<?, ?> table : Schema.CURRENT.tables()) {
-      if (TableLimits.isCapped(table.id())) {
+      if (table.id().hasBudget()) {
         budget(registry, member, table.id());
       }
     }
