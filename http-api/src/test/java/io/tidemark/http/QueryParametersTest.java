@@ -69,7 +69,8 @@ final class QueryParametersTest extends SharedServer {
     }
     foreign.removeAll(honoured);
     foreign.remove("tenant");
-    foreign.removeAll(List.of("from", "order")); // Ignored, as released.
+    foreign.removeAll(
+        List.of("from", "order", "page_size", "include_deleted")); // Ignored, as released.
     if (!fields(own).contains("overwrite")) {
       foreign.remove("overwrite");
     }

@@ -60,7 +60,8 @@ final class IssuingRulesTest {
         TenantId.DEFAULT,
         Principal.ofDisk("n1"),
         new AccessCommand.ResetRootKey(ROOT, SecretHash.of("secret")));
-    byRoot(new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
+    propose(
+        TenantId.DEFAULT, Principal.of(ROOT), new AccessCommand.PutTenant(ACME, TenantLimits.NONE));
     service.open(generators);
   }
 

@@ -11,6 +11,8 @@ import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
 import io.tidemark.access.Principal;
 import io.tidemark.access.Role;
+import io.tidemark.core.access.TenantLimits;
+import io.tidemark.core.access.TenantRecord;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventCommand;
@@ -128,6 +130,8 @@ final class EventServiceTest {
   @Test
   void aClusterAuditorReadsTheEventsOfAllTenants() {
     RequestContext elsewhere = new RequestContext(new TenantId("other"), "shop", "r-2");
+    TenantRecord other = new TenantRecord(elsewhere.tenant(), TenantLimits.NONE, 0, 0, 0, 0);
+    node.log.store().writeOnly(tables -> tables.table(TenantRecord.TABLE).put(other.name(), other));
     var _ = get(node.proposer.propose(new EventCommand.RecordBackup(), elsewhere));
     assertEquals(all(), readAs(Role.AUDITOR));
     List<Event> events = readAs(Role.CLUSTER_AUDITOR);
