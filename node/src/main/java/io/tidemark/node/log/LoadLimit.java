@@ -11,8 +11,11 @@ package io.tidemark.node.log;
  */
 final class LoadLimit {
 
-  /** Below this, the fixed cost of each entry would lower the total rate. */
-  static final int MIN = 256;
+  /**
+   * Below this, the fixed cost of each entry would lower the total rate. It lets one full import be
+   * in flight.
+   */
+  static final int MIN = 128;
 
   private static final long TARGET_MILLIS_MIN = 25;
 
@@ -60,7 +63,8 @@ final class LoadLimit {
     roundTripMillis = Math.min(roundTripMillis, millis);
     // One entry is applied while the next is replicated. It may also wait for the previous put.
     long targetMillis = Math.max(TARGET_MILLIS_MIN, (archived ? 4 : 2) * roundTripMillis);
-    long step = Math.min(cost, limit) / STEP_PARTS;
+    // The load exceeds the limit if a single command does.
+    long step = Math.min(cost, Math.max(limit, load)) / STEP_PARTS;
     if (millis <= targetMillis) {
       lateMillis = 0;
       if (load >= limit - limit / STEP_PARTS) {

@@ -122,7 +122,7 @@ final class FairnessTest {
   @Test
   void aBacklogWaitsOutsideTheLogAndOthersPassIt() {
     var imports = propose(16, IMPORT, BUSY);
-    assertEquals(2, sent.size());
+    assertEquals(1, sent.size());
     propose(1, PLAIN, QUIET);
     assertEquals(List.of(PLAIN), lastCommands());
     for (Command urgent : List.of(RENEWAL, new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true))) {
@@ -163,9 +163,9 @@ final class FairnessTest {
     sent.remove().result().complete(new Submission.Unknown("timed out"));
     assertInstanceOf(Proposal.Unknown.class, imports.getFirst().getNow(null));
     assertEquals(new Proposal.Refused("timed out"), imports.getLast().getNow(null));
-    assertEquals(1, sent.size());
+    assertEquals(0, sent.size());
     propose(2, IMPORT, BUSY);
-    assertEquals(2, sent.size());
+    assertEquals(1, sent.size());
   }
 
   @Test
@@ -183,7 +183,7 @@ final class FairnessTest {
     var imports = propose(3, IMPORT, BUSY);
     proposer.close();
     commitAll();
-    assertInstanceOf(Proposal.Decided.class, imports.get(1).getNow(null));
+    assertInstanceOf(Proposal.Decided.class, imports.getFirst().getNow(null));
     assertInstanceOf(Proposal.Refused.class, imports.get(2).getNow(null));
   }
 
