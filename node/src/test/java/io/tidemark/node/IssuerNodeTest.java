@@ -163,7 +163,14 @@ final class IssuerNodeTest {
     withoutAVoterIssuersStopAndThenResume(admin);
 
     assertTrue(second.drain());
-    assertEquals(List.of(I1, N1), put(admin, "last", NamespaceRule.of(Kind.ULID)).inForceOn());
+    // The restarted voter waits for an issuer only once it has recorded a watch of that issuer.
+    AtomicLong changes = new AtomicLong();
+    NamespaceRule rule = NamespaceRule.of(Kind.ULID);
+    Awaitility.await()
+        .atMost(WAIT_MAX)
+        .until(
+            () -> put(admin, "last-" + changes.incrementAndGet(), rule).inForceOn(),
+            List.of(I1, N1)::equals);
     assertEquals(List.of(), faults.causes());
   }
 
