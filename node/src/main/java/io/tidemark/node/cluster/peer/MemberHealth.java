@@ -1,6 +1,7 @@
 package io.tidemark.node.cluster.peer;
 
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * How well a member gets its work done, by its own measurements. Serialized between nodes.
@@ -11,6 +12,8 @@ import java.util.Map;
  * @param slowness what it does slowly; empty unless it is slow
  * @param logWaitMillis the longest that an entry has recently waited to be written to its log
  * @param lateResponses by peer, how many of that peer's last {@link #RESPONSES} responses were late
+ * @param archiveFault why it could not write the archive if it led; empty if nothing is known to be
+ *     wrong
  */
 public record MemberHealth(
     long appliedIndex,
@@ -18,7 +21,8 @@ public record MemberHealth(
     String stall,
     String slowness,
     long logWaitMillis,
-    Map<String, Integer> lateResponses) {
+    Map<String, Integer> lateResponses,
+    String archiveFault) {
 
   /** How many responses of each peer are evaluated. */
   public static final int RESPONSES = 20;
@@ -28,6 +32,24 @@ public record MemberHealth(
 
   public MemberHealth {
     lateResponses = Map.copyOf(lateResponses);
+    // An earlier version doesn't send these fields.
+    archiveFault = Objects.requireNonNullElse(archiveFault, "");
+  }
+
+  /** Creates a report with only the fields that every version sends. */
+  public MemberHealth(
+      long appliedIndex,
+      boolean working,
+      String stall,
+      String slowness,
+      long logWaitMillis,
+      Map<String, Integer> lateResponses) {
+    this(appliedIndex, working, stall, slowness, logWaitMillis, lateResponses, "");
+  }
+
+  public MemberHealth withArchiveFault(String fault) {
+    return new MemberHealth(
+        appliedIndex, working, stall, slowness, logWaitMillis, lateResponses, fault);
   }
 
   public boolean stalled() {
