@@ -46,7 +46,8 @@ public final class LmdbStore implements Store {
    */
   private static final long ROW_BYTES_MAX = 20 << 10;
 
-  private static final String[] FILES = {"data.mdb", "lock.mdb"};
+  private static final String LOCK_FILE = "lock.mdb";
+  private static final String[] FILES = {"data.mdb", LOCK_FILE};
 
   private final Path directory;
   private final long mapSizeBytes;
@@ -106,7 +107,7 @@ public final class LmdbStore implements Store {
           e);
     }
     LmdbLibrary.locate(directory);
-    try {
+    try (var _ = new MemoryLockFile(directory.resolve(LOCK_FILE), MemoryLockFile.SHARED_MEMORY)) {
       Env<ByteBuffer> env =
           Env.create()
               .setMapSize(mapSizeBytes)

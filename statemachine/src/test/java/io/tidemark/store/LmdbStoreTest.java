@@ -1,6 +1,7 @@
 package io.tidemark.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -55,6 +57,28 @@ final class LmdbStoreTest extends StoreConformance {
     Files.write(left.resolve("lock.mdb"), new byte[] {1, 2, 3});
     try (LmdbStore store = LmdbStore.openEmpty(left, MAP_BYTES)) {
       assertEquals(Optional.empty(), stored(store, line("a", 1, "")));
+    }
+  }
+
+  /** Every read writes to it, which would block on a frozen file system. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theLockFileIsInMemoryAndHasNoName() throws IOException {
+    Path home = directory.resolve("locked");
+    try (LmdbStore store = LmdbStore.openEmpty(home, MAP_BYTES)) {
+      assertEquals(Optional.empty(), stored(store, line("a", 1, "")));
+      assertFalse(Files.exists(home.resolve("lock.mdb"), LinkOption.NOFOLLOW_LINKS));
+      assertTrue(
+          Files.readAllLines(Path.of("/proc/self/maps")).stream()
+              .anyMatch(line -> line.contains("/dev/shm/tidemark-") && line.endsWith("(deleted)")));
+    }
+  }
+
+  @Test
+  void withoutSharedMemoryTheLockFileIsLeftToLmdb() {
+    Path lockFile = directory.resolve("plain.mdb");
+    try (var _ = new MemoryLockFile(lockFile, directory.resolve("absent"))) {
+      assertFalse(Files.exists(lockFile, LinkOption.NOFOLLOW_LINKS));
     }
   }
 
