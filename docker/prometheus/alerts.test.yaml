@@ -736,6 +736,21 @@ tests:
           - {labels: 'ALERTS{alertname="TidemarkNodeStalled", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
           - {labels: 'ALERTS{alertname="TidemarkQuorumStalled", alertstate="firing", severity="critical"}', value: 1}
 
+  - name: a broken network names one node, and a hung snapshot another
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_peer_broken_ratio{job="tidemark", node="n1"}', values: '1x60'}
+      - {series: 'tidemark_peer_broken_ratio{job="tidemark", node="n2"}', values: '0.5x60'}
+      - {series: 'tidemark_snapshot_stalled_seconds{job="tidemark", node="n3"}', values: '0+15x60'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 30s, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 3m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkNetworkBroken", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkSnapshotStalled", alertstate="firing", node="n3", job="tidemark", severity="warning"}', value: 1}
+
   - name: slow fsyncs
     interval: 1m
     input_series:

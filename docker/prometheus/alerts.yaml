@@ -318,8 +318,8 @@ groups:
         for: 15s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} has not written or applied its log for {{ $value | humanizeDuration }}, and is not ready"
-          action: "Look at its disk. The node rejoins by itself when the disk responds."
+          summary: "{{ $labels.node }} has not written or applied its log, or reached the leader, for {{ $value | humanizeDuration }}, and is not ready"
+          action: "Look at its disk and its network; tidemark cluster findings. The node rejoins by itself when they work."
 
       - alert: TidemarkQuorumStalled
         # When all disks hang, the leader stays, so TidemarkNoLeader doesn't fire.
@@ -356,6 +356,22 @@ groups:
         annotations:
           summary: "{{ $value | humanizePercentage }} of the responses to {{ $labels.node }} are late, even on its best link"
           action: "Look for packet loss or a lack of CPU on that node; tidemark cluster findings."
+
+      - alert: TidemarkNetworkBroken
+        expr: tidemark_peer_broken_ratio{job="tidemark"} > 0.5
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "most members can't connect to {{ $labels.node }}, or large packets between them are lost"
+          action: "Look at its firewall and its MTU; tidemark cluster findings."
+
+      - alert: TidemarkSnapshotStalled
+        expr: tidemark_snapshot_stalled_seconds{job="tidemark"} >= 15
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} has made no progress in writing a snapshot for {{ $value | humanizeDuration }}"
+          action: "Look at its disk. Its log and its live store grow until the snapshot is written."
 
       - alert: TidemarkCommitSlow
         expr: histogram_quantile(0.5, rate(tidemark_commit_seconds_bucket{job="tidemark"}[5m])) > 0.5

@@ -36,7 +36,7 @@ public final class AppendStreams {
   static final long STALL_SECONDS = 10;
 
   /** A request gets extra time for its size, at about the rate that snapshots need. */
-  static final int BYTES_PER_SECOND_MIN = 50_000;
+  public static final int BYTES_PER_SECOND_MIN = 50_000;
 
   /** The timeout doubles with each stall in a row, because the follower may just be slow. */
   static final int DOUBLINGS_MAX = 4;
@@ -102,6 +102,11 @@ public final class AppendStreams {
     pair.waitingSinceNanos = now;
     doublings = Math.min(doublings + 1, DOUBLINGS_MAX);
     return true;
+  }
+
+  /** Returns the size of the oldest request with entries that awaits its response, or 0. */
+  synchronized int oldestUnansweredBytes() {
+    return pair == null || pair.unansweredBytes.isEmpty() ? 0 : pair.unansweredBytes.element();
   }
 
   /** Returns whether a stream has ended with unanswered entries since the last call. */

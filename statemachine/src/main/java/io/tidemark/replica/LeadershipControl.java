@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.leader.FollowerInfo;
 
 /**
  * Keeps a member from leading, without any lock of Ratis. A thread that waits for a disk may hold
@@ -13,7 +12,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
  */
 public final class LeadershipControl {
 
-  private final Map<RaftPeerId, FollowerInfo> followers = new ConcurrentHashMap<>();
+  private final Map<RaftPeerId, PacedAppender> appenders = new ConcurrentHashMap<>();
   private volatile long silencedTerm = -1;
   private volatile boolean candidacyAllowed = true;
 
@@ -26,8 +25,20 @@ public final class LeadershipControl {
 
   /** Returns the last index that a follower has acknowledged to this leader, or -1. */
   public long matchIndex(RaftPeerId follower) {
-    FollowerInfo known = followers.get(follower);
-    return known == null ? -1 : known.getMatchIndex();
+    PacedAppender appender = appenders.get(follower);
+    return appender == null ? -1 : appender.getFollower().getMatchIndex();
+  }
+
+  /** Returns whether a follower waits for a snapshot or is receiving one. */
+  public boolean needsSnapshot(RaftPeerId follower) {
+    PacedAppender appender = appenders.get(follower);
+    return appender != null && appender.needsSnapshot();
+  }
+
+  /** Returns the size of the oldest append that a follower hasn't responded to, or 0. */
+  public int unansweredBytes(RaftPeerId follower) {
+    PacedAppender appender = appenders.get(follower);
+    return appender == null ? 0 : appender.unansweredBytes();
   }
 
   /**
@@ -42,8 +53,12 @@ public final class LeadershipControl {
     candidacyAllowed = allowed;
   }
 
-  void track(FollowerInfo follower) {
-    followers.put(follower.getId(), follower);
+  void track(PacedAppender appender) {
+    appenders.put(appender.getFollowerId(), appender);
+  }
+
+  void untrack(PacedAppender appender) {
+    appenders.remove(appender.getFollowerId(), appender);
   }
 
   boolean isSilenced(long term) {
@@ -52,7 +67,8 @@ public final class LeadershipControl {
 
   void requireCandidacyAllowed() throws IOException {
     if (!candidacyAllowed) {
-      throw new IOException("this member asks for no votes until it applies its log again");
+      throw new IOException(
+          "this member asks for no votes while it can't apply its log, or has just given way");
     }
   }
 }

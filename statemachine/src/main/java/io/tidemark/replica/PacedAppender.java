@@ -68,6 +68,8 @@ final class PacedAppender extends GrpcLogAppender {
   private final LeadershipControl leadership;
   private final long term;
 
+  private volatile boolean needsSnapshot;
+
   /** Whether the follower needs a snapshot that can't be sent yet. */
   private volatile boolean waiting;
 
@@ -78,7 +80,6 @@ final class PacedAppender extends GrpcLogAppender {
     super(server, leader, follower);
     this.leadership = LeadershipControl.of(server);
     this.term = server.getInfo().getCurrentTerm();
-    leadership.track(follower);
     this.catchUp =
         new FollowerCatchUp(
             ((ReplicaStateMachine) server.getStateMachine()).checkpointSender(),
@@ -89,6 +90,7 @@ final class PacedAppender extends GrpcLogAppender {
 
   @Override
   public void run() throws IOException {
+    leadership.track(this);
     try (catchUp) {
       ScopedValue.where(AppendStreams.CURRENT, streams)
           .call(
@@ -97,6 +99,7 @@ final class PacedAppender extends GrpcLogAppender {
                 return true;
               });
     } finally {
+      leadership.untrack(this);
       // The last entries may still arrive, but a follower that hangs would never end the streams.
       CompletableFuture.delayedExecutor(AppendStreams.STALL_SECONDS, TimeUnit.SECONDS)
           .execute(streams::cancel);
@@ -142,6 +145,7 @@ final class PacedAppender extends GrpcLogAppender {
       getLeaderState().onFollowerSuccessAppendEntries(getFollower());
     }
     SnapshotInfo newest = super.shouldInstallSnapshot();
+    needsSnapshot = newest != null;
     if (newest == null) {
       waiting = false;
       catchUp.replicating(getFollower().getMatchIndex());
@@ -152,6 +156,14 @@ final class PacedAppender extends GrpcLogAppender {
     SnapshotInfo snapshot = isSilent() ? null : catchUp.snapshotToSend(newest, responsive);
     waiting = snapshot == null;
     return snapshot;
+  }
+
+  boolean needsSnapshot() {
+    return needsSnapshot;
+  }
+
+  int unansweredBytes() {
+    return streams.oldestUnansweredBytes();
   }
 
   private boolean isSilent() {

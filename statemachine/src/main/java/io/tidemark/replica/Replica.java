@@ -222,6 +222,10 @@ final class Replica {
     return writer.takeNow(opened().markerFile());
   }
 
+  long snapshotProgress() {
+    return writer.progress();
+  }
+
   <R> R read(Function<? super View, R> query) {
     try {
       return live.read(query);

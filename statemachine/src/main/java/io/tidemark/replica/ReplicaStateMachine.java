@@ -130,6 +130,11 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     return replica.takeSnapshotNow();
   }
 
+  /** Returns a value that changes while a snapshot's writing advances; -1 if none is written. */
+  public long snapshotProgress() {
+    return replica.snapshotProgress();
+  }
+
   /**
    * Opens a backup of everything applied so far. Blocks while a snapshot is taken.
    *

@@ -57,6 +57,7 @@ final class SnapshotWriter {
 
   private final ExecutorService thread;
   private final AtomicBoolean writing = new AtomicBoolean();
+  private final TaskProgress progress = new TaskProgress();
   private final LiveStore live;
   private final SnapshotStorage storage;
   private final Path work;
@@ -132,6 +133,11 @@ final class SnapshotWriter {
   /** Deletes the checkpoint files that nothing needs, asynchronously. */
   void deleteUnusedFilesSoon() {
     submit(this::deleteUnusedFiles);
+  }
+
+  /** See {@link TaskProgress#value}. */
+  long progress() {
+    return progress.value();
   }
 
   /** Stops accepting work, and waits a bounded time for work in progress. */
@@ -233,20 +239,21 @@ final class SnapshotWriter {
   }
 
   private void submit(Work task) {
-    thread.execute(
-        () -> {
-          try {
-            task.run();
-          } catch (IOException e) {
-            report.failed(e);
-          } catch (UncheckedIOException e) {
-            report.failed(new IOException(e.getMessage(), e));
-          } catch (BrokenSnapshotException e) {
-            report.failed(new IOException("the snapshot that was just written is broken", e));
-          } catch (RuntimeException e) {
-            report.broken(e);
-          }
-        });
+    thread.execute(() -> progress.run(() -> runAndReport(task)));
+  }
+
+  private void runAndReport(Work task) {
+    try {
+      task.run();
+    } catch (IOException e) {
+      report.failed(e);
+    } catch (UncheckedIOException e) {
+      report.failed(new IOException(e.getMessage(), e));
+    } catch (BrokenSnapshotException e) {
+      report.failed(new IOException("the snapshot that was just written is broken", e));
+    } catch (RuntimeException e) {
+      report.broken(e);
+    }
   }
 
   private interface Work {

@@ -3,6 +3,7 @@ package io.tidemark.http.check;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import java.util.List;
@@ -57,6 +58,51 @@ final class ProgressFindingsTest {
     MemberHealth many = late(Map.of("n1", 8, "n2", 8, "n3", 8));
     assertEquals(List.of(), findings(few, few, few));
     assertEquals(3, findings(many, many, many).size());
+  }
+
+  @Test
+  void aLeaderThatNobodyCanConnectToIsNamedAndItsFollowersAreNot() {
+    MemberHealth follower = linked(Map.of("n1", LinkState.DOWN), "");
+    assertEquals(
+        List.of("warning network n1"),
+        findings(linked(Map.of("n2", LinkState.WORKS), ""), follower, follower));
+  }
+
+  @Test
+  void theMemberWhoseLargePacketsAreLostIsNamed() {
+    MemberHealth sick =
+        linked(
+            Map.of("n1", LinkState.LOSES_LARGE_PACKETS, "n3", LinkState.LOSES_LARGE_PACKETS), "");
+    MemberHealth other = linked(Map.of("n2", LinkState.WORKS), "");
+    assertEquals(List.of("warning network n2"), findings(other, sick, other));
+  }
+
+  @Test
+  void aMemberThatIsNotRunningIsNoFaultOfTheNetwork() {
+    MemberHealth survivor = linked(Map.of("n3", LinkState.DOWN), "");
+    assertEquals(List.of(), findings(survivor, survivor, MemberHealth.UNKNOWN));
+  }
+
+  @Test
+  void aFormerLeaderThatGaveWayIsNamed() {
+    assertEquals(
+        List.of("warning network n2"),
+        findings(HEALTHY, linked(Map.of("n1", LinkState.WORKS), "it lost entries"), HEALTHY));
+  }
+
+  @Test
+  void aSnapshotThatHangsIsReportedAfterFifteenSeconds() {
+    assertEquals(
+        List.of("warning progress n3"),
+        findings(HEALTHY, snapshotStalled(14_900), snapshotStalled(15_000)));
+  }
+
+  private static MemberHealth snapshotStalled(long millis) {
+    return new MemberHealth(1, true, "", "", 0, Map.of(), Map.of(), "", millis, "");
+  }
+
+  private static MemberHealth linked(Map<String, LinkState> links, String gaveWay) {
+    return new MemberHealth(1, true, "", "", 0, Map.of(), links, gaveWay, 0, "");
   }
 
   private static MemberHealth late(Map<String, Integer> responses) {

@@ -63,7 +63,7 @@ final class AddresseeCheck implements ServerInterceptor {
     return new SimpleForwardingServerCallListener<>(listener) {
       @Override
       public void onMessage(Q request) {
-        if (request instanceof Probe.Request(String caller)) {
+        if (request instanceof Probe.Request(String caller, _, _)) {
           reportIfForeign(call, named, caller, MemberCall.Kind.PROBE);
         }
         super.onMessage(request);

@@ -18,8 +18,15 @@ public final class Probe {
    * Sent during formation, and by a starting node that validates its disk before it votes.
    *
    * @param node the sender
+   * @param brief whether the response may omit the members, so that it fits in one packet
+   * @param padding ignored; makes the request fill a packet
    */
-  public record Request(String node) {}
+  public record Request(String node, boolean brief, @Nullable String padding) {
+
+    public Request(String node) {
+      this(node, false, null);
+    }
+  }
 
   /**
    * What the responder has durably recorded.
@@ -56,6 +63,22 @@ public final class Probe {
       listeners = new TreeSet<>(listeners);
       // A version without encryption doesn't send the field.
       masterKeys = masterKeys == null ? List.of() : List.copyOf(masterKeys);
+    }
+
+    /** Returns a copy with only the responder's identity, its health and what it has observed. */
+    public Response brief() {
+      return new Response(
+          node,
+          phase,
+          clusterId,
+          new TreeMap<>(),
+          new TreeSet<>(),
+          membersIndex,
+          seen,
+          null,
+          null,
+          List.of(),
+          health);
     }
   }
 

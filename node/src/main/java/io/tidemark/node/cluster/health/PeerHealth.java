@@ -1,13 +1,19 @@
 package io.tidemark.node.cluster.health;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What the other members last reported about their health, and how long their responses took. Each
@@ -21,11 +27,26 @@ public final class PeerHealth {
    */
   private static final long LATE_MILLIS = 180;
 
+  private static final long RECENT_MILLIS = 2_000;
+
   private final Map<NodeName, MemberHealth> reports = new HashMap<>();
   private final Map<NodeName, Deque<Long>> roundTripMillis = new HashMap<>();
+  private final Map<NodeName, Link> links = new HashMap<>();
+  private long nowMillis;
 
-  /** Records a response. */
+  /** Advances the time by one poll, so a pause of this process doesn't look like a silent peer. */
+  synchronized void poll() {
+    nowMillis += ProgressWatch.POLL_MILLIS;
+  }
+
+  /** Records the response to a request that fills a packet. */
+  public synchronized void respondedToLarge(NodeName peer) {
+    link(peer).respondedToLarge(nowMillis);
+  }
+
+  /** Records the response to a small request. */
   public synchronized void responded(NodeName peer, MemberHealth report, long tookMillis) {
+    link(peer).respondedToSmall(nowMillis);
     if (reports.put(peer, report) == null) {
       return; // The first response includes the time to connect.
     }
@@ -41,15 +62,69 @@ public final class PeerHealth {
     reports.remove(peer);
   }
 
-  /** Discards everything about former members. */
+  /** Sets the peers, and discards everything about former ones. */
   public synchronized void retain(Set<NodeName> members) {
     reports.keySet().retainAll(members);
     roundTripMillis.keySet().retainAll(members);
+    links.keySet().retainAll(members);
+    members.forEach(this::link);
+  }
+
+  private Link link(NodeName peer) {
+    return links.computeIfAbsent(peer, _ -> new Link(nowMillis));
   }
 
   /** Returns a peer's latest report, or {@link MemberHealth#UNKNOWN}. */
   public synchronized MemberHealth of(NodeName peer) {
     return reports.getOrDefault(peer, MemberHealth.UNKNOWN);
+  }
+
+  /** Orders voters so that the best successor of a leader is the greatest. */
+  public Comparator<NodeName> byFitness() {
+    return Comparator.comparing(
+        this::of,
+        Comparator.comparing(MemberHealth::working)
+            .thenComparing(report -> report.archiveFault().isEmpty())
+            .thenComparing(MemberHealth::fitToLead));
+  }
+
+  /** Returns the reports that are at most two seconds old. */
+  public synchronized SortedMap<NodeName, MemberHealth> recent() {
+    SortedMap<NodeName, MemberHealth> recent = new TreeMap<>(reports);
+    recent.keySet().removeIf(peer -> link(peer).smallSilentMillis(nowMillis) > RECENT_MILLIS);
+    return recent;
+  }
+
+  /** See {@link MemberHealth#links}. */
+  synchronized Map<String, LinkState> links() {
+    Map<String, LinkState> states = new HashMap<>();
+    links.forEach(
+        (peer, link) -> link.state(nowMillis).ifPresent(state -> states.put(peer.value(), state)));
+    return states;
+  }
+
+  synchronized boolean isLink(NodeName peer, LinkState state) {
+    Link link = links.get(peer);
+    return link != null && link.state(nowMillis).equals(Optional.of(state));
+  }
+
+  /**
+   * Returns the peers that report, although their link to this member is broken in one direction.
+   */
+  synchronized Set<NodeName> cutOffFrom(NodeName self) {
+    Set<NodeName> cutOff = new TreeSet<>();
+    recent()
+        .forEach(
+            (peer, report) -> {
+              if (report.cannotReach(self) || isLink(peer, LinkState.LOSES_LARGE_PACKETS)) {
+                cutOff.add(peer);
+              }
+            });
+    return cutOff;
+  }
+
+  synchronized int count() {
+    return links.size();
   }
 
   /** Returns the highest index that a working peer has applied; -1 without one. */

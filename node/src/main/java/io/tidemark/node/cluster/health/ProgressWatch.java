@@ -1,6 +1,7 @@
 package io.tidemark.node.cluster.health;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.slf4j.LoggerFactory;
  *   <li>It is <em>stalled</em> once its log or its applying has not advanced for ten seconds while
  *       work was waiting. Work waits if its own log or another member is ahead. So it doesn't
  *       matter whether a disk, a lock or a connection hangs.
+ *   <li>It is also stalled once its requests haven't reached the leader for ten seconds.
  *   <li>It is <em>slow</em> while most entries wait long to be written or applied.
  * </ol>
  *
@@ -31,6 +33,8 @@ public final class ProgressWatch {
   /** After this wait, writing or applying an entry is considered to hang. */
   static final long HUNG_MILLIS = 2_000;
 
+  private static final long DISK_WAIT_MILLIS = 1_000;
+
   /** The Raft operations that this class needs. None of them waits for a lock or a file. */
   public interface Raft {
 
@@ -47,28 +51,34 @@ public final class ProgressWatch {
 
     long appliedIndex();
 
+    /** Returns a value that changes while a snapshot's writing advances; -1 if none is written. */
+    long snapshotProgress();
+
     /** Sets whether this member may ask for votes. */
     void allowCandidacy(boolean allowed);
   }
 
   private final Raft raft;
   private final PeerHealth peers;
+  private final Candidacy candidacy;
   private final IndexWaits writing = new IndexWaits();
   private final IndexWaits applying = new IndexWaits();
-  private long appliedIndex = -1;
-  private long flushIndex = -1;
-  private long notAppliedMillis;
-  private long notFlushedMillis;
+  private final Standstill notApplied = new Standstill();
+  private final Standstill notFlushed = new Standstill();
+  private final Standstill snapshot = new Standstill();
+  private long cutOffMillis;
   private long stalledMillis;
   private boolean behindPeers;
   private String stall = "";
 
-  public ProgressWatch(Raft raft, PeerHealth peers) {
+  public ProgressWatch(Raft raft, PeerHealth peers, Candidacy candidacy) {
     this.raft = raft;
     this.peers = peers;
+    this.candidacy = candidacy;
   }
 
   public void poll() {
+    peers.poll();
     String before = stall();
     measure();
     String after = stall();
@@ -91,14 +101,35 @@ public final class ProgressWatch {
 
     boolean awaitsCommit = last > applied && raft.leader() != null;
     boolean workWaits = last > flushed || committed > applied || behindPeers || awaitsCommit;
-    notAppliedMillis = workWaits && applied == appliedIndex ? notAppliedMillis + POLL_MILLIS : 0;
+    notApplied.poll(applied, workWaits);
     // A follower whose log hangs can still apply what it stored before, when it learns of a commit.
-    notFlushedMillis = last > flushed && flushed == flushIndex ? notFlushedMillis + POLL_MILLIS : 0;
-    stalledMillis = Math.max(notAppliedMillis, notFlushedMillis);
-    flushIndex = flushed;
-    appliedIndex = applied;
-    stall = stalledMillis >= STALLED_MILLIS || missesNewLeader() ? describeStall() : "";
-    raft.allowCandidacy(!hangs(applying));
+    notFlushed.poll(flushed, last > flushed);
+    stalledMillis = Math.max(notApplied.millis(), notFlushed.millis());
+    cutOffMillis = isCutOffFromLeader() ? cutOffMillis + POLL_MILLIS : 0;
+    stall = stalledMillis() >= STALLED_MILLIS || missesNewLeader() ? describeStall() : "";
+
+    long written = raft.snapshotProgress();
+    snapshot.poll(written, written >= 0);
+    candidacy.poll(raft.self().equals(raft.leader()), Math.max(committed, peers.appliedIndex()));
+    raft.allowCandidacy(!hangs(applying) && candidacy.isAllowed());
+  }
+
+  /** If all members lose large packets, they stay ready, because small requests still succeed. */
+  private boolean isCutOffFromLeader() {
+    NodeName leader = raft.leader();
+    return leader != null
+        && (peers.isLink(leader, LinkState.DOWN)
+            || (peers.isLink(leader, LinkState.LOSES_LARGE_PACKETS) && anotherReachesLeader()));
+  }
+
+  private boolean anotherReachesLeader() {
+    NodeName leader = raft.leader();
+    return leader != null && peers.recent().values().stream().anyMatch(it -> it.reaches(leader));
+  }
+
+  /** Returns whether a member's disk may be why it hasn't acknowledged an entry. */
+  static boolean waitsForDisk(MemberHealth report) {
+    return report.logWaitMillis() >= DISK_WAIT_MILLIS;
   }
 
   /**
@@ -122,10 +153,20 @@ public final class ProgressWatch {
     if (hangs(applying)) {
       return "it has been unable to apply its log for %d s; check its disk".formatted(seconds);
     }
+    if (cutOffMillis >= STALLED_MILLIS) {
+      return "its requests to the leader have failed for %d s; check the firewall and the MTU between them"
+          .formatted(cutOffMillis / 1_000);
+    }
     return behindPeers
         ? "it has been behind the other members for %d s without advancing; unless it is downloading a snapshot, check its disk and network"
             .formatted(seconds)
-        : "no entry has been committed for %d s; check the other voters' disks".formatted(seconds);
+        : "no entry has been committed for %d s; check %s".formatted(seconds, suspect());
+  }
+
+  private String suspect() {
+    return peers.recent().values().stream().anyMatch(ProgressWatch::waitsForDisk)
+        ? "the other voters' disks"
+        : "the leader's network";
   }
 
   /** Returns why this member makes no progress; empty unless it is stalled. */
@@ -135,24 +176,33 @@ public final class ProgressWatch {
 
   /** Returns whether this member is stalled while another one keeps working. */
   public synchronized boolean isLeftBehind() {
-    return !stall.isEmpty() && behindPeers;
+    return !stall.isEmpty() && (behindPeers || (cutOffMillis > 0 && anotherReachesLeader()));
   }
 
   /** Returns how long work has been waiting without progress. */
   public synchronized long stalledMillis() {
-    return stalledMillis;
+    return Math.max(stalledMillis, cutOffMillis);
+  }
+
+  /** Returns the share of the other members that report, but have a broken link to this one. */
+  public double cutOffRatio() {
+    return (double) peers.cutOffFrom(raft.self()).size() / Math.max(1, peers.count());
   }
 
   /** Returns what this member reports to the others. */
   public synchronized MemberHealth health() {
-    boolean working = raft.leader() != null && stalledMillis < HUNG_MILLIS;
+    boolean working = raft.leader() != null && stalledMillis() < HUNG_MILLIS;
     return new MemberHealth(
         raft.appliedIndex(),
         working,
         stall,
         slowness(),
         writing.longestMillis(),
-        peers.lateResponses());
+        peers.lateResponses(),
+        peers.links(),
+        candidacy.gaveWay(),
+        snapshot.millis(),
+        /* archiveFault= */ "");
   }
 
   private String slowness() {

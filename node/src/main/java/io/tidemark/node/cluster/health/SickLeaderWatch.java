@@ -2,6 +2,7 @@ package io.tidemark.node.cluster.health;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.peer.MemberHealth;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +15,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes a leader give way when the cluster waits only for it. Ratis commits no entry that the
- * leader hasn't flushed, and keeps sending heartbeats meanwhile, so no election would start.
+ * leader hasn't flushed, and keeps sending heartbeats meanwhile, so no election would start. {@link
+ * LeaderNetworkWatch} does the same for a broken network.
  *
  * <ol>
  *   <li>A leader gives way only to followers that are a majority without it and do better. So a
@@ -60,6 +62,9 @@ public final class SickLeaderWatch {
 
     /** Transfers it to the first of these voters that can also write the archive, if any. */
     void offerTo(List<NodeName> candidates);
+
+    /** Returns whether a leader can serve only if it can write the archive. */
+    boolean needsArchive();
   }
 
   private final Raft raft;
@@ -138,11 +143,7 @@ public final class SickLeaderWatch {
     if (!better.isEmpty()) {
       LOG.warn("this leader can't {} its log, but {} can; giving up leadership", work, better);
       term.resignAtMillis = nowMillis + RESIGN_AFTER_MILLIS;
-      transfers.transferTo(
-          better.stream()
-              .filter(it -> peers.of(it).fitToLead())
-              .findFirst()
-              .orElse(better.getFirst()));
+      transfers.transferTo(Collections.max(better, peers.byFitness()));
     }
   }
 

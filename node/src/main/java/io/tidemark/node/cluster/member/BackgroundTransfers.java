@@ -3,13 +3,14 @@ package io.tidemark.node.cluster.member;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.health.SickLeaderWatch;
 import io.tidemark.node.recovery.archive.Archiver;
+import io.tidemark.node.recovery.archive.ReplyGate;
 import java.util.List;
 
 /**
  * Starts each transfer on a thread of its own, because it needs Ratis' lock. That is a platform
  * thread: reads from a hung disk may occupy all carriers of virtual threads.
  */
-record BackgroundTransfers(Leadership leadership, Archiver archiver)
+record BackgroundTransfers(Leadership leadership, Archiver archiver, ReplyGate gate)
     implements SickLeaderWatch.Transfers {
 
   private static final long TRANSFER_MILLIS_MAX = 2_000;
@@ -27,6 +28,11 @@ record BackgroundTransfers(Leadership leadership, Archiver archiver)
                 .filter(voter -> archiver.isFitToLead(voter).join())
                 .findFirst()
                 .ifPresent(this::transfer));
+  }
+
+  @Override
+  public boolean needsArchive() {
+    return gate.isGated();
   }
 
   private void transfer(NodeName successor) {

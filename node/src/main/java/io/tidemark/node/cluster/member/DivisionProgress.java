@@ -1,9 +1,10 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.node.cluster.health.LeaderNetworkWatch;
 import io.tidemark.node.cluster.health.ProgressWatch;
-import io.tidemark.node.cluster.health.SickLeaderWatch;
 import io.tidemark.replica.LeadershipControl;
+import io.tidemark.replica.ReplicaStateMachine;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The progress of this node's log, read without waiting for any lock. While a disk hangs, Ratis may
  * hold both the server's and the log's. Thread-safe.
  */
-final class DivisionProgress implements ProgressWatch.Raft, SickLeaderWatch.Raft {
+final class DivisionProgress implements ProgressWatch.Raft, LeaderNetworkWatch.Raft {
 
   private final Division division;
   private final RaftServer.Division ratis;
@@ -106,6 +107,26 @@ final class DivisionProgress implements ProgressWatch.Raft, SickLeaderWatch.Raft
               }
             });
     return stored;
+  }
+
+  @Override
+  public boolean hasJointConfiguration() {
+    return !ratis.getRaftConf().getPreviousPeers().isEmpty();
+  }
+
+  @Override
+  public boolean needsSnapshot(NodeName follower) {
+    return control.needsSnapshot(RaftPeerId.valueOf(follower.value()));
+  }
+
+  @Override
+  public int unansweredBytes(NodeName follower) {
+    return control.unansweredBytes(RaftPeerId.valueOf(follower.value()));
+  }
+
+  @Override
+  public long snapshotProgress() {
+    return ((ReplicaStateMachine) ratis.getStateMachine()).snapshotProgress();
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.health.PeerHealth;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.support.failure.Causes;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -104,9 +103,7 @@ final class Leadership {
     return division.voters().keySet().stream()
         .filter(voter -> !voter.equals(division.self()))
         .filter(voter -> silent.getOrDefault(voter, Long.MAX_VALUE) < silentMillisMax)
-        .max(
-            Comparator.comparing((NodeName voter) -> health.of(voter).fitToLead())
-                .thenComparing(voter -> held.getOrDefault(voter, -1L)));
+        .max(health.byFitness().thenComparing(voter -> held.getOrDefault(voter, -1L)));
   }
 
   private static CompletableFuture<HandOver.Response> notDone(String detail) {

@@ -101,13 +101,14 @@ final class MemberExchange implements PeerExchange {
 
   @Override
   public CompletableFuture<Probe.Response> probe(Probe.Request request) {
-    return CompletableFuture.completedFuture(
+    Probe.Response response =
         StartExchange.recorded(
             identity(),
             progressStore.of(new NodeName(request.node())),
             skips,
             masterKeys,
-            health()));
+            health());
+    return CompletableFuture.completedFuture(request.brief() ? response.brief() : response);
   }
 
   @Override

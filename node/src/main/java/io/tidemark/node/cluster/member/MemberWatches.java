@@ -2,6 +2,8 @@ package io.tidemark.node.cluster.member;
 
 import io.tidemark.core.fault.FaultHandler;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
+import io.tidemark.node.cluster.health.Candidacy;
+import io.tidemark.node.cluster.health.LeaderNetworkWatch;
 import io.tidemark.node.cluster.health.PeerHealth;
 import io.tidemark.node.cluster.health.ProgressWatch;
 import io.tidemark.node.cluster.health.SickLeaderWatch;
@@ -23,8 +25,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * A member's periodic checks. Those that may wait for the disk share one thread. The others share a
- * second one, which keeps running while the disk hangs. Thread-safe.
+ * A member's periodic checks. They run on three threads: one may wait for the disk, one may read
+ * the live store, and the one that watches health does neither. Thread-safe.
  */
 final class MemberWatches implements AutoCloseable {
 
@@ -45,6 +47,7 @@ final class MemberWatches implements AutoCloseable {
   private final ConnectionWatch connections;
   private final RollCallProbes rollCallProbes;
   private final RollCall rollCall;
+  private final RollCall largeRollCall;
   private final SecondClusterGuard guard;
   private final FaultHandler faults;
   private final PeerProgressWatch progress;
@@ -54,7 +57,9 @@ final class MemberWatches implements AutoCloseable {
   private final PeerHealth peerHealth;
   private final DivisionProgress log;
   private final ProgressWatch ownProgress;
+  private final Candidacy candidacy;
   private final long electionMillisMax;
+  private final ScheduledExecutorService healthTimer = thread("tidemark-health");
   private final ScheduledExecutorService timer = thread("tidemark-member");
   private final ScheduledExecutorService diskTimer = thread("tidemark-member-disk");
 
@@ -67,10 +72,11 @@ final class MemberWatches implements AutoCloseable {
     this.division = division;
     this.peerHealth = peerHealth;
     this.log = division.progress();
-    this.ownProgress = new ProgressWatch(log, peerHealth);
     this.addressUpdate = new AddressUpdate(division, setup.addresses(), stateMachine::applied);
     this.leaders = new LeaderWatch(division::leader, setup.ports().nanoTicker());
     this.electionMillisMax = setup.config().limits().get(Limit.ELECTION_MILLIS_MAX);
+    this.candidacy = new Candidacy(electionMillisMax);
+    this.ownProgress = new ProgressWatch(log, peerHealth, candidacy);
     this.majority = new MajorityWatch(division, electionMillisMax);
     this.connections =
         new ConnectionWatch(
@@ -79,10 +85,13 @@ final class MemberWatches implements AutoCloseable {
         new RollCallProbes(
             division,
             new ExchangeClient(setup.transport(), setup.peerIdentity()),
+            new ExchangeClient(setup.transport(), setup.peerIdentity()),
             peerHealth,
             setup.ports().nanoTicker());
     this.rollCall =
         new RollCall(rollCallProbes::others, rollCallProbes::send, setup.ports().nanoTicker());
+    this.largeRollCall =
+        new RollCall(rollCallProbes::others, rollCallProbes::sendLarge, setup.ports().nanoTicker());
     this.guard = setup.guard();
     this.faults = setup.ports().faults();
     guard.raftStarted(() -> stateMachine.read(view -> view.cluster().epoch() > 1));
@@ -97,28 +106,31 @@ final class MemberWatches implements AutoCloseable {
         Thread.ofPlatform().daemon().name(name).factory());
   }
 
-  void start(PendingSubmissions pending, Leadership leadership, Archiver archiver) {
-    SickLeaderWatch sickLeader =
-        new SickLeaderWatch(
-            log, new BackgroundTransfers(leadership, archiver), peerHealth, electionMillisMax);
-    Recurring.run(timer, "measure progress", ProgressWatch.POLL_MILLIS, ownProgress::poll);
-    Recurring.run(
-        timer,
-        "compare the leader with its followers",
-        ProgressWatch.POLL_MILLIS,
-        sickLeader::poll);
+  void start(PendingSubmissions pending, BackgroundTransfers transfers, Archiver archiver) {
+    watchHealth(transfers);
     Recurring.run(timer, "check the leader", POLL_MILLIS, leaders::leaderlessSinceNanos);
     Recurring.run(
         timer, "time out submissions", POLL_MILLIS, () -> pending.poll(division.leader()));
     Recurring.run(timer, "run the archive", POLL_MILLIS, archiver::poll);
-    Recurring.run(timer, "check the quorum", POLL_MILLIS, majority::poll);
     Recurring.run(timer, "reconnect to silent peers", POLL_MILLIS, connections::poll);
-    Recurring.run(timer, "call the other members", POLL_MILLIS, rollCall::poll);
     Recurring.run(timer, "check certificate expiry", CERTIFICATE_MILLIS, certificate::poll);
     transport.watchFiles(timer);
     Recurring.run(diskTimer, "finish a move", MOVE_MILLIS, addressUpdate::poll);
     Recurring.run(timer, "record the members' progress", PROGRESS_MILLIS, progress::poll);
     Recurring.run(diskTimer, "save the members' progress", PROGRESS_MILLIS, progress::save);
+  }
+
+  private void watchHealth(BackgroundTransfers transfers) {
+    SickLeaderWatch disk = new SickLeaderWatch(log, transfers, peerHealth, electionMillisMax);
+    LeaderNetworkWatch network =
+        new LeaderNetworkWatch(log, transfers, peerHealth, candidacy, electionMillisMax);
+    Recurring.run(healthTimer, "measure progress", ProgressWatch.POLL_MILLIS, ownProgress::poll);
+    Recurring.run(healthTimer, "check the leader's disk", ProgressWatch.POLL_MILLIS, disk::poll);
+    Recurring.run(
+        healthTimer, "check the leader's network", ProgressWatch.POLL_MILLIS, network::poll);
+    Recurring.run(healthTimer, "check the quorum", POLL_MILLIS, majority::poll);
+    Recurring.run(healthTimer, "call the other members", POLL_MILLIS, rollCall::poll);
+    Recurring.run(healthTimer, "send large requests", POLL_MILLIS, largeRollCall::poll);
   }
 
   /** See {@link RaftMember#requireOnlyCluster}. */
@@ -141,8 +153,9 @@ final class MemberWatches implements AutoCloseable {
 
   @Override
   public void close() {
+    healthTimer.shutdownNow();
     timer.shutdownNow();
     diskTimer.shutdownNow();
-    rollCallProbes.client().close();
+    rollCallProbes.close();
   }
 }

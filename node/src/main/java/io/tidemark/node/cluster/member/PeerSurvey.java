@@ -17,6 +17,7 @@ import io.tidemark.node.cluster.exchange.Probe;
 import io.tidemark.node.cluster.exchange.ReportKeys;
 import io.tidemark.node.cluster.exchange.ReportTraffic;
 import io.tidemark.node.cluster.exchange.TakeSnapshot;
+import io.tidemark.node.cluster.health.PeerHealth;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.EncryptionKeyReport;
 import io.tidemark.node.cluster.peer.LeadershipTransfer;
@@ -60,6 +61,7 @@ final class PeerSurvey implements Peers {
   private final HeartbeatClocks clocks;
   private final PeerExchange local;
   private final Leadership leadership;
+  private final PeerHealth health;
   private final Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers;
   private final LongSupplier nanoTicker;
 
@@ -72,6 +74,7 @@ final class PeerSurvey implements Peers {
       HeartbeatClocks clocks,
       PeerExchange local,
       Leadership leadership,
+      PeerHealth health,
       Supplier<SortedMap<IncarnationNumber, IssuerRecord>> issuers,
       LongSupplier nanoTicker) {
     this.issuers = issuers;
@@ -80,6 +83,7 @@ final class PeerSurvey implements Peers {
     this.clocks = clocks;
     this.local = local;
     this.leadership = leadership;
+    this.health = health;
     this.nanoTicker = nanoTicker;
   }
 
@@ -398,7 +402,8 @@ final class PeerSurvey implements Peers {
         /* awaitsRejoin= */ false);
   }
 
-  private static MemberStatus down(
+  /** A member that loses large packets may still have responded to the roll call. */
+  private MemberStatus down(
       NodeName name, MemberStatus.Role role, HostPort address, boolean awaitsRejoin) {
     return new MemberStatus(
         name,
@@ -406,7 +411,8 @@ final class PeerSurvey implements Peers {
         MemberStatus.State.DOWN,
         address.toString(),
         ProcessStatus.UNKNOWN,
-        RaftStatus.UNKNOWN,
+        new RaftStatus(
+            null, null, -1, -1, -1, health.recent().getOrDefault(name, MemberHealth.UNKNOWN)),
         false,
         awaitsRejoin ? "its data directory is empty; run: tidemark member rejoin " + name : "",
         awaitsRejoin);

@@ -108,6 +108,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
             setup.peerIdentity().clocks(),
             raft.exchange(),
             leadership,
+            peerHealth,
             () -> stateMachine.read(IssuerRecord::live),
             setup.ports().nanoTicker());
     this.peers = survey;
@@ -199,7 +200,10 @@ public final class RaftMember implements LocalMember, AutoCloseable {
     try {
       raft.start();
       RaftMember member = new RaftMember(setup, raft);
-      member.watches.start(member.pending, member.leadership, member.archiver);
+      member.watches.start(
+          member.pending,
+          new BackgroundTransfers(member.leadership, member.archiver, member.gate),
+          member.archiver);
       started = true;
       return member;
     } finally {

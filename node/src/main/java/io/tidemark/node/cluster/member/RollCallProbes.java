@@ -19,15 +19,23 @@ import java.util.function.LongSupplier;
  * gRPC's nor TCP's back-off delays the next request.
  *
  * @param client used for nothing else
+ * @param largeClient used only for the large requests, because a lost packet blocks its connection
  * @param health receives the reports in the responses
  */
 record RollCallProbes(
-    Division division, ExchangeClient client, PeerHealth health, LongSupplier nanos) {
+    Division division,
+    ExchangeClient client,
+    ExchangeClient largeClient,
+    PeerHealth health,
+    LongSupplier nanos) {
 
   private static final long CONNECTING_MILLIS_MAX = 1_000;
 
   /** Longer, because new connections would add to the load of a member that is merely busy. */
   private static final long CONNECTED_MILLIS_MAX = 5_000;
+
+  /** More than Ethernet's MTU. */
+  private static final String PADDING = "-".repeat(1_600);
 
   Map<NodeName, HostPort> others() {
     Map<NodeName, HostPort> others = new TreeMap<>(division.voters());
@@ -38,7 +46,7 @@ record RollCallProbes(
   }
 
   CompletableFuture<?> send(NodeName member, HostPort address) {
-    Probe.Request request = new Probe.Request(division.self().value());
+    Probe.Request request = new Probe.Request(division.self().value(), true, null);
     long millisMax = client.hasConnection(address) ? CONNECTED_MILLIS_MAX : CONNECTING_MILLIS_MAX;
     long sentNanos = nanos.getAsLong();
     return client
@@ -59,5 +67,26 @@ record RollCallProbes(
                 client.disconnect(address);
               }
             });
+  }
+
+  /** Tests whether full packets arrive. Never fails, because it needs no quick retry. */
+  CompletableFuture<?> sendLarge(NodeName member, HostPort address) {
+    Probe.Request request = new Probe.Request(division.self().value(), true, PADDING);
+    return largeClient
+        .call(member, address, PeerRpc.PROBE, request, CONNECTED_MILLIS_MAX)
+        .handle(
+            (response, thrown) -> {
+              if (thrown != null) {
+                largeClient.disconnect(address);
+              } else if (division.clusterId().equals(response.clusterId())) {
+                health.respondedToLarge(member);
+              }
+              return thrown == null;
+            });
+  }
+
+  void close() {
+    client.close();
+    largeClient.close();
   }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.node.cluster.peer;
 
+import io.tidemark.core.value.NodeName;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 
@@ -12,6 +14,10 @@ import java.util.Objects;
  * @param slowness what it does slowly; empty unless it is slow
  * @param logWaitMillis the longest that an entry has recently waited to be written to its log
  * @param lateResponses by peer, how many of that peer's last {@link #RESPONSES} responses were late
+ * @param links by peer, whether requests to it get responses; without the peers for which that is
+ *     not known yet
+ * @param gaveWay why it recently gave up leadership because of its network; otherwise empty
+ * @param snapshotStalledMillis how long the writing of a snapshot has made no progress
  * @param archiveFault why it could not write the archive if it led; empty if nothing is known to be
  *     wrong
  */
@@ -22,6 +28,9 @@ public record MemberHealth(
     String slowness,
     long logWaitMillis,
     Map<String, Integer> lateResponses,
+    Map<String, LinkState> links,
+    String gaveWay,
+    long snapshotStalledMillis,
     String archiveFault) {
 
   /** How many responses of each peer are evaluated. */
@@ -33,6 +42,8 @@ public record MemberHealth(
   public MemberHealth {
     lateResponses = Map.copyOf(lateResponses);
     // An earlier version doesn't send these fields.
+    links = links == null ? Map.of() : Map.copyOf(links);
+    gaveWay = Objects.requireNonNullElse(gaveWay, "");
     archiveFault = Objects.requireNonNullElse(archiveFault, "");
   }
 
@@ -44,12 +55,21 @@ public record MemberHealth(
       String slowness,
       long logWaitMillis,
       Map<String, Integer> lateResponses) {
-    this(appliedIndex, working, stall, slowness, logWaitMillis, lateResponses, "");
+    this(appliedIndex, working, stall, slowness, logWaitMillis, lateResponses, Map.of(), "", 0, "");
   }
 
   public MemberHealth withArchiveFault(String fault) {
     return new MemberHealth(
-        appliedIndex, working, stall, slowness, logWaitMillis, lateResponses, fault);
+        appliedIndex,
+        working,
+        stall,
+        slowness,
+        logWaitMillis,
+        lateResponses,
+        links,
+        gaveWay,
+        snapshotStalledMillis,
+        fault);
   }
 
   public boolean stalled() {
@@ -60,8 +80,25 @@ public record MemberHealth(
     return !slowness.isEmpty();
   }
 
+  /** Returns whether its requests to a peer are known to get responses, whatever their size. */
+  public boolean reaches(NodeName peer) {
+    return links.get(peer.value()) == LinkState.WORKS;
+  }
+
+  /** Returns whether its requests to a peer are known to fail, at least the large ones. */
+  public boolean cannotReach(NodeName peer) {
+    return links.containsKey(peer.value()) && !reaches(peer);
+  }
+
   /** Returns whether leadership may be handed to this member. */
   public boolean fitToLead() {
-    return working && !slow();
+    return working
+        && !slow()
+        && gaveWay.isEmpty()
+        && count(LinkState.LOSES_LARGE_PACKETS) <= count(LinkState.WORKS);
+  }
+
+  private int count(LinkState state) {
+    return Collections.frequency(links.values(), state);
   }
 }

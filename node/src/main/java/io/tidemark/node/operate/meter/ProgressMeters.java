@@ -18,6 +18,16 @@ public final class ProgressMeters {
     Gauge.builder("tidemark.slow", () -> progress.health().slow() ? 1 : 0)
         .description("1 while most entries take over 200 ms to be written or applied")
         .register(registry);
+    Gauge.builder(
+            "tidemark.snapshot.stalled.seconds",
+            () -> progress.health().snapshotStalledMillis() / 1e3)
+        .description("How long the writing of a snapshot has made no progress")
+        .register(registry);
+    Gauge.builder("tidemark.peer.broken.ratio", progress::cutOffRatio)
+        .description(
+            "Share of the other members that respond, but can't reach this one or lose its large"
+                + " packets")
+        .register(registry);
     Gauge.builder("tidemark.peer.late.ratio", () -> lateRatio(progress.health()))
         .description("Share of late responses on this member's best link to another member")
         .register(registry);

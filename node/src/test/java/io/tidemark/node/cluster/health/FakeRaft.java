@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Member n1, which leads three voters unless a test changes that. */
 final class FakeRaft
-    implements ProgressWatch.Raft, SickLeaderWatch.Raft, SickLeaderWatch.Transfers {
+    implements ProgressWatch.Raft, LeaderNetworkWatch.Raft, SickLeaderWatch.Transfers {
 
   static final NodeName N1 = new NodeName("n1");
   static final NodeName N2 = new NodeName("n2");
@@ -26,6 +26,11 @@ final class FakeRaft
   long committed;
   long applied;
   boolean locked;
+  boolean joint;
+  boolean needsSnapshot;
+  boolean needsArchive;
+  int unansweredBytes;
+  long snapshotProgress = -1;
   boolean candidacyAllowed = true;
 
   /** Adds an entry, which the followers store at once. */
@@ -107,5 +112,30 @@ final class FakeRaft
   @Override
   public void offerTo(List<NodeName> candidates) {
     actions.add("offer " + candidates);
+  }
+
+  @Override
+  public boolean hasJointConfiguration() {
+    return joint;
+  }
+
+  @Override
+  public boolean needsSnapshot(NodeName follower) {
+    return needsSnapshot;
+  }
+
+  @Override
+  public int unansweredBytes(NodeName follower) {
+    return unansweredBytes;
+  }
+
+  @Override
+  public long snapshotProgress() {
+    return snapshotProgress;
+  }
+
+  @Override
+  public boolean needsArchive() {
+    return needsArchive;
   }
 }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class ProgressWatchTest {
@@ -14,7 +16,7 @@ final class ProgressWatchTest {
 
   private final FakeRaft raft = new FakeRaft();
   private final PeerHealth peers = new PeerHealth();
-  private final ProgressWatch watch = new ProgressWatch(raft, peers);
+  private final ProgressWatch watch = new ProgressWatch(raft, peers, new Candidacy(1_200));
 
   ProgressWatchTest() {
     raft.leader = FakeRaft.N2;
@@ -83,7 +85,7 @@ final class ProgressWatchTest {
 
   @Test
   void aMemberThatReceivesNoEntriesIsLeftBehind() {
-    peers.responded(FakeRaft.N2, AHEAD, 1);
+    peers.responded(FakeRaft.N3, AHEAD, 1);
     pass(10_000);
     assertStall("behind the other members");
     assertTrue(watch.isLeftBehind());
@@ -105,7 +107,8 @@ final class ProgressWatchTest {
     other.commitAndApply();
     other.leader = null;
     raft.leader = null;
-    peers.responded(FakeRaft.N2, new ProgressWatch(other, new PeerHealth()).health(), 1);
+    peers.responded(
+        FakeRaft.N2, new ProgressWatch(other, new PeerHealth(), new Candidacy(1_200)).health(), 1);
     pass(60_000);
     assertEquals("", watch.stall());
   }
@@ -115,7 +118,40 @@ final class ProgressWatchTest {
     raft.leader = FakeRaft.N1;
     raft.flushed = ++raft.last;
     pass(10_000);
-    assertStall("no entry has been committed");
+    assertStall("no entry has been committed for 10 s; check the leader's network");
+    peers.responded(FakeRaft.N2, new MemberHealth(0, false, "", "", 10_000, Map.of()), 1);
+    pass(100);
+    assertStall("check the other voters' disks");
+  }
+
+  @Test
+  void aFollowerThatCannotReachItsLeaderIsStalled() {
+    peers.retain(Set.of(FakeRaft.N2, FakeRaft.N3));
+    pass(12_000);
+    assertEquals("", watch.stall());
+    pass(1_000);
+    assertStall("its requests to the leader have failed");
+    assertFalse(watch.isLeftBehind());
+    peers.responded(
+        FakeRaft.N3,
+        new MemberHealth(0, true, "", "", 0, Map.of(), Map.of("n2", LinkState.WORKS), "", 0, ""),
+        1);
+    assertTrue(watch.isLeftBehind());
+    peers.respondedToLarge(FakeRaft.N2);
+    pass(100);
+    assertEquals("", watch.stall());
+  }
+
+  @Test
+  void aSnapshotIsStalledOnlyWhileItDoesNotAdvance() {
+    pass(20_000);
+    assertEquals(0, watch.health().snapshotStalledMillis());
+    raft.snapshotProgress = 7;
+    pass(20_100);
+    assertEquals(20_000, watch.health().snapshotStalledMillis());
+    raft.snapshotProgress++;
+    pass(100);
+    assertEquals(0, watch.health().snapshotStalledMillis());
   }
 
   @Test
