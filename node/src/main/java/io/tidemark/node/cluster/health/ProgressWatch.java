@@ -191,7 +191,7 @@ public final class ProgressWatch {
 
   /** Returns what this member reports to the others. */
   public synchronized MemberHealth health() {
-    boolean working = raft.leader() != null && stalledMillis() < HUNG_MILLIS;
+    boolean working = raft.leader() != null && stalledMillis < HUNG_MILLIS && stall.isEmpty();
     return new MemberHealth(
         raft.appliedIndex(),
         working,

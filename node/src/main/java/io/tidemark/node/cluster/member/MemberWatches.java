@@ -35,10 +35,7 @@ final class MemberWatches implements AutoCloseable {
   private static final long MOVE_MILLIS = 500;
   private static final long CERTIFICATE_MILLIS = 86_400_000;
 
-  /**
-   * Ratis waits 3 s for the old connection to close before it opens a new one, which then needs
-   * time for a response.
-   */
+  /** How long a new connection gets for its first response, even on a slow link. */
   private static final long RECONNECT_MILLIS = 5_000;
 
   private final Division division;
