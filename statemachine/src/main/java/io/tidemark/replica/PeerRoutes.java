@@ -24,6 +24,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
@@ -94,6 +95,27 @@ public final class PeerRoutes implements InvocationHandler {
 
   static PeerRoutes of(RaftServer.Division division) {
     return (PeerRoutes) Proxy.getInvocationHandler(division.getRaftServer().getServerRpc());
+  }
+
+  /**
+   * Replaces the connections to a silent peer. Blocks for up to five seconds.
+   *
+   * <p>An appender moves to the new connections only when one of its streams fails, and Ratis would
+   * give them 3 s to finish. So this fails the heartbeats' stream first.
+   */
+  public static void reconnect(RaftServer server, RaftPeerId peer) {
+    PeerRoutes transport = (PeerRoutes) Proxy.getInvocationHandler(server.getServerRpc());
+    PeerProxyMap<? extends Closeable> proxies = transport.services.getProxies();
+    try {
+      Object client = proxies.getProxy(peer);
+      if (RatisInternals.read(RatisInternals.HEARTBEAT_CHANNEL, client)
+          instanceof ManagedChannel heartbeats) {
+        heartbeats.shutdownNow();
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("there is no connection to {}", peer, e);
+    }
+    proxies.resetProxy(peer);
   }
 
   /** Returns the unwrapped transport. */

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 
 /**
  * Every member of Ratis that is reached by reflection. All are resolved together, so a version of
@@ -29,6 +30,8 @@ final class RatisInternals {
       field("server.impl.FollowerState", "stopped", CompletableFuture.class);
   static final Field PROXIES_PEERS = field("util.PeerProxyMap", "peers", Map.class);
   static final Field PROXIES_RESET_LOCK = field("util.PeerProxyMap", "resetLock", Object.class);
+  static final Field HEARTBEAT_CHANNEL =
+      field("grpc.server.GrpcServerProtocolClient", "hbChannel", ManagedChannel.class);
 
   static final Method UPDATE_COMMIT_INDEX =
       method(

@@ -34,6 +34,9 @@ public final class ExchangeClient implements AutoCloseable {
   private static final long KEEP_ALIVE_TIMEOUT_MILLIS = 2_000;
   private static final long RECONNECT_POLL_MILLIS = 10;
 
+  /** A request with a shorter deadline says little about its connection. */
+  private static final long SILENCE_MILLIS_MIN = 1_000;
+
   /** The largest response is an issuer's copy of the access settings, with every table full. */
   private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
@@ -47,6 +50,9 @@ public final class ExchangeClient implements AutoCloseable {
 
   /** The latest probe of each address where an older version runs. */
   private final Map<HostPort, Received<Probe.Response>> probed = new ConcurrentHashMap<>();
+
+  /** When each address last responded. Absent if its connection was replaced since. */
+  private final Map<HostPort, Long> respondedNanos = new ConcurrentHashMap<>();
 
   private final PeerTransport transport;
   private final PeerIdentity identity;
@@ -167,12 +173,14 @@ public final class ExchangeClient implements AutoCloseable {
     private final ManagedChannel channel;
     private final long deadlineMillis;
     private final CallOptions options;
+    private final long sentNanos;
 
     Attempt(PeerId addressee, HostPort address, ManagedChannel channel, long deadlineMillis) {
       this.addressee = addressee;
       this.address = address;
       this.channel = channel;
       this.deadlineMillis = deadlineMillis;
+      this.sentNanos = System.nanoTime();
       CallOptions timed =
           CallOptions.DEFAULT.withDeadline(Deadline.after(deadlineMillis, TimeUnit.MILLISECONDS));
       this.options = transport.mode().connectsWithTls() ? timed : MessageChecksums.addTo(timed);
@@ -256,6 +264,22 @@ public final class ExchangeClient implements AutoCloseable {
       return new WrongPeerException(addressee, responder, rejected);
     }
 
+    /**
+     * Makes later requests use a new connection if nothing has arrived since this one was sent. The
+     * keep-alive would take 12 s to notice a stalled connection. The peer may just be busy, so
+     * requests in flight continue, and this happens only once until it responds again.
+     */
+    private void replaceSilentConnection() {
+      Long responded = respondedNanos.get(address);
+      if (deadlineMillis >= SILENCE_MILLIS_MIN
+          && responded != null
+          && responded - sentNanos <= 0
+          && isConnected(channel)
+          && respondedNanos.remove(address, responded)) {
+        channel.enterIdle();
+      }
+    }
+
     /** Completes a future with the outcome of a unary call. */
     private final class Receiver<A> extends ClientCall.Listener<A> {
 
@@ -276,6 +300,7 @@ public final class ExchangeClient implements AutoCloseable {
 
       @Override
       public void onMessage(A body) {
+        respondedNanos.put(address, System.nanoTime());
         response =
             new Received<>(
                 body, responder, call.getAttributes().get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR));
@@ -283,6 +308,9 @@ public final class ExchangeClient implements AutoCloseable {
 
       @Override
       public void onClose(Status status, Metadata trailers) {
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+          replaceSilentConnection();
+        }
         if (status.isOk() && response != null) {
           future.complete(response);
         } else {

@@ -1,6 +1,7 @@
 package io.tidemark.node.cluster.member;
 
 import io.tidemark.node.cluster.exchange.PeerIdentity;
+import io.tidemark.replica.PeerRoutes;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -53,11 +54,6 @@ record RaftPeers(RaftServer server, RaftGroupId group, long startedAtIndex)
     var _ =
         Thread.ofVirtual()
             .name("tidemark-reconnect-" + node)
-            .start(
-                () ->
-                    server
-                        .getServerRpc()
-                        .handleException(
-                            RaftPeerId.valueOf(node), new IOException(node + " is silent"), true));
+            .start(() -> PeerRoutes.reconnect(server, RaftPeerId.valueOf(node)));
   }
 }

@@ -11,6 +11,7 @@ import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.DataKey;
 import io.tidemark.crypto.MasterKey;
 import io.tidemark.node.cluster.exchange.Probe.ObservedProgress;
+import io.tidemark.node.cluster.member.PortForward;
 import io.tidemark.node.cluster.member.TestPorts;
 import io.tidemark.node.cluster.peer.DrainControl;
 import io.tidemark.node.cluster.peer.EncryptionKeyReport;
@@ -23,7 +24,9 @@ import io.tidemark.node.cluster.peer.Vitals;
 import io.tidemark.node.cluster.tls.PeerTransport;
 import io.tidemark.node.config.HostPort;
 import java.io.ByteArrayInputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +36,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -108,6 +113,35 @@ class ExchangeTest {
       served.cancel(null);
       assertEquals(
           "c", served.call(() -> call(PeerRpc.STATUS, new Inquiry.Request("c"))).clusterId());
+    }
+  }
+
+  @Test
+  void aStalledConnectionIsReplacedAfterOneTimeout() throws Exception {
+    AtomicInteger opened = new AtomicInteger();
+    AtomicInteger stalled = new AtomicInteger();
+    UnaryOperator<OutputStream> filter =
+        target ->
+            new FilterOutputStream(target) {
+              private final int number = opened.incrementAndGet();
+
+              @Override
+              public void write(byte[] bytes, int offset, int length) throws IOException {
+                if (number != stalled.get()) {
+                  out.write(bytes, offset, length);
+                }
+              }
+            };
+    HostPort front = new HostPort("127.0.0.1", TestPorts.next());
+    Inquiry.Request request = new Inquiry.Request("c");
+    try (ExchangeServer _ = serve(new EchoExchange());
+        PortForward _ = new PortForward(front, address, filter, UnaryOperator.identity())) {
+      client.call(N1, front, PeerRpc.STATUS, request, DEADLINE_MILLIS).join();
+      stalled.set(1);
+      assertThrows(
+          CompletionException.class, client.call(N1, front, PeerRpc.STATUS, request, 1_000)::join);
+      client.call(N1, front, PeerRpc.STATUS, request, DEADLINE_MILLIS).join();
+      assertEquals(2, opened.get());
     }
   }
 
