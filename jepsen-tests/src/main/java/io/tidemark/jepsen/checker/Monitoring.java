@@ -73,7 +73,7 @@ public final class Monitoring implements Checker {
   private boolean isExplainedAround(Report report, String node) {
     return observed
         .reportsOverlapping(report.sent() - POLLING_MILLIS, report.done() + POLLING_MILLIS)
-        .anyMatch(other -> other.clusterWide() || other.named().contains(node));
+        .anyMatch(other -> other.clusterWide() || other.named().containsKey(node));
   }
 
   private void checkReadiness(String node) {

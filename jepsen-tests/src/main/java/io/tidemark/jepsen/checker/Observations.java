@@ -22,6 +22,9 @@ public final class Observations {
   /** The leader and term that a node knows. */
   public static final String LEADER = "monitor-leader";
 
+  /** The statuses of a node's liveness check and metrics. */
+  public static final String SCRAPE = "monitor-scrape";
+
   private static final Set<String> CLUSTER_WIDE_CHECKS = Set.of("quorum", "archive");
 
   /** These warn of future trouble, so they explain no failure. */
@@ -29,6 +32,7 @@ public final class Observations {
 
   private final Map<String, List<Probe>> probes = new TreeMap<>();
   private final List<Report> reports = new ArrayList<>();
+  private final List<Scrape> scrapes = new ArrayList<>();
 
   /** Three simultaneous requests to a node. A status is 0 if there was no response. */
   record Probe(
@@ -48,8 +52,20 @@ public final class Observations {
     }
   }
 
-  /** The nodes that one response's findings name, and whether one concerns the whole cluster. */
-  record Report(double sent, double done, Set<String> named, boolean clusterWide) {}
+  /**
+   * The checks that name each node in one response, and whether a finding concerns the whole
+   * cluster.
+   */
+  record Report(double sent, double done, Map<String, Set<String>> named, boolean clusterWide) {
+
+    /** Returns whether this check names a node; any check if it is empty. */
+    boolean names(String node, String check) {
+      Set<String> checks = named.get(node);
+      return checks != null && (check.isEmpty() || checks.contains(check));
+    }
+  }
+
+  record Scrape(String node, double sent, double done, boolean served) {}
 
   Observations() {}
 
@@ -69,18 +85,35 @@ public final class Observations {
                   value.path("durable").asInt(),
                   value.path("durable_millis").asLong()));
     } else if (operation.f().equals(FINDINGS)) {
-      Set<String> named = new HashSet<>();
       boolean clusterWide = false;
       for (JsonNode finding : value.path("findings")) {
-        String check = finding.path("check").asText();
-        if (!finding.hasNonNull("node")) {
-          clusterWide |= CLUSTER_WIDE_CHECKS.contains(check);
-        } else if (!ADVISORY_CHECKS.contains(check) && !isAboutDiskSpace(finding)) {
-          named.add(finding.path("node").asText());
-        }
+        clusterWide |=
+            !finding.hasNonNull("node")
+                && CLUSTER_WIDE_CHECKS.contains(finding.path("check").asText());
       }
-      reports.add(new Report(sent, done, named, clusterWide));
+      reports.add(new Report(sent, done, checksByNode(value), clusterWide));
+    } else if (operation.f().equals(SCRAPE)) {
+      boolean served =
+          value.path("liveness").asInt() == 200 && value.path("metrics").asInt() == 200;
+      scrapes.add(new Scrape(String.valueOf(operation.node()), sent, done, served));
     }
+  }
+
+  /**
+   * Returns the nodes whose failure the findings of a response could explain, with their checks.
+   */
+  public static Map<String, Set<String>> checksByNode(JsonNode response) {
+    Map<String, Set<String>> named = new TreeMap<>();
+    for (JsonNode finding : response.path("findings")) {
+      String check = finding.path("check").asText();
+      if (finding.hasNonNull("node")
+          && !finding.path("severity").asText().equals("ok")
+          && !ADVISORY_CHECKS.contains(check)
+          && !isAboutDiskSpace(finding)) {
+        named.computeIfAbsent(finding.path("node").asText(), _ -> new HashSet<>()).add(check);
+      }
+    }
+    return named;
   }
 
   /** On a test machine with a nearly full disk, such findings name every node all the time. */
@@ -96,6 +129,14 @@ public final class Observations {
   List<Probe> probes(String node) {
     return probes.getOrDefault(node, List.of()).stream()
         .sorted(Comparator.comparingDouble(Probe::sent))
+        .toList();
+  }
+
+  /** Returns the scrapes of a node that began and ended between two times. */
+  List<Scrape> scrapes(String node, double from, double to) {
+    return scrapes.stream()
+        .filter(
+            scrape -> scrape.node().equals(node) && scrape.sent() >= from && scrape.done() <= to)
         .toList();
   }
 

@@ -16,6 +16,11 @@ import java.util.TreeMap;
  * time from healing until all nodes serve, and the outcomes of requests to affected nodes.
  */
 public final class Recovery implements Checker {
+  /** A start after a crash is late if it exceeds both this and a multiple of a plain start. */
+  private static final double START_MILLIS_MAX = 10_000;
+
+  private static final double PLAIN_STARTS_MAX = 1.5;
+
   private final Map<String, List<Double>> reservations = new TreeMap<>();
   private final Map<String, List<Double>> recoveries = new TreeMap<>();
   private final Map<String, long[]> affectedResponses = new TreeMap<>();
@@ -100,12 +105,27 @@ public final class Recovery implements Checker {
           findings.figure("hurt_answered." + name, responses[0]);
           findings.figure("hurt_refused." + name, responses[1]);
         });
+    countLateStarts();
     return findings.verdict();
   }
 
+  /** Startup is CPU-bound, so only a start on the same cores and under the same load compares. */
+  private void countLateStarts() {
+    List<Double> plain = recoveries.get("restart-all");
+    List<Double> crashed = recoveries.get("kill-all");
+    if (plain != null && crashed != null) {
+      double bound = Math.max(START_MILLIS_MAX, PLAIN_STARTS_MAX * median(plain));
+      findings.figure(
+          "late_starts.kill-all", crashed.stream().filter(millis -> millis > bound).count());
+    }
+  }
+
+  private static double median(List<Double> values) {
+    return values.stream().sorted().toList().get((values.size() - 1) / 2);
+  }
+
   private void figures(String what, String name, List<Double> millis) {
-    Collections.sort(millis);
-    findings.figure("%s_p50_ms.%s".formatted(what, name), millis.get((millis.size() - 1) / 2));
-    findings.figure("%s_max_ms.%s".formatted(what, name), millis.getLast());
+    findings.figure("%s_p50_ms.%s".formatted(what, name), median(millis));
+    findings.figure("%s_max_ms.%s".formatted(what, name), Collections.max(millis));
   }
 }

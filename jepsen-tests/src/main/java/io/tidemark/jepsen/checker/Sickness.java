@@ -22,6 +22,12 @@ public final class Sickness implements Checker {
   /** A fault's detail: whether a finding must name the victim. */
   public static final String NAMED = "named";
 
+  /** A fault's detail: the check of that finding; any if it is empty. */
+  public static final String CHECK = "check";
+
+  /** A fault's detail: whether the victim must serve its liveness check and its metrics. */
+  public static final String RESPONDS = "responds";
+
   /** A fault's detail: whether the victim is a slow leader, which must hand over. */
   public static final String SPEEDS_UP = "speeds_up";
 
@@ -41,6 +47,10 @@ public final class Sickness implements Checker {
   private final Map<String, Double> worst = new HashMap<>();
   private @Nullable Episode current;
   private long term;
+  private long firstTerm;
+
+  /** Whether the term was read after the latest fault. */
+  private boolean termIsCurrent;
 
   /** One fault. */
   private static final class Episode {
@@ -86,7 +96,10 @@ public final class Sickness implements Checker {
           episodes.add(current);
         }
       }
-      case "recovered", "lost" -> current = null;
+      case "recovered", "lost" -> {
+        current = null;
+        termIsCurrent = false;
+      }
       case Observations.LEADER ->
           observeLeader(value.path("leader").asText(), value.path("term").asLong());
       default -> {}
@@ -98,6 +111,8 @@ public final class Sickness implements Checker {
       current.elected.add(leader);
     }
     term = Math.max(term, itsTerm);
+    firstTerm = firstTerm == 0 ? term : firstTerm;
+    termIsCurrent = true;
   }
 
   @Override
@@ -109,6 +124,7 @@ public final class Sickness implements Checker {
       for (String node : observed.nodes()) {
         if (episode.victims.contains(node)) {
           checkUnreadyFirst(episode, node);
+          checkResponds(episode, node);
         } else {
           checkServes(episode, node);
           if (speedsUp) {
@@ -118,6 +134,9 @@ public final class Sickness implements Checker {
       }
     }
     worst.forEach(findings::figure);
+    if (termIsCurrent) {
+      findings.figure("new_terms", term - firstTerm);
+    }
     return findings.verdict();
   }
 
@@ -138,15 +157,25 @@ public final class Sickness implements Checker {
   }
 
   private void checkNamed(Episode episode) {
+    String check = episode.details.path(CHECK).asText();
     Optional<Observations.Report> first =
         observed
             .reports(episode.from, episode.to)
-            .filter(report -> report.named().containsAll(episode.victims))
+            .filter(report -> episode.victims.stream().allMatch(node -> report.names(node, check)))
             .findFirst();
     if (first.isPresent()) {
       figure(episode, "named_ms", first.get().done() - episode.from);
     } else if (episode.requires(NAMED)) {
-      violation(episode, "no finding named " + String.join(", ", episode.victims));
+      String finding = (check + " finding").strip();
+      violation(episode, "no %s named %s".formatted(finding, String.join(", ", episode.victims)));
+    }
+  }
+
+  private void checkResponds(Episode episode, String node) {
+    List<Observations.Scrape> scrapes = observed.scrapes(node, episode.from, episode.to);
+    if (episode.requires(RESPONDS)
+        && (scrapes.isEmpty() || !scrapes.stream().allMatch(Observations.Scrape::served))) {
+      violation(episode, node + " did not serve its liveness check or its metrics");
     }
   }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param powerCuts whether fsyncs are recorded, to simulate power cuts
  * @param uncachedHistory whether nodes cache none of their history, and scrub it after every start
  * @param diskStalls whether file I/O can be delayed
+ * @param volumes whether each member has a file system that can be frozen
  * @param zones whether each member has its own zone, and the first is preferred for the leader
  * @param mutant directory of classes that override the distribution's; null for none
  */
@@ -35,6 +36,7 @@ public record DbPlan(
     boolean powerCuts,
     boolean uncachedHistory,
     boolean diskStalls,
+    boolean volumes,
     boolean zones,
     @Nullable Path mutant) {
 

@@ -9,6 +9,7 @@ import io.tidemark.jepsen.os.FakeClock;
 import io.tidemark.jepsen.os.FsyncedFiles;
 import io.tidemark.jepsen.os.Network;
 import io.tidemark.jepsen.os.Shell;
+import io.tidemark.jepsen.os.Volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
@@ -50,6 +51,7 @@ public final class Node {
   private final @Nullable HostNames hostNames;
   private final @Nullable FakeClock clock;
   private final @Nullable Disk disk;
+  private final @Nullable Volume volume;
   private final @Nullable FsyncedFiles fsynced;
   private final @Nullable DiskStalls stalls;
   private volatile NodeClient service;
@@ -88,6 +90,7 @@ public final class Node {
     this.stalls = plan.diskStalls() ? new DiskStalls(beside(".stalls")) : null;
     this.disk =
         plan.dataMebibytes() > 0 && !isIssuer() ? Disk.mount(home, plan.dataMebibytes()) : null;
+    this.volume = plan.volumes() && !isIssuer() ? Volume.mount(home) : null;
     this.fsynced =
         plan.powerCuts() && !isIssuer()
             ? FsyncedFiles.of(home.resolveSibling(Db.FSYNC_LIBRARY), beside(".forced"))
@@ -228,6 +231,11 @@ public final class Node {
       throw new IllegalStateException("the nodes of this run have no disks of their own");
     }
     return disk;
+  }
+
+  /** Returns its file system that can be frozen, which the plan must provide. */
+  public Volume volume() {
+    return Objects.requireNonNull(volume, "the disks of this run can't be frozen");
   }
 
   /** Returns the control of its file I/O, which the plan must provide. */
@@ -462,6 +470,11 @@ public final class Node {
     Process running = toEnd();
     if (running != null) {
       running.destroyForcibly();
+    }
+    if (volume != null) {
+      volume.close(); // A process that waits for a frozen file system can't exit.
+    }
+    if (running != null) {
       end(running);
     }
     if (disk != null) {

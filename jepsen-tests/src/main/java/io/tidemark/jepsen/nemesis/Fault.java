@@ -44,6 +44,8 @@ public record Fault(String name, Need need, Injector injector) {
     SICK_IN_ZONE,
     /** As {@link #SICK}, and a log of the default length, so that a lagging node gets entries. */
     SICK_WITH_LONG_LOG,
+    /** As {@link #SICK}, and a file system for each member that can be frozen. */
+    SICK_ON_VOLUME,
     /** A node that is not in the cluster. */
     SPARE,
     /** A record of what the nodes have fsynced. */
@@ -76,7 +78,10 @@ public record Fault(String name, Need need, Injector injector) {
 
     /** Returns whether the fault leaves its victims half working. */
     public boolean sickens() {
-      return this == SICK || this == SICK_IN_ZONE || this == SICK_WITH_LONG_LOG;
+      return this == SICK
+          || this == SICK_IN_ZONE
+          || this == SICK_WITH_LONG_LOG
+          || this == SICK_ON_VOLUME;
     }
 
     /** Returns whether a plain backup is restored, which skips values and revokes all keys. */

@@ -52,7 +52,14 @@ final class NetworkFaults {
         new Fault("stuck-follower", Need.NOTHING, NetworkFaults::stickFollower),
         new Fault("stuck-election", Need.NOTHING, NetworkFaults::stickElection),
         new Fault("packet-loss", Need.NOTHING, NetworkFaults::loss),
-        new Fault("slow-link", Need.NOTHING, NetworkFaults::slow));
+        new Fault(
+            "slow-link", Need.NOTHING, (db, random) -> slow(db, Victims.any(db.nodes(), random))),
+        new Fault(
+            "slow-link-leader", Need.SICK, (db, random) -> slow(db, Victims.leader(db, random))),
+        new Fault(
+            "slow-link-follower",
+            Need.SICK,
+            (db, random) -> slow(db, Victims.follower(db, random))));
   }
 
   /** Nothing passes between the victim and the others. */
@@ -157,8 +164,7 @@ final class NetworkFaults {
     return Injection.of(db.nodes(), SLOW, db.network()::heal);
   }
 
-  private static Injection slow(Db db, SplittableRandom random) {
-    Node victim = Victims.any(db.nodes(), random);
+  private static Injection slow(Db db, Node victim) {
     db.network().slow(victim.name(), SLOW_KILOBITS);
     return Injection.of(victim, SLOW, db.network()::heal);
   }

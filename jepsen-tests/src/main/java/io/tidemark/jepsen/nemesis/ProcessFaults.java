@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** Faults that kill, pause or duplicate processes. */
 final class ProcessFaults {
@@ -30,7 +31,8 @@ final class ProcessFaults {
         new Fault("kill-leader", Need.NOTHING, (db, random) -> kill(Victims.leader(db, random))),
         new Fault(
             "kill-follower", Need.NOTHING, (db, random) -> kill(Victims.follower(db, random))),
-        new Fault("kill-all", Need.NOTHING, ProcessFaults::killAll),
+        new Fault("kill-all", Need.NOTHING, (db, _) -> endAll(db, Node::kill)),
+        new Fault("restart-all", Need.NOTHING, (db, _) -> endAll(db, Node::terminate)),
         new Fault("lose-quorum", Need.NOTHING, (db, random) -> loseQuorum(db, random, 20)),
         new Fault("lose-quorum-60s", Need.NOTHING, (db, random) -> loseQuorum(db, random, 60)),
         new Fault(
@@ -66,8 +68,8 @@ final class ProcessFaults {
     return Injection.of(victim, Duration.ofSeconds(2), Injection::nothing);
   }
 
-  private static Injection killAll(Db db, SplittableRandom random) {
-    db.nodes().parallelStream().forEach(Node::kill);
+  private static Injection endAll(Db db, Consumer<Node> end) {
+    db.nodes().parallelStream().forEach(end);
     return Injection.of(db.nodes(), Duration.ofMillis(200), Injection::nothing);
   }
 

@@ -18,11 +18,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Faults that leave a node half working: a slow or hung disk, or a lossy link. Their details state
- * what {@link Sickness} requires.
+ * Faults that leave a node half working: a slow or hung disk, a lossy link, or overload. Their
+ * details state what {@link Sickness} requires.
  */
 final class SickFaults {
-  private static final Duration LASTS = Duration.ofSeconds(25);
+  static final Duration LASTS = Duration.ofSeconds(25);
+
+  /** The finding takes 15 s, and the first write that hangs may not be a snapshot's. */
+  private static final Duration BEYOND_SNAPSHOT_WAIT = Duration.ofSeconds(40);
 
   /** Longer than a node issues IDs from memory without progress. */
   private static final Duration BEYOND_HOLD = Duration.ofSeconds(90);
@@ -45,6 +48,8 @@ final class SickFaults {
   private static final int FLOOD_ENTRIES = 5_000;
 
   private static final int FLOOD_CLIENTS_PER_NODE = 4;
+  private static final int OVERLOAD_CLIENTS_PER_NODE = 128;
+  private static final Duration FLOOD_PAUSE = Duration.ofSeconds(1);
   private static final Duration FLOOD_MAX = Duration.ofMinutes(3);
 
   private static final String EVERYTHING = "?(/*)";
@@ -110,6 +115,11 @@ final class SickFaults {
       return delay.equals(DiskStalls.HANG);
     }
 
+    /** Excludes a stall of all nodes, because they begin their snapshots at different times. */
+    boolean hangsOneSnapshot() {
+      return hangs() && target.paths().equals(SNAPSHOTS) && role != Role.ALL;
+    }
+
     String name() {
       return String.join(
           "-", hangs() ? "hang" : "slow", target.name(), role.name().toLowerCase(Locale.ROOT));
@@ -164,7 +174,9 @@ final class SickFaults {
           .withDetail(
               Sickness.LEADER_STAYS,
               role == Role.FOLLOWER || (role == Role.ALL && target.delaysAppends()))
-          .withDetail(Sickness.NAMED, (hungLog && role != Role.ALL) || slowLeader)
+          .withDetail(
+              Sickness.NAMED, (hungLog && role != Role.ALL) || slowLeader || hangsOneSnapshot())
+          .withDetail(Sickness.CHECK, hangsOneSnapshot() ? "progress" : "")
           .withDetail(Sickness.SPEEDS_UP, slowLeader);
     }
   }
@@ -175,7 +187,8 @@ final class SickFaults {
     List<Fault> faults = new ArrayList<>();
     for (Target target : TARGETS) {
       for (Role role : List.of(Role.LEADER, Role.FOLLOWER, Role.ALL)) {
-        faults.add(Stall.hang(target, role).lasting("", LASTS));
+        Stall hang = Stall.hang(target, role);
+        faults.add(hang.lasting("", hang.hangsOneSnapshot() ? BEYOND_SNAPSHOT_WAIT : LASTS));
         faults.add(Stall.slow(target, role).lasting("", LASTS));
       }
     }
@@ -189,6 +202,7 @@ final class SickFaults {
       faults.add(stall.lasting("-11m", BEYOND_ZONE_WAIT));
     }
     faults.add(new Fault("packet-loss-leader", Need.SICK, SickFaults::losePackets));
+    faults.add(new Fault("overload", Need.SICK, (db, _) -> overload(db.serving())));
     return faults;
   }
 
@@ -200,31 +214,39 @@ final class SickFaults {
         .withDetail(Sickness.NAMED, true);
   }
 
+  private static Injection overload(List<Node> nodes) {
+    return Injection.of(nodes, LASTS, startClients(nodes, OVERLOAD_CLIENTS_PER_NODE)::close);
+  }
+
+  /** Starts clients that send requests which need a quorum, until the result is closed. */
+  private static ExecutorService startClients(List<Node> nodes, int perNode) {
+    String request = "{\"namespace\":\"%s\"}".formatted(Node.PROBE);
+    ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+    for (int i = 0; i < perNode * nodes.size(); i++) {
+      Node node = nodes.get(i % nodes.size());
+      clients.execute(
+          () -> {
+            while (!clients.isShutdown()) {
+              if (!node.client().post("/generate", request).isOk()) {
+                Db.pause(FLOOD_PAUSE);
+              }
+            }
+          });
+    }
+    return clients;
+  }
+
   /** Commits {@link #FLOOD_ENTRIES} entries through these nodes. */
   private static void flood(List<Node> healthy) {
     Node observer = healthy.getFirst();
     long goal = commitIndex(observer) + FLOOD_ENTRIES;
-    String request = "{\"namespace\":\"%s\"}".formatted(Node.PROBE);
-    Duration pause = Duration.ofSeconds(1);
-    ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
-    try (clients) {
-      for (int i = 0; i < FLOOD_CLIENTS_PER_NODE * healthy.size(); i++) {
-        Node node = healthy.get(i % healthy.size());
-        clients.execute(
-            () -> {
-              while (!clients.isShutdown()) {
-                if (!node.client().post("/generate", request).isOk()) {
-                  Db.pause(pause);
-                }
-              }
-            });
-      }
+    try (var _ = startClients(healthy, FLOOD_CLIENTS_PER_NODE)) {
       long deadline = System.nanoTime() + FLOOD_MAX.toNanos();
       while (commitIndex(observer) < goal) {
         if (System.nanoTime() > deadline) {
           throw new IllegalStateException("the healthy nodes did not commit entry " + goal);
         }
-        Db.pause(pause);
+        Db.pause(FLOOD_PAUSE);
       }
     }
   }

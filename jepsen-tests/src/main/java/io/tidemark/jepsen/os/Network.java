@@ -122,10 +122,10 @@ public final class Network implements AutoCloseable {
     return List.of("ip", "netns", "exec", namespace(host));
   }
 
-  private void in(String host, String... words) {
+  private String in(String host, String... words) {
     List<String> command = new ArrayList<>(on(host));
     command.addAll(Arrays.asList(words));
-    Shell.run(command.toArray(new String[0]));
+    return Shell.run(command.toArray(new String[0]));
   }
 
   /** Drops all packets from {@code from} to {@code to}. */
@@ -183,6 +183,32 @@ public final class Network implements AutoCloseable {
                 .formatted(addressOf(other), percent));
       }
     }
+  }
+
+  /**
+   * Drops the larger packets between this host and the others, without telling the sender. A lower
+   * MTU wouldn't do that: with segmentation offload, a veth link passes packets of any size.
+   */
+  public void loseLarge(String host, int bytesMax) {
+    String rule = "add rule ip jepsen loss ip saddr %s meta length > %d counter drop";
+    in(host, "nft", rule.formatted("!= " + addressOfClients(), bytesMax));
+    for (String other : hosts) {
+      if (!other.equals(host)) {
+        in(other, "nft", rule.formatted(addressOf(host), bytesMax));
+      }
+    }
+  }
+
+  /** Returns whether {@link #loseLarge} has dropped a packet. */
+  public boolean hasLostLarge() {
+    return hosts.stream()
+        .map(host -> in(host, "nft", "list chain ip jepsen loss"))
+        .anyMatch(rules -> rules.matches("(?s).*counter packets [1-9].*"));
+  }
+
+  /** Drops all packets to a port of this host. The connections that the host opens still work. */
+  public void closePort(String host, int port) {
+    in(host, "nft", "add rule ip jepsen partition tcp dport %d drop".formatted(port));
   }
 
   /** Limits the host's outgoing bandwidth. */

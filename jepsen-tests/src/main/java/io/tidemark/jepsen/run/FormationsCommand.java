@@ -68,6 +68,7 @@ public final class FormationsCommand implements Callable<Integer> {
             false,
             false,
             false,
+            false,
             null);
     int failed = 0;
     long slowestMillis = 0;

@@ -60,6 +60,7 @@ final class Monitor {
 
   /** Reads a voter's view of the cluster until the run ends. */
   void watch(Node node) {
+    readLeader(node);
     repeat(
         EVERY,
         () -> {
@@ -70,6 +71,21 @@ final class Monitor {
           if (detailed || servedNanos.values().stream().anyMatch(served -> served < since)) {
             readFindings(node);
           }
+        });
+    readLeader(node);
+  }
+
+  /** Requests a node's liveness and metrics until the run ends. */
+  void scrape(Node node) {
+    repeat(
+        EVERY,
+        () -> {
+          long sent = history.now();
+          ObjectNode value =
+              object()
+                  .put("liveness", node.client().get("/health/liveness").status())
+                  .put("metrics", node.client().get("/metrics").status());
+          add(Observations.SCRAPE, node, value.put("millis", millisSince(sent)));
         });
   }
 

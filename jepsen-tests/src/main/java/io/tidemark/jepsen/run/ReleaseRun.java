@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param name the name on the command line
  * @param workload what clients do
  * @param nodes how many form the cluster
+ * @param issuers nodes without a disk or a vote
  * @param peerTls whether they require TLS of one another
  * @param encryption whether and when the cluster is encrypted
  * @param faults in turn; 'mix' picks randomly from all
@@ -34,6 +35,7 @@ record ReleaseRun(
     String name,
     String workload,
     int nodes,
+    int issuers,
     boolean peerTls,
     Encryption encryption,
     List<String> faults,
@@ -62,14 +64,6 @@ record ReleaseRun(
   ReleaseRun {
     faults = List.copyOf(faults);
     demands = List.copyOf(demands);
-  }
-
-  /** Returns how many issuers run: none unless a fault needs one. */
-  int issuers() {
-    return Faults.all().stream()
-            .anyMatch(fault -> fault.need().hitsIssuers() && faults.contains(fault.name()))
-        ? ISSUERS
-        : 0;
   }
 
   /** Whether all figures are as demanded. */
@@ -104,10 +98,12 @@ record ReleaseRun(
             reported("availability", "survivors_max_ms")),
         usual(
             "all-kill",
-            20,
-            List.of("kill-all"),
+            40,
+            List.of("restart-all", "kill-all"),
+            reported("recovery", "serving_p50_ms.restart-all"),
             reported("recovery", "serving_p50_ms.kill-all"),
-            atMost("recovery", "serving_max_ms.kill-all", 10_000)),
+            reported("recovery", "serving_max_ms.kill-all"),
+            atMost("recovery", "late_starts.kill-all", 0)),
         usual(
             "isolation",
             90,
@@ -201,7 +197,7 @@ record ReleaseRun(
                 atLeast("revoked", "tried_after", 1_000),
                 atLeast("revoked", "tried_after_hold", 100),
                 atLeast("revoked", "used_while_holding", 1))
-            .of("changes", NODES),
+            .of("changes", NODES, ISSUERS, CLIENTS),
         encryptedMidway(),
         usual("restores", 6, List.of("wipe-two", "restore-backup", "restore-survivor"))
             .of("unique-ids", NODES)
@@ -223,6 +219,7 @@ record ReleaseRun(
         name,
         Workloads.ALL,
         NODES,
+        0,
         true,
         Encryption.OFF,
         faults,
@@ -239,6 +236,7 @@ record ReleaseRun(
         name,
         workload,
         nodes,
+        issuers,
         peerTls,
         encryption,
         faults,
@@ -250,27 +248,33 @@ record ReleaseRun(
         demands);
   }
 
-  private ReleaseRun of(String other, int so) {
+  private ReleaseRun of(String newWorkload, int voters) {
+    return of(newWorkload, voters, issuers, clients);
+  }
+
+  ReleaseRun of(String newWorkload, int voters, int issuerNodes, int clientsPerNode) {
     return new ReleaseRun(
         name,
-        other,
-        so,
+        newWorkload,
+        voters,
+        issuerNodes,
         peerTls,
         encryption,
         faults,
         faultsMax,
         calm,
         minutesMax,
-        clients,
+        clientsPerNode,
         rate,
         demands);
   }
 
-  private ReleaseRun withoutTls() {
+  ReleaseRun withoutTls() {
     return new ReleaseRun(
         name + "-no-tls",
         workload,
         nodes,
+        issuers,
         false,
         encryption,
         faults,
@@ -282,13 +286,14 @@ record ReleaseRun(
         demands);
   }
 
-  private ReleaseRun encrypted(String newName, Encryption when, int changesMin) {
+  ReleaseRun encrypted(String newName, Encryption when, int changesMin) {
     List<ReleaseRequirement> all = new ArrayList<>(demands);
     all.add(atLeast("encryption", "completed_under_load", changesMin));
     return new ReleaseRun(
         newName,
         workload,
         nodes,
+        issuers,
         peerTls,
         when,
         faults,
@@ -331,7 +336,8 @@ record ReleaseRun(
             "issuer-clock-behind",
             "gap-issuer",
             "behind-purged-log");
-    return usual("issuers", 4 * faults.size(), faults, atMost("availability", "failed", 0));
+    return usual("issuers", 4 * faults.size(), faults, atMost("availability", "failed", 0))
+        .of(Workloads.ALL, NODES, ISSUERS, CLIENTS);
   }
 
   private static ReleaseRun misrouted() {
@@ -353,6 +359,7 @@ record ReleaseRun(
             "midway",
             Workloads.ALL,
             NODES,
+            0,
             true,
             Encryption.OFF,
             faults,
@@ -400,6 +407,7 @@ record ReleaseRun(
         "corruption",
         Workloads.ALL,
         NODES,
+        0,
         true,
         Encryption.OFF,
         faults,
@@ -416,6 +424,7 @@ record ReleaseRun(
         "mix",
         Workloads.ALL,
         NODES,
+        0,
         true,
         Encryption.OFF,
         List.of("mix"),

@@ -4,17 +4,22 @@ import static io.tidemark.jepsen.run.ReleaseRequirement.atMost;
 
 import io.tidemark.jepsen.nemesis.Fault;
 import io.tidemark.jepsen.nemesis.Faults;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The release runs with slow or hung disks, or a lossy link. */
+/** The release runs with half working nodes, and those in which no leader may count as sick. */
 final class SickRuns {
   private static final String CHECKER = "sickness";
   private static final int WITHOUT_REFS_MILLIS_MAX = 5_000;
+  private static final int SICK_NETWORK_MILLIS_MAX = 15_000;
   private static final int SLOW_MILLIS_MAX = 15_000;
 
   /** A leader whose log works gives way only after it has applied nothing for about 5 s. */
   private static final int STUCK_APPLYING_MILLIS_MAX = 5_000 + WITHOUT_REFS_MILLIS_MAX;
+
+  private static final String KERNEL_FAULTS =
+      "(lose-large-packets|close-port|freeze)-(leader|follower)";
 
   private SickRuns() {}
 
@@ -30,7 +35,30 @@ final class SickRuns {
     runs.add(of("full-queue", ".*-full-queue"));
     runs.add(of("zone", ".*-preferred-11m"));
     runs.add(of("link", "packet-loss-leader"));
+    runs.add(of("kernel", KERNEL_FAULTS));
+    runs.add(of("kernel", KERNEL_FAULTS).withoutTls());
+    // The full workload on more than three nodes would saturate two cores.
+    runs.add(of("kernel-five", KERNEL_FAULTS).of("refs", 5, 0, 1));
+    runs.add(of("kernel-issuer", KERNEL_FAULTS).of("refs", 3, 1, 1));
+    runs.add(steady("load", "refs", "overload", "slow-link-leader", "slow-link-follower"));
+    runs.add(
+        steady(
+            "archive",
+            "receipts",
+            "store-down-async",
+            "store-silent-async",
+            "store-down-sync",
+            "store-silent-sync"));
+    ReleaseRun rotation = steady("rotation", "refs", "overload").withCalm(Duration.ofMinutes(1));
+    runs.add(rotation.encrypted(rotation.name(), Encryption.FOUNDED, 2));
     return runs;
+  }
+
+  /** A run that must keep its first leader. */
+  private static ReleaseRun steady(String name, String workload, String... faults) {
+    return ReleaseRun.usual(
+            "sick-steady-" + name, faults.length, List.of(faults), atMost(CHECKER, "new_terms", 0))
+        .of(workload, 3, 0, 2);
   }
 
   private static ReleaseRun of(String name, String faultPattern) {
@@ -59,6 +87,10 @@ final class SickRuns {
               CHECKER,
               "without_refs_ms." + fault,
               logWorks ? STUCK_APPLYING_MILLIS_MAX : WITHOUT_REFS_MILLIS_MAX));
+    }
+    if (fault.matches(KERNEL_FAULTS)) {
+      int millis = fault.startsWith("freeze") ? WITHOUT_REFS_MILLIS_MAX : SICK_NETWORK_MILLIS_MAX;
+      demands.add(atMost(CHECKER, "without_refs_ms." + fault, millis));
     }
     if (fault.matches("slow-(fsync|log-.*)-(leader|preferred.*)")) {
       demands.add(atMost(CHECKER, "slow_ms." + fault, SLOW_MILLIS_MAX));

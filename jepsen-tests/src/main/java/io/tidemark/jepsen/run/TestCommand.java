@@ -202,6 +202,10 @@ public final class TestCommand implements Callable<Integer> {
           .toList();
     }
     List<Fault> named = names.stream().map(Faults::of).toList();
+    List<Fault.Need> needs = named.stream().map(Fault::need).toList();
+    if (needs.contains(Fault.Need.DISKS) && needs.contains(Fault.Need.SICK_ON_VOLUME)) {
+      throw new IllegalArgumentException("full and frozen disks need separate runs");
+    }
     for (Fault fault : named) {
       obstacle(fault, workload, nodes, issuers, encryption)
           .ifPresent(

@@ -241,6 +241,7 @@ public final class TestRun {
         plan.needs(Fault.Need.POWER),
         plan.needs(Fault.Need.UNCACHED_HISTORY) || plan.sickens(),
         plan.sickens(),
+        plan.needs(Fault.Need.SICK_ON_VOLUME),
         plan.needs(Fault.Need.SICK_IN_ZONE),
         plan.mutant());
   }
@@ -295,6 +296,9 @@ public final class TestRun {
     Monitor monitor = new Monitor(history, plan.sickens(), () -> clientsRunning);
     db.serving().forEach(node -> clients.add(start(history, "probe", () -> monitor.probe(node))));
     db.nodes().forEach(node -> clients.add(start(history, "watch", () -> monitor.watch(node))));
+    if (plan.needs(Fault.Need.SICK_ON_VOLUME)) {
+      db.nodes().forEach(node -> clients.add(start(history, "scrape", () -> monitor.scrape(node))));
+    }
   }
 
   private void runClient(Workload workload, Session session) {

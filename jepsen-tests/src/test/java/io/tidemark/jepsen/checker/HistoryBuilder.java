@@ -63,6 +63,11 @@ final class HistoryBuilder {
     return monitor(Observations.FINDINGS, node, "{'findings':[%s]}".formatted(findings));
   }
 
+  HistoryBuilder scrape(String node, int liveness, int metrics) {
+    return monitor(
+        Observations.SCRAPE, node, "{'liveness':%d,'metrics':%d}".formatted(liveness, metrics));
+  }
+
   HistoryBuilder leader(String node, int term) {
     return monitor(Observations.LEADER, node, "{'leader':'%s','term':%d}".formatted(node, term));
   }

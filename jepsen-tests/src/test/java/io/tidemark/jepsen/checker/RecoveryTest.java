@@ -33,6 +33,25 @@ final class RecoveryTest {
   }
 
   @Test
+  void aStartAfterACrashIsComparedWithAPlainStart() {
+    assertEquals(0, lateStarts(2_000, 10_000));
+    assertEquals(1, lateStarts(2_000, 10_001));
+    assertEquals(0, lateStarts(12_000, 18_000));
+    assertEquals(1, lateStarts(12_000, 18_001));
+  }
+
+  private static int lateStarts(int plainMillis, int crashedMillis) {
+    return injected("restart-all", "n1")
+        .nemesis("recovered", "{'millis':%d}".formatted(plainMillis))
+        .nemesis("wounded", "{'name':'kill-all'}")
+        .nemesis("recovered", "{'millis':%d}".formatted(crashedMillis))
+        .checkedBy(new Recovery())
+        .figures()
+        .getOrDefault("late_starts.kill-all", -1)
+        .intValue();
+  }
+
+  @Test
   void fileCorruptionsAreCountedByTypeAndByWhetherTheyWereDetected() {
     Verdict verdict =
         injected("flip-log", "n1")

@@ -5,6 +5,7 @@ import static io.tidemark.jepsen.checker.HistoryBuilder.history;
 import static io.tidemark.jepsen.checker.Verdict.Validity.INVALID;
 import static io.tidemark.jepsen.checker.Verdict.Validity.VALID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.function.ObjIntConsumer;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,44 @@ final class SicknessTest {
     expect(VALID, new Sickness(), sick(LEADER, (h, _) -> h.leader("n2", 2).leader("n1", 1)));
     expect(INVALID, new Sickness(), sick(LEADER, (h, second) -> h.leader("n2", second / 5)));
     expect(INVALID, new Sickness(), sick("'leader_stays':'true'", (h, _) -> h.leader("n2", 2)));
+  }
+
+  @Test
+  void aFrozenNodeServesLivenessAndMetrics() {
+    expect(VALID, new Sickness(), frozen((h, _) -> h.scrape("n1", 200, 200)));
+    expect(INVALID, new Sickness(), frozen((h, _) -> h.scrape("n1", 503, 200)));
+    expect(
+        INVALID,
+        new Sickness(),
+        frozen((h, second) -> h.scrape("n1", 200, second == 20 ? 0 : 200)));
+    expect(
+        INVALID, new Sickness(), frozen((h, _) -> h.scrape("n2", 200, 200)).scrape("n1", 200, 200));
+  }
+
+  private static HistoryBuilder frozen(ObjIntConsumer<HistoryBuilder> eachSecond) {
+    return sickAfter(
+        history().probe("n1", true, 200, 200, 1), LEADER + ",'responds':'true'", eachSecond);
+  }
+
+  @Test
+  void newTermsAreCountedOnlyIfTheTermWasReadAfterTheLastFault() {
+    HistoryBuilder history = history().leader("n1", 2).nemesis("recovered", "{}");
+    assertNull(history.checkedBy(new Sickness()).figures().get("new_terms"));
+    assertEquals(0L, history.leader("n1", 2).checkedBy(new Sickness()).figures().get("new_terms"));
+    assertEquals(2L, history.leader("n1", 4).checkedBy(new Sickness()).figures().get("new_terms"));
+  }
+
+  @Test
+  void aFaultCanRequireAParticularCheck() {
+    String named = LEADER + ",'named':'true','check':'progress'";
+    expect(
+        VALID,
+        new Sickness(),
+        sick(named, (h, _) -> h.findings("n2", "{'node':'n1','check':'progress'}")));
+    expect(
+        INVALID,
+        new Sickness(),
+        sick(named, (h, _) -> h.findings("n2", "{'node':'n1','check':'network'}")));
   }
 
   @Test

@@ -47,6 +47,7 @@ final class ReleaseTest {
             "r",
             Workloads.ALL,
             3,
+            0,
             true,
             Encryption.OFF,
             List.of("kill-all"),
