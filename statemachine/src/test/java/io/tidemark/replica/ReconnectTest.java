@@ -3,7 +3,10 @@ package io.tidemark.replica;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +17,11 @@ import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +39,10 @@ final class ReconnectTest {
 
   @Test
   void theStreamOfHeartbeatsFailsAtOnce() throws Exception {
-    try (TestCluster cluster = new TestCluster(home, 3)) {
+    CompletableFuture<Void> opened = new CompletableFuture<>();
+    try (TestCluster cluster = new TestCluster(home, 3);
+        Closeable _ =
+            ignoreAppends(TestCluster.portOf(cluster.member(2).peer()), opened)::shutdownNow) {
       Member member = cluster.member(1);
       member.start(cluster.group());
       RaftPeerId silent = cluster.member(2).peer().getId();
@@ -50,6 +60,7 @@ final class ReconnectTest {
                 }
               },
               new Metadata());
+      opened.get();
 
       Thread reconnecting =
           Thread.startVirtualThread(() -> PeerRoutes.reconnect(member.server(), silent));
@@ -58,6 +69,23 @@ final class ReconnectTest {
       reconnecting.join();
       assertNotSame(before, heartbeats(member, silent));
     }
+  }
+
+  private static Server ignoreAppends(int port, CompletableFuture<Void> opened) throws IOException {
+    ServerServiceDefinition service =
+        ServerServiceDefinition.builder(RaftServerProtocolServiceGrpc.SERVICE_NAME)
+            .addMethod(
+                RaftServerProtocolServiceGrpc.getAppendEntriesMethod(),
+                (_, _) -> {
+                  opened.complete(null);
+                  return new ServerCall.Listener<>() {};
+                })
+            .build();
+    return NettyServerBuilder.forAddress(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+        .addService(service)
+        .build()
+        .start();
   }
 
   private static ManagedChannel heartbeats(Member member, RaftPeerId peer) throws IOException {
