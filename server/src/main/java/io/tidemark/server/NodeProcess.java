@@ -97,7 +97,8 @@ final class NodeProcess {
             List.of("--traces-to must be a URL like http://localhost:4318, without a user"));
       }
       AccessLog.trace(
-          TraceExport.started(tracesTo, name.value(), new OutboundTrust(outboundCaFile)));
+          TraceExport.started(
+              tracesTo, System.getenv(), name.value(), new OutboundTrust(outboundCaFile)));
     }
     Runtime runtime = Runtime.getRuntime();
     if (exitOnStdinClose) {

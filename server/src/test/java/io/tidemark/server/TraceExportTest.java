@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -32,10 +33,10 @@ final class TraceExportTest {
   void sampledRequestsAreSpansOfTheirCallersTraces() throws IOException {
     try (FakeNode collector = FakeNode.answering(200, "{}")) {
       TraceExport export =
-          TraceExport.started(URI.create(collector.url()), "n1", new OutboundTrust(null));
+          TraceExport.started(URI.create(collector.url()), Map.of(), "n1", new OutboundTrust(null));
       export.onResponse("GET", "/v1/ids/1", 200, 7, "00-%s-%s-00".formatted(TRACE, PARENT));
       export.onResponse(
-          "POST", "/generate?count=2", 503, 1_500, "00-%s-%s-01".formatted(TRACE, PARENT));
+          "POST", "/v1/generate?count=2", 503, 1_500, "00-%s-%s-01".formatted(TRACE, PARENT));
       Awaitility.await().until(() -> !collector.calls().isEmpty());
 
       String call = collector.calls().getFirst();
@@ -48,7 +49,7 @@ final class TraceExportTest {
       JsonNode span = spans.path(0);
       assertEquals(TRACE, span.path("traceId").asText());
       assertEquals(PARENT, span.path("parentSpanId").asText());
-      assertEquals("POST /generate", span.path("name").asText());
+      assertEquals("POST /v1/generate", span.path("name").asText());
       assertEquals(
           1_500, span.path("endTimeUnixNano").asLong() - span.path("startTimeUnixNano").asLong());
       assertEquals(2, span.at("/status/code").asInt());
@@ -78,6 +79,7 @@ final class TraceExportTest {
     try {
       TraceExport.started(
               URI.create("https://127.0.0.1:" + collector.getAddress().getPort()),
+              Map.of(),
               "n1",
               new OutboundTrust(files.certificate()))
           .onResponse("GET", "/v1/ids/1", 200, 7, "00-%s-%s-01".formatted(TRACE, PARENT));

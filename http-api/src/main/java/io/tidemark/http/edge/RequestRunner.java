@@ -206,7 +206,7 @@ final class RequestRunner {
     String method = request.getMethod() == HttpMethod.HEAD ? "GET" : request.getMethodName();
     String path =
         RouteAttributes.getRouteInfo(request).orElseThrow() instanceof UriRouteInfo<?, ?> route
-            ? route.getUriMatchTemplate().toPathString().replace("{+", "{")
+            ? RouteTemplates.text(route.getUriMatchTemplate())
             : request.getPath();
     return method + " " + path;
   }

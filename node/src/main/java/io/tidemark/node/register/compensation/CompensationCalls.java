@@ -17,6 +17,7 @@ import io.tidemark.node.log.ClientCommands;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.service.request.ProblemException;
 import io.tidemark.node.service.request.RequestContext;
+import io.tidemark.node.support.outbound.RetryAfter;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.ArrayList;

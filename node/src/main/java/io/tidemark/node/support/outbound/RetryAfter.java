@@ -1,4 +1,4 @@
-package io.tidemark.node.register.compensation;
+package io.tidemark.node.support.outbound;
 
 import java.math.BigInteger;
 import java.time.Duration;
@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the {@code Retry-After} header (RFC 9110, section 10.2.3). */
-final class RetryAfter {
+public final class RetryAfter {
 
-  /** Only keeps the number small; the replicated rules apply their own, lower bound. */
+  /** Only keeps the number small; callers apply their own, lower bound. */
   static final Duration MAX = Duration.ofDays(1);
 
   private static final Pattern SECONDS = Pattern.compile("[0-9]+");
@@ -34,7 +34,7 @@ final class RetryAfter {
    * @param date the response's {@code Date} header. If it is valid it replaces {@code now}, so that
    *     the receiver's clock may differ from this one
    */
-  static long millis(String retryAfter, String date, Instant now) {
+  public static long millis(String retryAfter, String date, Instant now) {
     if (SECONDS.matcher(retryAfter).matches()) {
       return new BigInteger(retryAfter).min(BigInteger.valueOf(MAX.toSeconds())).longValue()
           * 1_000;

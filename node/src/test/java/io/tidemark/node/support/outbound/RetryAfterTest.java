@@ -1,4 +1,4 @@
-package io.tidemark.node.register.compensation;
+package io.tidemark.node.support.outbound;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
