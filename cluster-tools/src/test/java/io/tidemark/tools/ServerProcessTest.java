@@ -26,9 +26,11 @@ final class ServerProcessTest {
   private final int ports = FreePorts.row(2);
 
   @Test
-  void sigtermDrainsAndExitsZero() throws Exception {
+  void sighupIsSurvivedAndSigtermDrainsAndExitsZero() throws Exception {
     try (TestProcess server = server("")) {
       server.awaitSaid(RUNS);
+      server.hangUp();
+      server.awaitSaid("SIGHUP: reloading");
 
       server.terminate();
 

@@ -76,6 +76,14 @@ public final class TestProcess implements AutoCloseable {
     process.toHandle().destroy();
   }
 
+  /** Sends SIGHUP to the process and its descendants, as closing their terminal does. */
+  public void hangUp() throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("kill", "-HUP"));
+    process.descendants().forEach(child -> command.add(Long.toString(child.pid())));
+    command.add(Long.toString(process.pid()));
+    new ProcessBuilder(command).start().waitFor();
+  }
+
   public void kill() {
     process.toHandle().destroyForcibly();
   }

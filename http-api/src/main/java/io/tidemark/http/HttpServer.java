@@ -22,6 +22,7 @@ import io.tidemark.http.edge.ProxyUpgradeGuard;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.RouteTemplates;
+import io.tidemark.http.edge.ServedCertificate;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.forward.Forwarder;
@@ -39,7 +40,6 @@ import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.channels.UnresolvedAddressException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +63,6 @@ public final class HttpServer {
 
   /** Netty transports in order of preference. The last one is available everywhere. */
   private static final List<String> TRANSPORTS = List.of("epoll", "nio");
-
-  private static final Duration CERTIFICATE_INTERVAL = Duration.ofMinutes(1);
 
   private final ApplicationContext context;
   private final NettyEmbeddedServer server;
@@ -133,7 +131,7 @@ public final class HttpServer {
       CorsPolicy crossOrigin,
       ConsoleConfig console)
       throws IOException {
-    NodeCertificate certificate = tls == null ? null : certificate(tls);
+    ServedCertificate certificate = tls == null ? null : certificate(tls);
     ApplicationContext context =
         ApplicationContext.builder()
             .banner(false)
@@ -164,12 +162,12 @@ public final class HttpServer {
     context.registerSingleton(TrustedProxies.class, content.proxies());
     context.registerSingleton(CorsPolicy.class, crossOrigin);
     context.registerSingleton(ConsoleConfig.class, console);
-    HttpsCertificate served = () -> Optional.ofNullable(certificate).map(NodeCertificate::end);
+    HttpsCertificate served = () -> Optional.ofNullable(certificate).map(ServedCertificate::end);
     context.registerSingleton(HttpsCertificate.class, served);
     CertificateMeters.register(content.registry(), "https", served::end, content.wall());
     if (certificate != null) {
       context.registerSingleton(
-          CertificateProvider.class, certificate, Qualifiers.byName(NodeCertificate.NAME));
+          CertificateProvider.class, certificate, Qualifiers.byName(ServedCertificate.NAME));
     }
     boolean started = false;
     try {
@@ -252,9 +250,9 @@ public final class HttpServer {
     }
   }
 
-  private static NodeCertificate certificate(TlsFiles tls) throws IOException {
+  private static ServedCertificate certificate(TlsFiles tls) throws IOException {
     try {
-      return new NodeCertificate(tls, CERTIFICATE_INTERVAL);
+      return new ServedCertificate("HTTPS", tls);
     } catch (IllegalArgumentException e) {
       throw new IOException("can't serve HTTPS: " + e.getMessage(), e);
     }
@@ -270,7 +268,7 @@ public final class HttpServer {
         entry("micronaut.server.port", boundPort),
         entry(tls + "enabled", encrypted),
         entry(tls + "port", boundPort),
-        entry(tls + "key-name", NodeCertificate.NAME),
+        entry(tls + "key-name", ServedCertificate.NAME),
         entry(tls + "protocols", List.of("TLSv1.3", "TLSv1.2")),
         // RequestRunner holds the routes that take no file to the lower limit.
         entry("micronaut.server.max-request-size", ServerLimits.UPLOAD_BYTES_MAX),

@@ -16,6 +16,8 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -26,6 +28,7 @@ import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestIds;
+import io.tidemark.http.edge.ServedCertificate;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.forward.Forwarder;
@@ -35,10 +38,14 @@ import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Disposable;
 
 /** Serves the Redis protocol for a node. Call {@link #start} and {@link #stop} from one thread. */
 public final class RedisServer {
@@ -49,7 +56,6 @@ public final class RedisServer {
   private static final long STOP_MILLIS_MAX = 500;
 
   private final Dependencies content;
-  private final @Nullable ServerCertificate certificate;
 
   /** Null on a member. */
   private final @Nullable Forwarder forwarder;
@@ -65,6 +71,10 @@ public final class RedisServer {
       new DefaultChannelGroup("redis", GlobalEventExecutor.INSTANCE, true);
   private final EventLoopGroup eventLoops;
   private @Nullable Channel listener;
+  private @Nullable Disposable renewals;
+
+  /** Null without TLS. */
+  private volatile @Nullable SslContext tlsContext;
 
   /**
    * The server's dependencies.
@@ -81,9 +91,8 @@ public final class RedisServer {
       ClientLimits limits,
       TrustedProxies proxies) {}
 
-  private RedisServer(Dependencies content, @Nullable ServerCertificate certificate) {
+  private RedisServer(Dependencies content) {
     this.content = content;
-    this.certificate = certificate;
     this.clients = new ClientConnections(content.limits(), content.registry(), "redis");
     Gauge.builder("tidemark.redis.connections.max", content.limits()::connectionsMax)
         .description("The limit of connections to the Redis port")
@@ -124,10 +133,12 @@ public final class RedisServer {
    */
   public static RedisServer start(Dependencies content, HostPort address, @Nullable TlsFiles tls)
       throws IOException {
-    RedisServer server =
-        new RedisServer(content, tls == null ? null : new ServerCertificate(tls, content.ticker()));
+    RedisServer server = new RedisServer(content);
     boolean started = false;
     try {
+      if (tls != null) {
+        server.useTls(tls);
+      }
       server.listen(address);
       started = true;
       return server;
@@ -144,12 +155,36 @@ public final class RedisServer {
     if (listening != null) {
       var _ = listening.close().awaitUninterruptibly(STOP_MILLIS_MAX);
     }
+    if (renewals != null) {
+      renewals.dispose();
+    }
     executor.interrupt();
     var _ = connections.close().awaitUninterruptibly(STOP_MILLIS_MAX);
     var _ =
         eventLoops
             .shutdownGracefully(0, STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)
             .awaitUninterruptibly(STOP_MILLIS_MAX);
+  }
+
+  private void useTls(TlsFiles files) throws IOException {
+    try {
+      ServedCertificate certificate = new ServedCertificate("Redis", files);
+      tlsContext = contextOf(certificate.first());
+      renewals = certificate.renewals(RedisServer::contextOf).subscribe(next -> tlsContext = next);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("can't serve Redis clients by TLS: " + e.getMessage(), e);
+    }
+  }
+
+  private static SslContext contextOf(KeyStore store) {
+    try {
+      KeyManagerFactory keys =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      keys.init(store, null);
+      return SslContextBuilder.forServer(keys).protocols("TLSv1.3", "TLSv1.2").build();
+    } catch (GeneralSecurityException | IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   private void listen(HostPort address) throws IOException {
@@ -180,8 +215,9 @@ public final class RedisServer {
     protected void initChannel(Channel channel) {
       clients.add(channel);
       connections.add(channel);
-      if (certificate != null) {
-        channel.pipeline().addLast(certificate.current().newHandler(channel.alloc()));
+      SslContext tls = tlsContext;
+      if (tls != null) {
+        channel.pipeline().addLast(tls.newHandler(channel.alloc()));
       }
       channel
           .pipeline()

@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
+import io.tidemark.http.edge.ServedCertificate;
 import io.tidemark.node.cluster.tls.CertificateAuthority;
 import io.tidemark.node.cluster.tls.PemText;
+import io.tidemark.node.support.certificate.ReloadRequests;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.net.URI;
@@ -162,7 +164,9 @@ final class TlsTest {
     TlsFiles first = certificate(renewed);
     BlockingQueue<KeyStore> served = new LinkedBlockingQueue<>();
     Disposable serving =
-        Flux.from(new NodeCertificate(first, Duration.ofMillis(20)).getKeyStore())
+        Flux.from(
+                new ServedCertificate("HTTPS", first, Duration.ofMillis(20), new ReloadRequests())
+                    .getKeyStore())
             .subscribe(served::add);
     try {
       Certificate before = served.remove().getCertificate("node");
@@ -184,7 +188,9 @@ final class TlsTest {
     TlsFiles first = certificate(renewed);
     BlockingQueue<KeyStore> served = new LinkedBlockingQueue<>();
     Disposable serving =
-        Flux.from(new NodeCertificate(first, Duration.ofMillis(5)).getKeyStore())
+        Flux.from(
+                new ServedCertificate("HTTPS", first, Duration.ofMillis(5), new ReloadRequests())
+                    .getKeyStore())
             .subscribe(served::add);
     try {
       served.remove();
@@ -209,6 +215,19 @@ final class TlsTest {
     } finally {
       serving.dispose();
     }
+  }
+
+  @Test
+  void aReloadThatIsRequestedWhileThePortStartsIsNotLost(@TempDir Path renewed) throws Exception {
+    ReloadRequests requests = new ReloadRequests();
+    ServedCertificate served =
+        new ServedCertificate("HTTPS", certificate(renewed), Duration.ofDays(1), requests);
+    TlsFiles next = certificate(renewed);
+    requests.request();
+
+    KeyStore after = served.renewals(store -> store).blockFirst(Duration.ofSeconds(30));
+    assertNotNull(after);
+    assertEquals(next.chain().getFirst(), after.getCertificate("node"));
   }
 
   @Test

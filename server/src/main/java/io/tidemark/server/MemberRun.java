@@ -2,6 +2,7 @@ package io.tidemark.server;
 
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.identity.StartRefusedException;
+import io.tidemark.node.support.certificate.ReloadRequests;
 import io.tidemark.server.command.ExitCode;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -13,10 +14,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one member from startup to process exit.
  *
- * <p>A signal starts the JVM's shutdown, which would exit with code 143. The shutdown hook
+ * <p>SIGTERM or SIGINT starts the JVM's shutdown, which would exit with code 143. The shutdown hook
  * therefore waits for the main thread to drain the member, and then halts with our own code. A
  * signal during startup halts the process immediately, which is safe because a member tolerates a
- * crash at any point.
+ * crash at any point. SIGHUP only reloads the certificates.
  */
 final class MemberRun {
   private static final Logger LOG = LoggerFactory.getLogger(MemberRun.class);
@@ -54,7 +55,8 @@ final class MemberRun {
    */
   ExitCode run(NodeName name, long drainMillisMax, Launch start)
       throws StartRefusedException, InterruptedException {
-
+    HangupSignal.install();
+    ReloadRequests.PROCESS.addListener(() -> LOG.info("SIGHUP: reloading any certificates"));
     Runtime.getRuntime()
         .addShutdownHook(new Thread(() -> onShutdown(drainMillisMax), "tidemark-stop"));
     Member member;

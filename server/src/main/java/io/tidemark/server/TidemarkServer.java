@@ -20,6 +20,7 @@ public final class TidemarkServer {
   /** Runs a node until it is stopped, and exits with its code. */
   public static void main(String[] args) {
     CommandSetup.prepareProcess();
+    HangupSignal.install(); // Early, because a container has no launcher that ignores the signal.
     System.exit(commandLine(ServingMember::start, System.getenv(), args).execute(args));
   }
 

@@ -27,6 +27,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -72,16 +73,17 @@ final class DemoProcessTest {
   }
 
   @Test
-  void aTemporaryDirectoryIsRemovedAtTheEnd() throws Exception {
+  void closingTheTerminalEndsTheNodesAndRemovesATemporaryDirectory() throws Exception {
     try (TestProcess demo = demo("")) {
       demo.awaitSaid(SHOWN);
       Path temporary = startedIn(demo.output());
       assertTrue(Files.exists(temporary.resolve("n1")));
 
-      demo.terminate();
+      demo.hangUp();
 
       assertEquals(0, demo.exitCode(), demo::output);
       assertFalse(Files.exists(temporary));
+      assertAllPortsFree();
     }
   }
 
@@ -165,6 +167,9 @@ final class DemoProcessTest {
 
   private TestProcess demo(String behaviour, String... more) throws IOException {
     List<String> command = TestProcess.java(Tidemark.class, "-Dtidemark.home=" + directory);
+    if (OS.LINUX.isCurrentOs()) {
+      command.addAll(0, List.of("env", "--default-signal=HUP")); // The tests may run under nohup.
+    }
     command.addAll(
         List.of(
             "demo",

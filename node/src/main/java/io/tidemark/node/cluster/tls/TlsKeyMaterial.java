@@ -3,6 +3,7 @@ package io.tidemark.node.cluster.tls;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.config.NodeUri;
 import io.tidemark.node.config.PeerTls;
+import io.tidemark.node.support.certificate.ReloadRequests;
 import io.tidemark.node.support.certificate.TlsFiles;
 import io.tidemark.node.support.certificate.TrustedCas;
 import io.tidemark.node.support.schedule.BackgroundRead;
@@ -129,9 +130,13 @@ final class TlsKeyMaterial {
         identity.key(), identity.chain(), authorities, authorities.expiryOf(identity.chain()));
   }
 
-  /** Returns attributes that change when a file is replaced or deleted. */
+  /** Returns values that change when a file is replaced or deleted, or a reload is requested. */
   private List<Object> fingerprints() {
-    return List.of(fingerprint(own.certificate()), fingerprint(own.key()), fingerprint(caFile));
+    return List.of(
+        fingerprint(own.certificate()),
+        fingerprint(own.key()),
+        fingerprint(caFile),
+        ReloadRequests.PROCESS.count());
   }
 
   private static Object fingerprint(Path file) {
