@@ -267,6 +267,30 @@ tests:
         eval_time: 8m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkSequenceEndsSoon", alertstate="firing", job="tidemark", node="n2", severity="warning"}', value: 1}]
 
+  - name: an exhausted sequence
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x30'}
+      - {series: 'tidemark_namespaces_blocked{job="tidemark", node="n1", cause="held"}', values: '0x30'}
+      - {series: 'tidemark_namespaces_blocked{job="tidemark", node="n1", cause="exhausted"}', values: '0x4 1x25'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 2m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 3m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkNamespaceBlocked", cause="exhausted", alertstate="firing", severity="critical"}', value: 1}]
+
+  - name: a suspected rollback, across a change of leader
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x30'}
+      - {series: 'tidemark_rollback_suspected{job="tidemark", node="n1"}', values: '0x4 1x3 0x20'}
+      - {series: 'tidemark_rollback_suspected{job="tidemark", node="n2"}', values: '0x10 1x19'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 3m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 4m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkRollbackSuspected", alertstate="firing", severity="critical"}', value: 1}]
+
   - name: a layout that ends within a year
     interval: 15s
     input_series:

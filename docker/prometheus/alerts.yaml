@@ -101,6 +101,14 @@ groups:
           summary: "a sequence will be exhausted in {{ $value | humanizeDuration }} at the current rate"
           action: "tidemark namespace list shows which; raise its max or widen its template before it is exhausted."
 
+      - alert: TidemarkNamespaceBlocked
+        expr: max by (cause) (tidemark_namespaces_blocked{job="tidemark"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} namespaces can't issue IDs, because they are {{ $labels.cause }}"
+          action: "tidemark cluster findings names them, with the command that raises the max or ends the hold."
+
       - alert: TidemarkLayoutEndsSoon
         expr: tidemark_layout_exhaustion_seconds{job="tidemark"} < 365 * 86400
         for: 5m
@@ -244,6 +252,15 @@ groups:
         annotations:
           summary: "the history of {{ $labels.node }} differs from that of {{ $value }} other members"
           action: "tidemark check quorum names them; see docs/operations/monitoring.md, Comparing replicas."
+
+      - alert: TidemarkRollbackSuspected
+        # Only the leader reports it, so the rule looks back across a change of leader.
+        expr: max(max_over_time(tidemark_rollback_suspected{job="tidemark"}[1m])) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "the cluster's state may be older than its archive, so IDs could repeat"
+          action: "tidemark cluster findings gives the cause; see docs/operations/rollback.md."
 
       - alert: TidemarkTableFull
         expr: >-

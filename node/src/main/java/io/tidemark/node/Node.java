@@ -37,6 +37,7 @@ import io.tidemark.node.operate.StateReport;
 import io.tidemark.node.operate.encryption.EncryptionComponents;
 import io.tidemark.node.operate.encryption.MasterKeySource;
 import io.tidemark.node.operate.encryption.MasterKeySourceException;
+import io.tidemark.node.operate.meter.ArchiveMeters;
 import io.tidemark.node.operate.meter.HistoryMeters;
 import io.tidemark.node.operate.meter.NodeMeters;
 import io.tidemark.node.operate.meter.ProgressMeters;
@@ -196,6 +197,7 @@ public final class Node implements NodeServices {
             scheduler);
     ProgressMeters.register(registry, started.progress());
     RaftMeters.register(registry, started, config.name(), wall);
+    ArchiveMeters.registerRollback(registry, started.archive()::localHistory);
     ClockWatch watch = new ClockWatch(config.name(), started.peers(), nanos);
     clock = watch;
     serving = begun;

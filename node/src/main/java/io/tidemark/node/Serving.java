@@ -21,6 +21,7 @@ import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.AutomaticUpgrade;
 import io.tidemark.node.operate.StateSurvey;
 import io.tidemark.node.operate.encryption.EncryptionComponents;
+import io.tidemark.node.operate.meter.NamespaceMeters;
 import io.tidemark.node.operate.meter.SequenceMeters;
 import io.tidemark.node.operate.meter.TenantMeters;
 import io.tidemark.node.service.IdIssuing;
@@ -240,6 +241,12 @@ public final class Serving implements IdIssuing {
         "measure quotas and keys",
         TenantMeters.POLL_MILLIS,
         () -> tenants.poll(Thread::startVirtualThread));
+    NamespaceMeters blocked = new NamespaceMeters(registry, parts.survey::risks, nanos);
+    Recurring.run(
+        scheduler,
+        "count blocked namespaces",
+        NamespaceMeters.POLL_MILLIS,
+        () -> blocked.poll(Thread::startVirtualThread));
     parts.disk.poll();
     Recurring.run(
         scheduler, "compare disk space with the reserve", DiskWatch.POLL_MILLIS, parts.disk::poll);

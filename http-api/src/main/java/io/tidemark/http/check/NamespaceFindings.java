@@ -20,8 +20,7 @@ final class NamespaceFindings {
 
   static void add(FindingList found, List<Risk> risks, Caller caller) {
     for (Cause cause : Cause.values()) {
-      Severity severity =
-          cause == Cause.HELD || cause == Cause.EXHAUSTED ? Severity.CRITICAL : Severity.WARNING;
+      Severity severity = cause.blocks() ? Severity.CRITICAL : Severity.WARNING;
       List<Risk> all = risks.stream().filter(risk -> risk.cause() == cause).toList();
       List<Risk> named =
           all.stream()

@@ -42,6 +42,11 @@ public record StateReport(
     /** A sequence has few values left. */
     FEW_VALUES,
     /** The time bits of its layout run out. */
-    LAYOUT_ENDS
+    LAYOUT_ENDS;
+
+    /** Returns whether the namespace can't reserve IDs now. */
+    public boolean blocks() {
+      return this == HELD || this == EXHAUSTED;
+    }
   }
 }

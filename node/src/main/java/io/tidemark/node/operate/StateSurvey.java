@@ -26,11 +26,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for problems in this member's applied state, without a quorum. The scan of the namespaces
- * runs only on demand, and is reused for long enough to take at most 1% of a core. Thread-safe.
+ * Looks for problems in this member's applied state, without a quorum. The scan for a report runs
+ * only on demand, and is reused for long enough to take at most 1% of a core. Thread-safe.
  */
 public final class StateSurvey {
 
@@ -80,8 +81,17 @@ public final class StateSurvey {
 
   /** Scans only the tenants and keys, unless the scan thread is busy or closed. Blocks. */
   public Optional<TenantReport> tenants() {
+    return tryScan(() -> TenantScan.run(state, scans));
+  }
+
+  /** Scans only the namespaces, unless the scan thread is busy or closed. Blocks. */
+  public Optional<List<Risk>> risks() {
+    return tryScan(this::scanNamespaces);
+  }
+
+  private <T> Optional<T> tryScan(Supplier<T> scan) {
     try {
-      return Optional.of(scans.runOwn(() -> TenantScan.run(state, scans)));
+      return Optional.of(scans.runOwn(scan));
     } catch (ProblemException e) {
       return Optional.empty();
     }
@@ -117,6 +127,16 @@ public final class StateSurvey {
 
   private Scan scan() {
     long begun = nanos.getAsLong();
+    List<Risk> risks = scanNamespaces();
+    List<FailingCall> failingCalls = scans.isClosed() ? List.of() : state.read(FailingCalls::find);
+    TenantReport tenants = TenantScan.run(state, scans);
+    long ended = nanos.getAsLong();
+    long reuse =
+        Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
+    return new Scan(risks, failingCalls, tenants, ended + reuse);
+  }
+
+  private List<Risk> scanNamespaces() {
     List<Risk> risks = new ArrayList<>();
     Optional<NamespaceKey> next = Optional.empty();
     do {
@@ -125,12 +145,7 @@ public final class StateSurvey {
     } while (next.isPresent() && !scans.isClosed());
     risks.sort(
         Comparator.comparing(Risk::cause).thenComparing(risk -> risk.end().orElse(Instant.MAX)));
-    List<FailingCall> failingCalls = scans.isClosed() ? List.of() : state.read(FailingCalls::find);
-    TenantReport tenants = TenantScan.run(state, scans);
-    long ended = nanos.getAsLong();
-    long reuse =
-        Math.clamp((ended - begun) * REUSE_PER_SCAN_TIME, REUSE_NANOS_MIN, REUSE_NANOS_MAX);
-    return new Scan(List.copyOf(risks), failingCalls, tenants, ended + reuse);
+    return List.copyOf(risks);
   }
 
   /** Adds the risks of some namespaces, and returns where to continue. */

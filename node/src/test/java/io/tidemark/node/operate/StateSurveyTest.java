@@ -3,6 +3,7 @@ package io.tidemark.node.operate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.access.AccessKeyId;
 import io.tidemark.access.ApiKeyText;
 import io.tidemark.access.Grant;
@@ -36,6 +37,7 @@ import io.tidemark.node.namespace.SequenceForecast;
 import io.tidemark.node.operate.StateReport.Cause;
 import io.tidemark.node.operate.TenantReport.Quota;
 import io.tidemark.node.operate.TenantReport.QuotaUse;
+import io.tidemark.node.operate.meter.NamespaceMeters;
 import io.tidemark.node.service.request.RequestContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,6 +95,12 @@ final class StateSurveyTest {
                 false,
                 DocumentDetails.NONE)));
     assertEquals(1, risks().size());
+
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    new NamespaceMeters(registry, survey::risks, node.ticker).poll(Runnable::run);
+    String blocked = "tidemark.namespaces.blocked";
+    assertEquals(1, registry.get(blocked).tag("cause", "exhausted").gauge().value());
+    assertEquals(0, registry.get(blocked).tag("cause", "held").gauge().value());
 
     node.ticker.advanceMillis(10_000);
     assertEquals(List.of("z-none " + Cause.EXHAUSTED, "a-few " + Cause.FEW_VALUES), risks());

@@ -8,7 +8,9 @@ import io.tidemark.core.archive.ArchiveRecord;
 import io.tidemark.node.log.StateReader;
 import io.tidemark.node.recovery.archive.ArchiveControl;
 import io.tidemark.node.recovery.archive.ArchiveStatus;
+import io.tidemark.node.recovery.archive.HistoryStatus;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,13 @@ public final class ArchiveMeters {
           ArchiveStatus status = archive.localStatus();
           return status.writing() ? value.applyAsDouble(status) : Double.NaN;
         });
+  }
+
+  /** Registers the gauge for the finding {@code rollback}. The supplier must not block. */
+  public static void registerRollback(MeterRegistry registry, Supplier<HistoryStatus> local) {
+    Gauge.builder("tidemark.rollback.suspected", () -> local.get().doubt() == null ? 0 : 1)
+        .description("1 while this leader can't rule out that its state is older than the archive")
+        .register(registry);
   }
 
   private static double ageSeconds(ArchiveStatus.@Nullable Base base, InstantSource wall) {

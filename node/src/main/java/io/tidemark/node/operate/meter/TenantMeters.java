@@ -11,14 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gauges for the tenants' quotas and API keys. They show the last scan, so that a scrape never
@@ -26,26 +23,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class TenantMeters {
 
-  private static final Logger LOG = LoggerFactory.getLogger(TenantMeters.class);
-
   /** How often to call {@link #poll}. */
   public static final long POLL_MILLIS = 5_000;
 
   /** Each gauge has only this many series, the most urgent ones. */
   static final int SERIES_MAX = 200;
 
-  /** Scans take at most 1% of a core, unless the pause would exceed its maximum. */
-  private static final int PAUSE_PER_SCAN_TIME = 100;
-
-  private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
-
-  private final Supplier<Optional<TenantReport>> scan;
-  private final LongSupplier nanos;
+  private final PacedScan scans;
   private final Series<QuotaUse> used;
   private final Series<QuotaUse> max;
   private final Series<KeyExpiry> keys;
-  private volatile boolean scanning;
-  private volatile long nextScanNanos;
 
   /**
    * Registers the gauges, without series.
@@ -57,9 +44,6 @@ public final class TenantMeters {
       Supplier<Optional<TenantReport>> scan,
       InstantSource wall,
       LongSupplier nanos) {
-    this.scan = scan;
-    this.nanos = nanos;
-    this.nextScanNanos = nanos.getAsLong();
     this.used =
         new Series<>(
             gauge(registry, "tenant.quota.used", "How much of a quota a tenant has used"),
@@ -69,6 +53,9 @@ public final class TenantMeters {
         new Series<>(
             gauge(registry, "api.key.expiry.seconds", "Time until a tenant's next API key expires"),
             key -> (key.end().toEpochMilli() - wall.millis()) / 1e3);
+    this.scans =
+        new PacedScan(
+            "the tenants' quotas and keys", () -> scan.get().ifPresent(this::show), nanos);
   }
 
   private static MultiGauge gauge(MeterRegistry registry, String name, String description) {
@@ -77,23 +64,7 @@ public final class TenantMeters {
 
   /** Starts a scan on the executor if one is due. Call it from one thread. */
   public void poll(Executor executor) {
-    if (!scanning && nanos.getAsLong() - nextScanNanos >= 0) {
-      scanning = true;
-      executor.execute(this::refresh);
-    }
-  }
-
-  private void refresh() {
-    long begun = nanos.getAsLong();
-    try {
-      scan.get().ifPresent(this::show);
-    } catch (RuntimeException e) {
-      LOG.warn("could not read the tenants' quotas and keys; their metrics stay as they were", e);
-    } finally {
-      long ended = nanos.getAsLong();
-      nextScanNanos = ended + Math.min((ended - begun) * PAUSE_PER_SCAN_TIME, PAUSE_NANOS_MAX);
-      scanning = false;
-    }
+    scans.poll(executor);
   }
 
   private void show(TenantReport report) {

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.tidemark.node.log.FakeLog;
+import io.tidemark.node.recovery.archive.HistoryStatus;
 import io.tidemark.node.recovery.archive.admin.FakeArchiveControl;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +25,15 @@ final class ArchiveMetersTest {
     return Stream.of(names)
         .map(name -> registry.get("tidemark.archive." + name).gauge().value())
         .toList();
+  }
+
+  @Test
+  void aDoubtAboutTheHistoryIsASuspectedRollback() {
+    AtomicReference<HistoryStatus> history = new AtomicReference<>(HistoryStatus.UNKNOWN);
+    ArchiveMeters.registerRollback(registry, history::get);
+    assertEquals(0, registry.get("tidemark.rollback.suspected").gauge().value());
+    history.set(new HistoryStatus(null, new HistoryStatus.Doubt("cause", "advice"), List.of()));
+    assertEquals(1, registry.get("tidemark.rollback.suspected").gauge().value());
   }
 
   @Test

@@ -1,0 +1,51 @@
+package io.tidemark.node.operate.meter;
+
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats a scan that feeds gauges, one at a time, so that a scrape never waits for it. */
+final class PacedScan {
+  private static final Logger LOG = LoggerFactory.getLogger(PacedScan.class);
+
+  /** Scans take at most 1% of a core, unless the pause would exceed its maximum. */
+  private static final int PAUSE_PER_SCAN_TIME = 100;
+
+  private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+  private final String subject;
+  private final Runnable scan;
+  private final LongSupplier nanos;
+  private volatile boolean scanning;
+  private volatile long nextScanNanos;
+
+  PacedScan(String subject, Runnable scan, LongSupplier nanos) {
+    this.subject = subject;
+    this.scan = scan;
+    this.nanos = nanos;
+    this.nextScanNanos = nanos.getAsLong();
+  }
+
+  /** Starts a scan on the executor if one is due. Call it from one thread. */
+  void poll(Executor executor) {
+    if (!scanning && nanos.getAsLong() - nextScanNanos >= 0) {
+      scanning = true;
+      executor.execute(this::refresh);
+    }
+  }
+
+  private void refresh() {
+    long begun = nanos.getAsLong();
+    try {
+      scan.run();
+    } catch (RuntimeException e) {
+      LOG.warn("could not read {}; their metrics stay as they were", subject, e);
+    } finally {
+      long ended = nanos.getAsLong();
+      nextScanNanos = ended + Math.min((ended - begun) * PAUSE_PER_SCAN_TIME, PAUSE_NANOS_MAX);
+      scanning = false;
+    }
+  }
+}
