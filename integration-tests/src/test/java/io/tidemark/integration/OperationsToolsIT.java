@@ -232,6 +232,8 @@ final class OperationsToolsIT {
     for (RealNode node : alive) {
       String own = root + node.name();
       assertTrue(entries.get(own + "/log.txt").contains("serves as incarnation"), node::name);
+      assertTrue(entries.get(own + "/findings.json").contains("doesn't respond"), node::name);
+      assertTrue(entries.containsKey(own + "/archive.json"), node::name);
       assertTrue(entries.get(own + "/threads.txt").contains("tidemark-node"), node::name);
       assertTrue(entries.get(own + "/config.json").contains("limits.hold_millis_max"), node::name);
       assertTrue(entries.get(own + "/metrics.txt").contains("tidemark_raft_term"), node::name);

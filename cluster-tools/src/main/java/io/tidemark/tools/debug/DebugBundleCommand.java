@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bundle",
     description = {
-      "Collect diagnostics from every reachable node: status, version, health,"
-          + " configuration without secrets, metrics, a thread dump, and recent log lines.",
+      "Collect diagnostics from every reachable node: status, version, health, findings, archive"
+          + " status, configuration without secrets, metrics, a thread dump, and recent log lines.",
       "Unreachable nodes are listed in manifest.json. Exits with code 3 if no node" + " responds."
     },
     footer = {

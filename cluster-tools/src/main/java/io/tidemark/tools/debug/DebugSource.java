@@ -39,6 +39,8 @@ record DebugSource(String name, @Nullable Endpoint endpoint, String unreachableR
     files.put("metrics.txt", text("/metrics"));
     files.put("threads.txt", text("/v1/cluster/debug/threads"));
     files.put("log.txt", text("/v1/cluster/debug/log"));
+    files.put("findings.json", ApiCall.get("/v1/cluster/findings"));
+    files.put("archive.json", ApiCall.get("/v1/cluster/archive"));
     return files;
   }
 

@@ -60,6 +60,8 @@ final class DebugBundleTest {
             "tidemark-debug/n1/cluster.json",
             "tidemark-debug/n1/version.json",
             "tidemark-debug/n1/health.json",
+            "tidemark-debug/n1/findings.json",
+            "tidemark-debug/n1/archive.json",
             "tidemark-debug/n1/config.json",
             "tidemark-debug/n1/metrics.txt",
             "tidemark-debug/n1/threads.txt",
@@ -67,7 +69,7 @@ final class DebugBundleTest {
         entries.keySet());
     JsonNode nodes =
         new JsonMapper().readTree(entries.get("tidemark-debug/manifest.json")).path("nodes");
-    assertEquals(7, nodes.path(0).path("files").size());
+    assertEquals(9, nodes.path(0).path("files").size());
     assertEquals("n2", nodes.path(1).path("name").asText());
     assertFalse(nodes.path(1).path("reachable").asBoolean());
     assertFalse(nodes.path(1).path("trouble").asText().isEmpty());
