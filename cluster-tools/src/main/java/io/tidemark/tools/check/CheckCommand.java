@@ -15,6 +15,7 @@ import picocli.CommandLine.Command;
     exitCodeOnInvalidInput = CheckResult.Level.UNKNOWN_CODE,
     exitCodeOnExecutionException = CheckResult.Level.UNKNOWN_CODE,
     subcommands = {
+      CheckFindingsCommand.class,
       CheckLivenessCommand.class,
       CheckQuorumCommand.class,
       CheckLagCommand.class,
@@ -23,5 +24,5 @@ import picocli.CommandLine.Command;
       CheckEncryptionCommand.class,
       CheckZonesCommand.class
     },
-    footer = {"", "Example:", "  tidemark check quorum --endpoints http://10.0.0.1:8080"})
+    footer = {"", "Example:", "  tidemark check findings --endpoints http://10.0.0.1:8080"})
 public final class CheckCommand {}

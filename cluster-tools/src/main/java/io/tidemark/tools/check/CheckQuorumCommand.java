@@ -1,19 +1,20 @@
 package io.tidemark.tools.check;
 
 import io.tidemark.http.api.cluster.CommittedEntry;
+import io.tidemark.http.api.cluster.Findings.Finding;
 import io.tidemark.http.check.CheckResult;
 import io.tidemark.http.check.CheckResult.Level;
 import io.tidemark.http.check.CheckResult.Measure;
 import io.tidemark.http.check.CheckResult.Thresholds;
 import io.tidemark.http.check.ClusterChecks;
+import io.tidemark.http.check.Diagnosis;
+import io.tidemark.http.check.MemberCondition;
 import io.tidemark.http.check.Tenths;
-import io.tidemark.tools.certs.PeerTlsOverview;
+import io.tidemark.http.check.Verdict;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -83,27 +84,30 @@ final class CheckQuorumCommand implements Callable<Integer> {
     Measure millis =
         new Measure(
             "commit", response.as(CommittedEntry.class).millis().doubleValue(), "ms", thresholds);
-    List<String> warnings =
-        new ArrayList<>(new PeerTlsOverview(checks.cluster()).expiringCertificates(Instant.now()));
-    warnings.addAll(checks.loneFounders().values());
-    checks.voters().stream()
-        .filter(
-            voter -> !silent.contains(voter.name()) && !voter.draining() && voter.trouble() != null)
-        .forEach(voter -> warnings.add(voter.name() + " is not ready: " + voter.trouble()));
-    Collection<String> mismatches = checks.historyMismatches().values();
-    warnings.addAll(mismatches);
-    boolean healthy = silent.isEmpty() && warnings.isEmpty();
+    Verdict verdict =
+        Verdict.of(new Diagnosis(checks.cluster(), null, Instant.now()).findings())
+            .only(finding -> threatensQuorum(finding, checks));
+    // The commit has succeeded, so only histories that differ are critical.
+    Level history = verdict.only(finding -> finding.check().equals("history")).level();
+    boolean healthy = verdict.level() == Level.OK;
     return new CheckResult(
         CHECK,
-        thresholds
-            .of(millis.value())
-            .or(healthy ? Level.OK : Level.WARNING)
-            .or(mismatches.isEmpty() ? Level.OK : Level.CRITICAL),
+        thresholds.of(millis.value()).or(healthy ? Level.OK : Level.WARNING).or(history),
         "committed in %s ms; %s%s"
             .formatted(
-                Tenths.plain(millis.value()),
-                responding,
-                warnings.isEmpty() ? "" : "; " + String.join("; ", warnings)),
+                Tenths.plain(millis.value()), responding, healthy ? "" : "; " + verdict.summary()),
         List.of(millis));
+  }
+
+  private static boolean threatensQuorum(Finding finding, ClusterChecks checks) {
+    return switch (finding.check()) {
+      case "history", "peers", "certificates" -> true;
+      case "members" ->
+          checks.voters().stream()
+              .anyMatch(
+                  voter ->
+                      voter.name().equals(finding.node()) && MemberCondition.of(voter).isFault());
+      default -> false;
+    };
   }
 }

@@ -29,12 +29,20 @@ final class Checks {
   /** Fetches the cluster status from any endpoint and evaluates it. A failed fetch is UNKNOWN. */
   static CheckResult evaluate(
       String check, ClientOptions client, Function<ClusterChecks, CheckResult> judge) {
-    ApiResult result = client.call(ApiCall.get("/v1/cluster"));
+    return evaluate(
+        check,
+        client.call(ApiCall.get("/v1/cluster")),
+        Cluster.class,
+        judge.compose(ClusterChecks::new));
+  }
+
+  /** Evaluates the body of a response. Any other result is UNKNOWN. */
+  static <T> CheckResult evaluate(
+      String check, ApiResult result, Class<T> body, Function<T, CheckResult> judge) {
     return switch (result) {
       case ApiResult.Response response when response.succeeded() ->
           response
-              .tryAs(Cluster.class)
-              .map(ClusterChecks::new)
+              .tryAs(body)
               .map(judge)
               .orElseGet(
                   () -> CheckResult.unknown(check, response.endpoint() + " did not answer JSON"));

@@ -33,7 +33,8 @@ final class PluginOutput {
         .formatted(
             result.check().toUpperCase(Locale.ROOT),
             result.level(),
-            result.summary(),
+            // A finding can quote an error of the archive's store.
+            result.summary().replaceAll("\\R+", " ").replace('|', '/'),
             performance.isEmpty() ? "" : " | " + performance);
   }
 

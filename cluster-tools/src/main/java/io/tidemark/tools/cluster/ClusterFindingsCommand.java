@@ -1,6 +1,8 @@
 package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.Findings;
+import io.tidemark.http.check.CheckResult.Level;
+import io.tidemark.http.check.Verdict;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
@@ -38,9 +40,9 @@ final class ClusterFindingsCommand implements Callable<Integer> {
     if (!(result instanceof ApiResult.Response response) || !response.succeeded()) {
       return NewRoute.print(spec, result);
     }
-    List<Findings.Finding> findings = response.as(Findings.class).findings();
+    Findings findings = response.as(Findings.class);
     List<List<String>> rows = new ArrayList<>();
-    for (Findings.Finding each : findings) {
+    for (Findings.Finding each : findings.findings()) {
       Instant end = each.endsAt();
       String text =
           each.message()
@@ -55,7 +57,7 @@ final class ClusterFindingsCommand implements Callable<Integer> {
           case PLAIN -> Columns.tabbed(rows);
           case TABLE -> Columns.aligned(List.of("SEVERITY", "CHECK", "FINDING"), rows);
         });
-    boolean critical = findings.stream().anyMatch(each -> each.severity().equals("critical"));
+    boolean critical = Verdict.of(findings).level() == Level.CRITICAL;
     return (critical ? ExitCode.UNHEALTHY : ExitCode.OK).code();
   }
 }

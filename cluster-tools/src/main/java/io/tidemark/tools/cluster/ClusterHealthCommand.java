@@ -1,11 +1,15 @@
 package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.CommittedEntry;
+import io.tidemark.http.check.CheckResult.Level;
+import io.tidemark.http.check.Verdict;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
+import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.output.CommandOutput;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +21,8 @@ import picocli.CommandLine.Spec;
     name = "health",
     description = {
       "Commit a no-op entry and print how long it took.",
-      "Exits with code 5 if no majority commits it."
+      "Also prints the findings. Exits with code 5 only if no majority commits the entry; to act on"
+          + " the findings, use 'tidemark check findings'."
     },
     footer = {"", "Example:", "  tidemark cluster health"})
 final class ClusterHealthCommand implements Callable<Integer> {
@@ -39,10 +44,31 @@ final class ClusterHealthCommand implements Callable<Integer> {
         switch (client.output()) {
           case JSON -> response.text();
           case PLAIN -> millis;
-          case TABLE ->
-              "healthy: committed in %s ms at index %s of term %s; the leader is %s"
-                  .formatted(millis, commit.index(), commit.term(), commit.leader());
+          case TABLE -> describe(commit, millis, response.endpoint());
         });
     return ExitCode.OK.code();
+  }
+
+  private static String describe(CommittedEntry commit, String millis, Endpoint node) {
+    // Access control is off by default, which is a choice and no fault.
+    Optional<Verdict> verdict =
+        VerdictLines.fetch(node).map(all -> all.only(each -> !each.check().equals("access")));
+    String word =
+        switch (verdict.map(Verdict::level).orElse(Level.UNKNOWN)) {
+          case OK -> "healthy";
+          case WARNING -> "degraded";
+          case CRITICAL -> "critical";
+          case UNKNOWN -> "unknown";
+        };
+    return "%s: committed in %s ms at index %s of term %s; the leader is %s\n%s"
+        .formatted(
+            word,
+            millis,
+            commit.index(),
+            commit.term(),
+            commit.leader(),
+            verdict
+                .map(VerdictLines::of)
+                .orElse("the node did not report its findings; try 'tidemark cluster findings'"));
   }
 }

@@ -1,11 +1,13 @@
 package io.tidemark.tools.cluster;
 
 import io.tidemark.http.api.cluster.Cluster;
+import io.tidemark.http.check.Verdict;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.ClientOptions.Output;
+import io.tidemark.tools.client.Endpoint;
 import io.tidemark.tools.client.Failure;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.Watch;
@@ -28,7 +30,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Print the status of every member. Exits with code 5 if a member is unhealthy or"
           + " there is no leader.",
-      "A drained member is considered healthy."
+      "A drained member is considered healthy. Critical findings follow the table, and don't affect"
+          + " the exit code."
     },
     footer = {
       "",
@@ -105,6 +108,10 @@ final class ClusterStatusCommand implements Callable<Integer> {
     };
   }
 
+  private static String criticalFindings(Endpoint node) {
+    return VerdictLines.fetch(node).map(Verdict::critical).map(VerdictLines::of).orElse("");
+  }
+
   private Status read(ApiResult.Response response) {
     Optional<Cluster> cluster = response.tryAs(Cluster.class);
     if (cluster.isEmpty()) {
@@ -118,7 +125,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     String text =
         switch (client.output()) {
           case JSON -> response.text().strip() + "\n";
-          case TABLE -> table.table();
+          case TABLE -> table.table() + criticalFindings(response.endpoint());
           case PLAIN -> table.plain();
         };
     return new Status(text, new Failure(ExitCode.UNHEALTHY, table.problems()));

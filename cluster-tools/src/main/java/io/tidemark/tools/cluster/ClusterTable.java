@@ -4,6 +4,7 @@ import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.http.api.cluster.IssuerProcess;
 import io.tidemark.http.api.cluster.JoiningMember;
 import io.tidemark.http.api.cluster.Member;
+import io.tidemark.http.check.MemberCondition;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.ClockOffset;
 import io.tidemark.tools.certs.PeerTlsOverview;
@@ -39,9 +40,6 @@ record ClusterTable(
    */
   private static final String CLOCK_OFF = "clock off";
 
-  /** Requested by an operator, so not reported as a problem. */
-  private static final String DRAINING = "draining";
-
   ClusterTable {
     header = List.copyOf(header);
     rows = List.copyOf(rows);
@@ -67,7 +65,7 @@ record ClusterTable(
     for (Member member : cluster.members()) {
       String health = health(member);
       String clock = clock(member);
-      if (!health.equals(HEALTHY) && !health.equals(DRAINING)) {
+      if (MemberCondition.of(member).isFault()) {
         String reported = Objects.requireNonNullElse(member.trouble(), "");
         String why = clock.isEmpty() || reported.contains("its clock") ? reported : clock;
         problems.add(
@@ -172,12 +170,13 @@ record ClusterTable(
         health);
   }
 
-  /** Returns a short health label. A member that is up and reports no readiness is healthy. */
+  /** Returns a short health label. */
   private static String health(Member member) {
-    return switch (text(member.state())) {
-      case "up" -> readiness(member);
-      case Columns.NOTHING -> "unknown";
-      case String other -> other;
+    return switch (MemberCondition.of(member)) {
+      case READY -> HEALTHY;
+      case DRAINED -> "draining";
+      case UNREADY -> "not ready";
+      case SILENT, AWAITS_REJOIN -> Objects.requireNonNullElse(member.state(), "unknown");
     };
   }
 
@@ -188,13 +187,6 @@ record ClusterTable(
     return offset.isOff()
         ? "its clock is %s the other voters'; check its time synchronisation".formatted(offset)
         : "";
-  }
-
-  private static String readiness(Member member) {
-    if (member.draining()) {
-      return DRAINING;
-    }
-    return Boolean.FALSE.equals(member.ready()) ? "not ready" : HEALTHY;
   }
 
   private static String text(@Nullable String value) {

@@ -68,11 +68,12 @@ public final class PeerTlsOverviewTest {
         status.out().contains("n1: its certificate for peers ends in 12 d, at "), status.out());
     CommandRun check = run(soon, "check", "quorum");
     assertEquals(1, check.exit());
-    assertTrue(check.out().contains("renew it: tidemark certs renew n1"), check.out());
+    assertTrue(check.out().contains("The peer certificate of n1 ends in 12 d"), check.out());
 
     String ended = cluster("\"required\"", "\"required\"", inDays(-1));
     assertTrue(
         run(ended, "cluster", "status").out().contains("n1: its certificate for peers ended"));
+    assertEquals(1, run(ended, "check", "quorum").exit());
     String later = cluster("\"required\"", "\"required\"", inDays(31));
     assertEquals(0, run(later, "check", "quorum").exit());
   }

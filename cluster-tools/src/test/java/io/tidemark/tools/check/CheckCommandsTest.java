@@ -154,6 +154,8 @@ final class CheckCommandsTest {
       CommandRun oneStalled = run(node.url(), "quorum");
       assertEquals(1, oneStalled.exit());
       assertTrue(oneStalled.out().contains("n2 is not ready: its disk hangs"), oneStalled.out());
+      node.first(cluster("\"state\":\"up\",\"draining\":true,\"trouble\":\"it drains\""));
+      assertEquals(0, run(node.url(), "quorum").exit(), "drained");
       node.first(up(0, 0, 900));
       assertEquals(2, run(node.url(), "quorum", "-w", "1", "-c", "2").exit(), "slow");
     }
@@ -178,7 +180,7 @@ final class CheckCommandsTest {
       CommandRun finished = run(node.url(), "quorum");
       assertEquals(2, finished.exit());
       assertTrue(
-          finished.out().contains("the history of n2 differs from that of n1"), finished.out());
+          finished.out().contains("The history of n2 differs from that of n1"), finished.out());
     }
   }
 

@@ -283,13 +283,18 @@ final class ClientCommandsTest {
   void healthCommitsAnEntryAndPrintsItsLatency() {
     String commit = "{\"term\":3,\"index\":77,\"leader\":\"n1\",\"millis\":2.346}";
     try (FakeNode node = FakeNode.answering(200, commit)) {
+      node.first(commit).first("{\"findings\":[{\"severity\":\"ok\",\"check\":\"quorum\"}]}");
       CommandRun finished = CommandRun.run("cluster", "health", "--endpoints", node.url());
 
       assertEquals(
           new CommandRun(
               0, "healthy: committed in 2.346 ms at index 77 of term 3; the leader is n1\n", ""),
           finished);
-      assertEquals(List.of("POST /v1/cluster/commit application/json {}"), node.calls());
+      assertEquals(
+          List.of(
+              "POST /v1/cluster/commit application/json {}",
+              "GET /v1/cluster/findings application/json"),
+          node.calls());
       assertEquals(
           "2.346\n",
           CommandRun.run("cluster", "health", "-o", "plain", "--endpoints", node.url()).out());

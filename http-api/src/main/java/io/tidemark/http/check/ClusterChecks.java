@@ -133,7 +133,7 @@ public record ClusterChecks(Cluster cluster) {
   }
 
   /** Describes, by member, the histories that differ. */
-  public Map<String, String> historyMismatches() {
+  Map<String, String> historyMismatches() {
     Map<String, String> mismatches = new LinkedHashMap<>();
     for (Member member : cluster.members()) {
       List<String> others = member.historyDiffersFrom();

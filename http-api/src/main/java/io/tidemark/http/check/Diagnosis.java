@@ -192,20 +192,24 @@ public final class Diagnosis {
   private void checkMembers() {
     for (Member member : cluster.members()) {
       String name = member.name();
-      if (Boolean.TRUE.equals(member.awaitsRejoin())) {
-        warnOf(
-            name,
-            "has lost its data and waits to be rejoined",
-            found.needingQuorum("Run", "tidemark member rejoin " + name));
-      } else if (!"up".equals(member.state())) {
-        warnOf(name, "doesn't respond", revival(member));
-      } else if (member.draining()) {
-        warnOf(
-            name,
-            "is drained and issues no IDs",
-            Remedy.run("After the maintenance, run", "tidemark node undrain " + name));
-      } else if (member.trouble() != null) {
-        warnOf(name, "is not ready: " + member.trouble(), Remedy.of("If this lasts, read its log"));
+      switch (MemberCondition.of(member)) {
+        case AWAITS_REJOIN ->
+            warnOf(
+                name,
+                "has lost its data and waits to be rejoined",
+                found.needingQuorum("Run", "tidemark member rejoin " + name));
+        case SILENT -> warnOf(name, "doesn't respond", revival(member));
+        case DRAINED ->
+            warnOf(
+                name,
+                "is drained and issues no IDs",
+                Remedy.run("After the maintenance, run", "tidemark node undrain " + name));
+        case UNREADY ->
+            warnOf(
+                name,
+                "is not ready" + (member.trouble() == null ? "" : ": " + member.trouble()),
+                Remedy.of("If this lasts, read its log"));
+        case READY -> {}
       }
     }
     found.otherwiseOk("members", "Every member is ready");
