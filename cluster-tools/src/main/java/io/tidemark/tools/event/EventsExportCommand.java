@@ -76,6 +76,7 @@ final class EventsExportCommand implements Callable<Integer> {
     long count = 0;
     long before = EventFeed.numberOf(after);
     long skipped = 0;
+    String saved = end;
     try (BufferedWriter out =
         Files.newBufferedWriter(PrivateFiles.recreate(temporary), StandardCharsets.US_ASCII)) {
       boolean done = after.equals(end);
@@ -85,26 +86,37 @@ final class EventsExportCommand implements Callable<Integer> {
             return CommandOutput.print(spec, result);
           }
           case EventFeed.Page.Lines(String gap, List<String> lines) -> {
-            if (!gap.isEmpty() || lines.isEmpty()) {
+            done = EventFeed.numberOf(feed.last()) >= EventFeed.numberOf(end);
+            if (!gap.isEmpty() || (lines.isEmpty() && !done)) {
               return fail(
                   "the events up to %s are not all here: %s"
                       .formatted(end, gap.isEmpty() ? FeedScope.describe(feed.scope()) : gap));
             }
-            for (int i = 0; i < lines.size() && !done; i++) {
-              out.append(lines.get(i)).append('\n');
-              count++;
-              String id = feed.read(lines.get(i)).path("id").asText();
+            for (String line : lines) {
+              String id = feed.read(line).path("id").asText();
               long number = EventFeed.numberOf(id);
+              if (number > EventFeed.numberOf(end)) {
+                break;
+              }
+              out.append(line).append('\n');
+              count++;
               skipped += before == 0 ? 0 : number - before - 1;
               before = number;
-              done = id.equals(end);
+              saved = id;
             }
           }
         }
       }
+      if (!saved.equals(end)) { // The newest event is another tenant's.
+        try {
+          signature = CheckpointLine.fetch(client, saved);
+        } catch (IOException e) {
+          return fail(String.valueOf(e.getMessage()));
+        }
+      }
       out.append(signature).append('\n');
     }
-    CommandOutput.print(spec, "saved %s: %d events, up to %s".formatted(file, count, end));
+    CommandOutput.print(spec, "saved %s: %d events, up to %s".formatted(file, count, saved));
     if (count > 0) {
       CommandOutput.print(spec, FeedScope.describe(feed.scope()));
     }

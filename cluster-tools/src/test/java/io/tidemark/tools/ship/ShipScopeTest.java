@@ -124,6 +124,20 @@ final class ShipScopeTest {
     assertEnds(0, "lacks 1 events", part);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExportEndsBeforeAnotherTenantsNewestEvent(boolean busy) throws JOSEException {
+    try (FakeNode node =
+        FakeNode.answering(200, "").withHeader("Last-Event-ID", sample.id(busy ? 3 : 2))) {
+      node.first(sample.checkpoint(2)).first(sample.keys());
+      node.first(sample.lines(0, 2) + (busy ? later : ""));
+      node.first(sample.checkpoint(1)).first(sample.keys());
+      String file = folder.resolve("export.jsonl").toString();
+      assertEnds(0, "", run("events", "export", file, "--endpoints", node.url()));
+      assertEnds(0, "", run("events", "verify", file));
+    }
+  }
+
   private CommandRun export(String scope, String lines) throws JOSEException {
     try (FakeNode node = FakeNode.answering(200, "").withHeader("Tidemark-Scope", scope)) {
       node.first(sample.checkpoint(2)).first(sample.keys()).first(lines);
