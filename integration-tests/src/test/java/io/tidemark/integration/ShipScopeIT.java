@@ -65,6 +65,13 @@ final class ShipScopeIT {
       ship(0, "no record of its scope", to, root);
       assertEquals(1, database.number(theirs));
       assertEquals(0, database.number("select count(*) - count(distinct id) from tidemark.events"));
+
+      // As another cluster left it.
+      String other = "'00000000-0000-4000-8000-000000000001'";
+      database.run(
+          "update tidemark.events set id = %s || substr(id, 37); update tidemark.shipped set last = %s || substr(last, 37)"
+              .formatted(other, other));
+      ship(1, "--accept-cluster", to, root);
     }
   }
 

@@ -13,7 +13,8 @@ import java.util.Objects;
 /** Reads a cluster's events page by page. Not thread-safe. */
 public final class EventFeed {
 
-  private static final String PATH = "/v1/events?limit=5000";
+  private static final int PAGE_MAX = 5_000;
+  private static final String PATH = "/v1/events?limit=" + PAGE_MAX;
   private static final int WAIT_SECONDS = 30;
   private static final int RESPONSE_MILLIS_MAX = (WAIT_SECONDS + 10) * 1_000;
 
@@ -22,6 +23,7 @@ public final class EventFeed {
   private final EventQueryOptions query;
   private String last;
   private boolean more;
+  private boolean full;
   private boolean queryIgnored;
   private String scope = "";
 
@@ -78,6 +80,7 @@ public final class EventFeed {
       gap = lines.getFirst();
       lines = lines.subList(1, lines.size());
     }
+    full = lines.size() >= PAGE_MAX;
     String lastInPage = lines.isEmpty() ? "" : read(lines.getLast()).path("id").asText();
     last =
         !response.lastEvent().isEmpty()
@@ -113,9 +116,19 @@ public final class EventFeed {
     return more;
   }
 
+  /** Returns whether the last page reached the newest event. Older nodes only send a short page. */
+  public boolean isAtEnd() {
+    return !more && !full;
+  }
+
   /** Returns whether the last page came from a release that ignores filters and the order. */
   boolean wasQueryIgnored() {
     return queryIgnored;
+  }
+
+  /** Returns the id of the cluster that recorded an event. */
+  public static String clusterOf(String id) {
+    return id.substring(0, Math.max(0, id.lastIndexOf('-')));
   }
 
   /** Returns the gapless sequence number at the end of an event id, or 0 if there is none. */

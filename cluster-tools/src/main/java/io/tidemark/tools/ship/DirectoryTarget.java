@@ -36,9 +36,13 @@ final class DirectoryTarget implements Target {
   private static final String LOCK = ".lock";
   private static final String SCOPE = ".scope";
 
+  /** Holds the last written event's id, and a cursor beyond it. The next event outdates it. */
+  private static final String CURSOR = ".cursor";
+
   private final Path directory;
   private final UnaryOperator<String> signing;
   private final FileChannel lock;
+  private String written = "";
   private String last = "";
   private String scope = "";
   private String presentDay = "";
@@ -75,13 +79,17 @@ final class DirectoryTarget implements Target {
 
   @Override
   public void recordScope(String cursor, String scope) throws IOException {
-    Path part = PrivateFiles.recreate(directory.resolve(SCOPE + PART));
-    append(part, scope + "\n");
-    Files.move(part, directory.resolve(SCOPE), StandardCopyOption.ATOMIC_MOVE);
+    replace(SCOPE, scope);
+    this.scope = scope;
+  }
+
+  private void replace(String name, String line) throws IOException {
+    Path part = PrivateFiles.recreate(directory.resolve(name + PART));
+    append(part, line + "\n");
+    Files.move(part, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       channel.force(true);
     }
-    this.scope = scope;
   }
 
   /** Days before the oldest file may have been archived. */
@@ -121,8 +129,12 @@ final class DirectoryTarget implements Target {
       endDaysBefore(day);
       append(directory.resolve(BEGIN + day + PRESENT), text.toString());
       presentDay = day;
-      this.last = events.get(end - 1).id(); // Record progress now: closing the day may fail.
+      written = events.get(end - 1).id();
+      this.last = written; // Record progress now: closing the day may fail.
       begin = end;
+    }
+    if (!last.equals(this.last)) {
+      replace(CURSOR, written + " " + last);
     }
     this.last = last;
   }
@@ -204,13 +216,20 @@ final class DirectoryTarget implements Target {
         Stream.concat(files(PAST).stream(), files(PRESENT).stream())
             .max((a, b) -> a.getFileName().toString().compareTo(b.getFileName().toString()));
     if (newest.isPresent()) {
-      last = lastId(newest.get());
+      written = lastId(newest.get());
+      last = cursorAfter(written);
       String name = newest.get().getFileName().toString();
       presentDay = name.substring(BEGIN.length(), name.indexOf('.'));
       if (name.endsWith(PAST)) {
         presentDay = LocalDate.parse(presentDay).plusDays(1).toString();
       }
     }
+  }
+
+  private String cursorAfter(String event) throws IOException {
+    Path file = directory.resolve(CURSOR);
+    String line = Files.exists(file) ? Files.readString(file).strip() : "";
+    return line.startsWith(event + " ") ? line.substring(event.length() + 1) : event;
   }
 
   private static void cutUnfinishedLine(Path file) throws IOException {

@@ -8,7 +8,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -21,6 +23,9 @@ final class PostgresTarget implements Target {
   private static final String INSERT =
       "insert into tidemark.events (id, time, tenant, principal, action, object, outcome,"
           + " request_id, line) values (?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing";
+  private static final String NEWEST =
+      "select left(id, 37) || max(substr(id, 38)::bigint) from tidemark.events group by left(id,"
+          + " 37)";
 
   private final PostgresSession session;
   private String scope = "";
@@ -54,6 +59,21 @@ final class PostgresTarget implements Target {
   public boolean rewind(String cursor, String scope) throws IOException {
     move(cursor, List.of(), new Cursor("", scope));
     return true;
+  }
+
+  @Override
+  public Optional<List<String>> newestOfEachCluster() throws IOException {
+    return session.inTransaction(
+        connection -> {
+          List<String> ids = new ArrayList<>();
+          try (Statement statement = connection.createStatement();
+              ResultSet found = statement.executeQuery(NEWEST)) {
+            while (found.next()) {
+              ids.add(found.getString(1));
+            }
+          }
+          return Optional.of(ids);
+        });
   }
 
   @Override

@@ -16,15 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScopeCheck {
 
-  /** Shipping with this key would leave the target incomplete; retrying doesn't help. */
-  static final class RefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    RefusedException(String message) {
-      super(message);
-    }
-  }
-
   private final ClientOptions client;
   private final String accepted;
   private final Consumer<String> log;

@@ -1,6 +1,7 @@
 package io.tidemark.tools.ship;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.tidemark.node.config.HostPort;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
@@ -9,16 +10,19 @@ import io.tidemark.tools.event.EventFeed;
 import io.tidemark.tools.output.CommandOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Streams events to an external store. */
@@ -55,7 +59,9 @@ public final class ShipCommand implements Callable<Integer> {
 
   @Mixin private KafkaOptions kafka;
 
-  @Option(names = "--once", description = "Exit after shipping all current events.")
+  @Option(
+      names = "--once",
+      description = "Exit after shipping all current events; with 1 if some had expired.")
   private boolean once;
 
   @Option(
@@ -66,12 +72,49 @@ public final class ShipCommand implements Callable<Integer> {
               + " filled with another one. Missing events stay missing.")
   private String acceptedScope = "";
 
+  @Option(
+      names = "--accept-cluster",
+      paramLabel = "ID",
+      description = "Add this cluster's events to a target that an unrelated cluster filled.")
+  private String acceptedCluster = "";
+
+  @Option(
+      names = "--metrics",
+      paramLabel = "HOST:PORT",
+      description = "Serve /metrics and /health/liveness on this address, without authentication.")
+  private String metrics = "";
+
   private String lastFailure = "";
   private long pauseMillis = PAUSE_MILLIS_MIN;
   private boolean standingBy;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    Progress progress = new Progress(System::nanoTime);
+    MetricsServer server;
+    try {
+      server = serve(progress);
+    } catch (IOException e) {
+      return fail("can't listen on --metrics %s: %s".formatted(metrics, e.getMessage()));
+    }
+    try (server) {
+      return run(progress);
+    }
+  }
+
+  private @Nullable MetricsServer serve(Progress progress) throws IOException {
+    if (metrics.isEmpty()) {
+      return null;
+    }
+    try {
+      HostPort address = HostPort.parse(metrics);
+      return new MetricsServer(new InetSocketAddress(address.host(), address.port()), progress);
+    } catch (IllegalArgumentException e) {
+      throw new ParameterException(spec.commandLine(), "--metrics: " + e.getMessage(), e);
+    }
+  }
+
+  private int run(Progress progress) throws IOException, InterruptedException {
     Target made;
     try {
       made = target();
@@ -83,11 +126,16 @@ public final class ShipCommand implements Callable<Integer> {
     ScopeCheck scopes = new ScopeCheck(client, acceptedScope, this::say);
     try (Target target = made) {
       while (true) {
+        progress.stepped();
         try {
-          if (ship(target, scopes)) {
-            return ExitCode.OK.code();
+          if (ship(target, scopes, progress)) {
+            return progress.hasLost()
+                ? fail(
+                    "events expired before they were shipped; the rest was shipped. Ship more"
+                        + " often, or continuously")
+                : ExitCode.OK.code();
           }
-        } catch (ScopeCheck.RefusedException e) {
+        } catch (RefusedException e) {
           return fail(String.valueOf(e.getMessage()));
         } catch (IOException e) {
           if (once) {
@@ -138,10 +186,10 @@ public final class ShipCommand implements Callable<Integer> {
   /**
    * Ships from the target's cursor. Returns true when done, or false if the cursor must be reread.
    */
-  private boolean ship(Target target, ScopeCheck scopes)
-      throws IOException, InterruptedException, ScopeCheck.RefusedException {
+  private boolean ship(Target target, ScopeCheck scopes, Progress progress)
+      throws IOException, InterruptedException, RefusedException {
     if (standingBy) {
-      new Standby(client, SILENCE_MILLIS_MAX).awaitTakeover(target);
+      new Standby(client, SILENCE_MILLIS_MAX).awaitTakeover(target, progress);
       standingBy = false;
     }
     String kept = target.last();
@@ -150,6 +198,13 @@ public final class ShipCommand implements Callable<Integer> {
     for (boolean wait = false; ; wait = !once) {
       String from = feed.last();
       EventFeed.Page.Lines page = feed.nextLines(wait);
+      if (!kept.isEmpty() && ClusterCheck.shared(from, page, feed.last()).isEmpty()) {
+        from =
+            new ClusterCheck(client, acceptedCluster)
+                .resumeAfter(target, from, Gap.of(page.gap()), EventFeed.clusterOf(feed.last()));
+        feed = new EventFeed(client, from);
+        page = feed.nextLines(false);
+      }
       List<ShippedEvent> events = events(page.lines());
       if (wait && !feed.scope().isEmpty() && !feed.scope().equals(target.scope())) {
         return false; // The key has changed, and empty pages took the feed past the target's
@@ -159,6 +214,9 @@ public final class ShipCommand implements Callable<Integer> {
         scopes.requireUnfiltered(target, from, feed, events.size());
       } else {
         say("not all events are there: " + page.gap());
+        if (Gap.of(page.gap()).lost()) {
+          progress.lost();
+        }
       }
       long next =
           events.isEmpty()
@@ -167,12 +225,19 @@ public final class ShipCommand implements Callable<Integer> {
       if (scopes.rewinds(target, kept, feed.scope(), next)) {
         return false;
       }
-      if (!events.isEmpty()) {
+      // A quiet tenant's cursor must move too, or the expiry of others' events looks like a loss.
+      boolean passed = !kept.isEmpty() && !feed.scope().isEmpty() && !kept.equals(feed.last());
+      if (!events.isEmpty() || passed) {
         target.put(kept, events, feed.last());
         kept = feed.last();
         lastFailure = "";
         pauseMillis = PAUSE_MILLIS_MIN;
-      } else if (once) {
+      }
+      progress.stepped();
+      if (feed.isAtEnd()) {
+        progress.caughtUp();
+      }
+      if (once && events.isEmpty()) {
         return true;
       }
     }

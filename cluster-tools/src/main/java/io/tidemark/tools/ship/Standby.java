@@ -25,16 +25,23 @@ final class Standby {
   }
 
   /** Returns once there are pending events and the cursor has stopped advancing. */
-  void awaitTakeover(Target target) throws IOException, InterruptedException {
+  void awaitTakeover(Target target, Progress progress) throws IOException, InterruptedException {
     String before = target.seen();
     while (true) {
-      if (!new EventFeed(client, before).nextLines(true).lines().isEmpty()) {
+      EventFeed feed = new EventFeed(client, before);
+      boolean pending = !feed.nextLines(true).lines().isEmpty();
+      if (pending) {
         TimeUnit.MILLISECONDS.sleep(silenceMillisMax);
         String now = target.seen();
         if (now.equals(before)) {
           return;
         }
         before = now;
+      }
+      progress.stepped();
+      if (feed.isAtEnd()
+          && (!pending || EventFeed.numberOf(before) >= EventFeed.numberOf(feed.last()))) {
+        progress.caughtUp();
       }
     }
   }

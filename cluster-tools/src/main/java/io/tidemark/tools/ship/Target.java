@@ -42,8 +42,13 @@ public interface Target extends AutoCloseable {
     return Optional.empty();
   }
 
+  /** Reads back the id of each cluster's newest stored event; empty if that is impossible. */
+  default Optional<List<String>> newestOfEachCluster() throws IOException {
+    return inventory("").map(Inventory::newestOfEachCluster);
+  }
+
   /**
-   * Stores events atomically.
+   * Stores events atomically. Without events, it only moves the cursor.
    *
    * @param before the expected current cursor
    * @param last the new cursor: the last of these events, or a later one that this key can't read

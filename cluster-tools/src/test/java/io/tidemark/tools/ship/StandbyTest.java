@@ -1,6 +1,7 @@
 package io.tidemark.tools.ship;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.nimbusds.jose.JOSEException;
 import io.tidemark.server.FakeNode;
@@ -64,7 +65,9 @@ final class StandbyTest {
       node.first("");
       Options options = new Options();
       new CommandLine(options).parseArgs("--endpoints", node.url());
-      new Standby(options.client, 1).awaitTakeover(target);
+      Progress progress = new Progress(() -> 0);
+      new Standby(options.client, 1).awaitTakeover(target, progress);
+      assertTrue(progress.metrics().contains("lag_seconds 0"), progress::metrics);
       assertEquals(4, node.calls().size(), "one without an event, and one for each look");
     }
     assertEquals(1, target.places.size());

@@ -285,7 +285,9 @@ final class EventsResource {
   /** Formats a notice of missing events. Event ids need no JSON escaping. */
   private static String notice(Missing missing) {
     String common = missing.common().map(",\"common\":\"%s\""::formatted).orElse("");
-    return "{\"%s\":{\"after\":\"%s\"%s}}".formatted(missing.sort(), missing.after(), common);
+    String lineage = missing.lineage().map(",\"lineage\":\"%s\""::formatted).orElse("");
+    return "{\"%s\":{\"after\":\"%s\"%s}}"
+        .formatted(missing.sort(), missing.after(), common + lineage);
   }
 
   private EventService events() {

@@ -253,9 +253,11 @@ public final class EventService {
       return new Position(number + 1, Optional.empty());
     }
     if (number < head.first()) {
-      Missing lost = new Missing("lost", id, Optional.empty());
+      Missing lost = new Missing("lost", id, Optional.empty(), lineage(view));
+      boolean foreign = number > 0 && lost.lineage().isEmpty() && !id.equals(idOf(view, number));
       return new Position(
-          head.first(), number + 1 == head.first() ? Optional.empty() : Optional.of(lost));
+          head.first(),
+          number + 1 == head.first() && !foreign ? Optional.empty() : Optional.of(lost));
     }
     return fork(view, head, id);
   }
@@ -275,7 +277,16 @@ public final class EventService {
     EventRecord last = view.table(EventRecord.TABLE).get(common[0]);
     return new Position(
         common[0] + 1,
-        Optional.of(new Missing("forked", id, Optional.ofNullable(last).map(EventService::idOf))));
+        Optional.of(
+            last == null
+                ? new Missing("forked", id, Optional.empty(), lineage(view))
+                : new Missing("forked", id, Optional.of(idOf(last)), Optional.empty())));
+  }
+
+  /** Returns the id of the original cluster, if this one was restored. */
+  private static Optional<String> lineage(View view) {
+    return Optional.of(view.cluster().lineage())
+        .filter(id -> !id.equals(view.cluster().clusterId()));
   }
 
   /** Returns the id of an event number, even if the event is not stored. */
@@ -321,8 +332,10 @@ public final class EventService {
    * @param sort {@code lost} if the events in between are no longer retained; {@code forked} if
    *     this cluster never had the event, because it was restored from a backup
    * @param common for a fork, the last event that both histories share; empty if unknown
+   * @param lineage the original cluster, if this one was restored and {@code common} is empty
    */
-  public record Missing(String sort, String after, Optional<String> common) {}
+  public record Missing(
+      String sort, String after, Optional<String> common, Optional<String> lineage) {}
 
   /**
    * A node's signed statement about the event hash chain.

@@ -105,14 +105,16 @@ final class EventServiceTest {
     String future = EventChain.id(FakeLog.CLUSTER_ID, 1_000_000);
     assertEquals(
         new Page(
-            Optional.of(new Missing("forked", future, Optional.of(last.id()))),
+            Optional.of(new Missing("forked", future, Optional.of(last.id()), Optional.empty())),
             List.of(),
             last.id(),
             false),
         after(future, ALL));
     String other = EventChain.id("00000000-0000-4000-8000-000000000001", 2);
     Page page = after(other, ALL);
-    assertEquals(Optional.of(new Missing("forked", other, Optional.empty())), page.missing());
+    assertEquals(
+        Optional.of(new Missing("forked", other, Optional.empty(), Optional.empty())),
+        page.missing());
     assertEquals(all(), page.events());
   }
 

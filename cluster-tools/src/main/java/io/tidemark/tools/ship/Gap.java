@@ -1,0 +1,24 @@
+package io.tidemark.tools.ship;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+
+/**
+ * A node's notice that a page doesn't directly follow the cursor.
+ *
+ * @param lost whether the cursor is older than the retained events; otherwise it is a fork
+ * @param common the last event that both sides of a fork share; empty if unknown
+ * @param lineage the original cluster, if this one was restored and knows no common event
+ */
+record Gap(boolean lost, String common, String lineage) {
+
+  private static final JsonMapper MAPPER = new JsonMapper();
+
+  static Gap of(String line) throws JsonProcessingException {
+    JsonNode notice = MAPPER.readTree(line);
+    boolean lost = notice.has("lost");
+    JsonNode fields = notice.path(lost ? "lost" : "forked");
+    return new Gap(lost, fields.path("common").asText(), fields.path("lineage").asText());
+  }
+}
