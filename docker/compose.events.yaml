@@ -15,7 +15,7 @@ services:
   ship:
     image: ${TIDEMARK_IMAGE:-tidemark:latest}
     depends_on: [events-key, events-database]
-    command: ["ship", "--to", "postgresql://tidemark@events-database/tidemark"]
+    command: ["ship", "--metrics", "0.0.0.0:9464", "--to", "postgresql://tidemark@events-database/tidemark"]
     environment:
       TIDEMARK_ENDPOINTS: http://n1:8080,http://n2:8080,http://n3:8080
       TIDEMARK_API_KEY_FILE: /run/tidemark/cluster-auditor.key

@@ -890,6 +890,32 @@ tests:
         exp_samples:
           - {labels: 'ALERTS{alertname="TidemarkHttpsCertificateEndsSoon", alertstate="firing", node="n1", job="tidemark", severity="warning"}', value: 1}
 
+  - name: a shipper that is dead, gone, hung or has lost events alerts once, unless its standby took over
+    interval: 1m
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x20'}
+      - {series: 'up{job="tidemark-shipper", target="dead", instance="a"}', values: '0x20'}
+      - {series: 'up{job="tidemark-shipper", target="gone", instance="a"}', values: '1 stale'}
+      - {series: 'tidemark_ship_lag_seconds{job="tidemark-shipper", target="gone", instance="a"}', values: '0 stale'}
+      - {series: 'up{job="tidemark-shipper", target="hung", instance="a"}', values: '1x20'}
+      - {series: 'tidemark_ship_lag_seconds{job="tidemark-shipper", target="hung", instance="a"}', values: '0+60x20'}
+      - {series: 'up{job="tidemark-shipper", target="lost", instance="a"}', values: '1x20'}
+      - {series: 'tidemark_ship_lag_seconds{job="tidemark-shipper", target="lost", instance="a"}', values: '30x20'}
+      - {series: 'tidemark_ship_loss_age_seconds{job="tidemark-shipper", target="lost", instance="a"}', values: '0 Inf'}
+      - {series: 'up{job="tidemark-shipper", target="pair", instance="a"}', values: '0x20'}
+      - {series: 'up{job="tidemark-shipper", target="pair", instance="b"}', values: '1x20'}
+      - {series: 'tidemark_ship_lag_seconds{job="tidemark-shipper", target="pair", instance="b"}', values: '30x20'}
+      - {series: 'tidemark_ship_loss_age_seconds{job="tidemark-shipper", target="pair", instance="b"}', values: 'Inf'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 4m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 9m
+        exp_samples:
+          - {labels: 'ALERTS{alertname="TidemarkEventsNotShipped", alertstate="firing", target="dead", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkEventsNotShipped", alertstate="firing", target="gone", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkEventsNotShipped", alertstate="firing", target="hung", severity="critical"}', value: 1}
+          - {labels: 'ALERTS{alertname="TidemarkEventsNotShipped", alertstate="firing", target="lost", severity="critical"}', value: 1}
+
   - name: an API key that ends within a week alerts once for all nodes
     interval: 1m
     input_series:

@@ -447,6 +447,18 @@ groups:
           summary: "the HTTPS certificate of {{ $labels.node }}, or one of its CAs, expires in {{ $value | humanizeDuration }}"
           action: "Replace its certificate and key files, which it reloads within a minute."
 
+      - alert: TidemarkEventsNotShipped
+        # One working shipper for a target is enough. The range covers a pod that is no longer scraped.
+        expr: >-
+          count by (target) (last_over_time(up{job="tidemark-shipper"}[1d]))
+          unless count by (target) (tidemark_ship_lag_seconds{job="tidemark-shipper"} < 120)
+          or count by (target) (min_over_time(tidemark_ship_loss_age_seconds{job="tidemark-shipper"}[1h]) < 600)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "the shipper is down or more than 2 minutes behind, or audit events expired before it shipped them"
+          action: "Read the log of tidemark ship; see docs/guides/shipping-events.md#monitor-the-shipper."
+
       - alert: TidemarkApiKeyEndsSoon
         expr: min by (tenant) (tidemark_api_key_expiry_seconds{job="tidemark"}) < 7 * 86400
         for: 5m

@@ -33,7 +33,7 @@ metadata:
   {{- include "tidemark.metadata" (list . "" "metrics") | nindent 2 }}
     {{- with .Values.metrics.prometheusRule.labels }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- /* The file is a link to the rules of the Compose setup. */}}
-{{- $spec := .Files.Get "files/alerts.yaml" | required "files/alerts.yaml is missing" | replace "job=\"tidemark\"" (printf "job=%q" .Values.metrics.job) | fromYaml }}
+{{- $spec := .Files.Get "files/alerts.yaml" | required "files/alerts.yaml is missing" | replace "job=\"tidemark-shipper\"" (printf "job=%q" (print .Values.metrics.job "-shipper")) | replace "job=\"tidemark\"" (printf "job=%q" .Values.metrics.job) | fromYaml }}
 {{- if not $spec.groups }}
 {{- fail "files/alerts.yaml has no rules; in a checkout without symbolic links, replace it with a copy of docker/prometheus/alerts.yaml" }}
 {{- end }}
