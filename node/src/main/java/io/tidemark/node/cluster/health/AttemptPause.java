@@ -21,4 +21,9 @@ final class AttemptPause {
     endMillis = nowMillis + pauseMillis;
     return true;
   }
+
+  void reset() {
+    pauseMillis = 0;
+    endMillis = 0;
+  }
 }

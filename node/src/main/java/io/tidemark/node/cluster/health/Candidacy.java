@@ -22,6 +22,7 @@ public final class Candidacy {
   private long abstainUntilMillis;
   private long unfitUntilMillis;
   private long committedAsLeader;
+  private boolean replaced;
   private String reason = "";
 
   public Candidacy(long electionMillisMax) {
@@ -31,6 +32,7 @@ public final class Candidacy {
   /** Records that this leader is about to give way. */
   synchronized void withdraw(String reason, long commitIndex) {
     this.reason = reason;
+    replaced = false;
     committedAsLeader = commitIndex;
     abstainUntilMillis = nowMillis + abstainMillisMax;
     unfitUntilMillis = nowMillis + UNFIT_MILLIS;
@@ -44,12 +46,17 @@ public final class Candidacy {
     if (leads) {
       committedAsLeader = commitIndex;
     } else if (commitIndex > committedAsLeader) {
-      abstainUntilMillis = 0;
+      replaced = true;
     }
   }
 
   synchronized boolean isAllowed() {
-    return nowMillis >= abstainUntilMillis;
+    return replaced || nowMillis >= abstainUntilMillis;
+  }
+
+  /** Returns whether another leader has committed since this one last gave way. */
+  synchronized boolean wasReplaced() {
+    return replaced;
   }
 
   /** Returns why this member recently gave way, or an empty string. */

@@ -5,6 +5,7 @@ import io.tidemark.node.cluster.peer.LinkState;
 import io.tidemark.node.cluster.peer.MemberHealth;
 import io.tidemark.replica.AppendStreams;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +69,10 @@ public final class LeaderNetworkWatch {
     final Standstill commits = new Standstill();
     final Map<NodeName, Follower> followers = new HashMap<>();
     long cutOffMillis;
+
+    /** The voters that were asked to take over, in order. */
+    final List<NodeName> asked = new ArrayList<>();
+
     long resignAtMillis = Long.MAX_VALUE;
 
     Term(long number) {
@@ -100,6 +105,10 @@ public final class LeaderNetworkWatch {
     long leading = raft.leadingTerm();
     if (leading != term.number) {
       term = new Term(leading);
+    }
+    if (leading < 0 && candidacy.wasReplaced()) {
+      // Resigning has helped, so it need not wait if this member is elected and fails again.
+      resignations.reset();
     }
     if (leading >= 0 && term.resignAtMillis == Long.MAX_VALUE && !raft.hasJointConfiguration()) {
       Map<NodeName, Long> stored = new HashMap<>(raft.matchIndexes(electionMillisMax));
@@ -164,8 +173,14 @@ public final class LeaderNetworkWatch {
     Optional<NodeName> successor =
         successors.stream()
             .filter(voter -> !transfers.needsArchive() || peers.of(voter).archiveFault().isEmpty())
-            .max(peers.byFitness().thenComparing(voter -> stored.getOrDefault(voter, -1L)));
-    if (successor.isPresent() && handOvers.tryAttempt(nowMillis)) {
+            .max(
+                Comparator.comparing((NodeName voter) -> !term.asked.contains(voter))
+                    .thenComparing(peers.byFitness())
+                    .thenComparing(voter -> stored.getOrDefault(voter, -1L)));
+    // The first transfer is retried without a pause, because its successor may just have been busy.
+    if (successor.isPresent() && (term.asked.size() == 1 || handOvers.tryAttempt(nowMillis))) {
+      term.asked.add(successor.get());
+      term.cutOffMillis = 0;
       withdraw("requests between it and the other voters failed", List.of(successor.get()));
       transfers.transferTo(successor.get());
     }

@@ -12,6 +12,9 @@ final class Link {
   private long smallMillis;
   private long largeMillis;
 
+  /** On a congested link, large requests are late but don't fail. */
+  private boolean largeFailed;
+
   /** After an outage this lies ahead, because the large requests need time to reconnect. */
   private long largeExpectedFromMillis;
 
@@ -31,6 +34,11 @@ final class Link {
   void respondedToLarge(long nowMillis) {
     largeMillis = nowMillis;
     largeExpectedFromMillis = nowMillis;
+    largeFailed = false;
+  }
+
+  void largeFailed() {
+    largeFailed = true;
   }
 
   long smallSilentMillis(long nowMillis) {
@@ -45,7 +53,7 @@ final class Link {
     if (smallSilentMillis(nowMillis) >= SILENCE_MILLIS) {
       return Optional.of(LinkState.DOWN);
     }
-    return smallMillis - largeExpectedFromMillis >= SILENCE_MILLIS
+    return largeFailed && smallMillis - largeExpectedFromMillis >= SILENCE_MILLIS
         ? Optional.of(LinkState.LOSES_LARGE_PACKETS)
         : Optional.empty();
   }

@@ -44,6 +44,11 @@ public final class PeerHealth {
     link(peer).respondedToLarge(nowMillis);
   }
 
+  /** Records that a request that fills a packet has failed or timed out. */
+  public synchronized void largeFailed(NodeName peer) {
+    link(peer).largeFailed();
+  }
+
   /** Records the response to a small request. */
   public synchronized void responded(NodeName peer, MemberHealth report, long tookMillis) {
     link(peer).respondedToSmall(nowMillis);
@@ -83,9 +88,11 @@ public final class PeerHealth {
   public Comparator<NodeName> byFitness() {
     return Comparator.comparing(
         this::of,
-        Comparator.comparing(MemberHealth::working)
+        Comparator.comparing(
+                (MemberHealth report) -> !report.equals(MemberHealth.UNKNOWN) && !report.stalled())
             .thenComparing(report -> report.archiveFault().isEmpty())
-            .thenComparing(MemberHealth::fitToLead));
+            .thenComparing(MemberHealth::soundDiskAndNetwork)
+            .thenComparing(MemberHealth::working));
   }
 
   /** Returns the reports that are at most two seconds old. */

@@ -106,12 +106,20 @@ public final class ProgressWatch {
     notFlushed.poll(flushed, last > flushed);
     stalledMillis = Math.max(notApplied.millis(), notFlushed.millis());
     cutOffMillis = isCutOffFromLeader() ? cutOffMillis + POLL_MILLIS : 0;
-    stall = stalledMillis() >= STALLED_MILLIS || missesNewLeader() ? describeStall() : "";
+    stall =
+        stalledMillis() >= STALLED_MILLIS || missesNewLeader() || isStillCutOff()
+            ? describeStall()
+            : "";
 
     long written = raft.snapshotProgress();
     snapshot.poll(written, written >= 0);
     candidacy.poll(raft.self().equals(raft.leader()), Math.max(committed, peers.appliedIndex()));
     raft.allowCandidacy(!hangs(applying) && candidacy.isAllowed());
+  }
+
+  /** A member that gave way needs no further proof that its network is broken. */
+  private boolean isStillCutOff() {
+    return cutOffMillis > 0 && !candidacy.gaveWay().isEmpty();
   }
 
   /** If all members lose large packets, they stay ready, because small requests still succeed. */
@@ -153,9 +161,8 @@ public final class ProgressWatch {
     if (hangs(applying)) {
       return "it has been unable to apply its log for %d s; check its disk".formatted(seconds);
     }
-    if (cutOffMillis >= STALLED_MILLIS) {
-      return "its requests to the leader have failed for %d s; check the firewall and the MTU between them"
-          .formatted(cutOffMillis / 1_000);
+    if (cutOffMillis > 0) {
+      return "its requests to the leader fail; check the firewall and the MTU between them";
     }
     return behindPeers
         ? "it has been behind the other members for %d s without advancing; unless it is downloading a snapshot, check its disk and network"

@@ -77,6 +77,7 @@ record RollCallProbes(
         .handle(
             (response, thrown) -> {
               if (thrown != null) {
+                health.largeFailed(member);
                 largeClient.disconnect(address);
               } else if (division.clusterId().equals(response.clusterId())) {
                 health.respondedToLarge(member);

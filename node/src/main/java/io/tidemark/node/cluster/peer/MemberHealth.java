@@ -92,8 +92,12 @@ public record MemberHealth(
 
   /** Returns whether leadership may be handed to this member. */
   public boolean fitToLead() {
-    return working
-        && !slow()
+    return working && soundDiskAndNetwork();
+  }
+
+  /** Unlike {@link #fitToLead}, this stays true while the member waits for a sick leader. */
+  public boolean soundDiskAndNetwork() {
+    return !slow()
         && gaveWay.isEmpty()
         && count(LinkState.LOSES_LARGE_PACKETS) <= count(LinkState.WORKS);
   }

@@ -36,6 +36,7 @@ final class LeaderNetworkWatchTest {
   private final Set<NodeName> withoutArchive = new HashSet<>();
   private boolean reporting = true;
   private boolean largePacketsArrive = true;
+  private boolean congested;
   private long logWaitMillis;
   private long followersApplied;
 
@@ -121,7 +122,12 @@ final class LeaderNetworkWatchTest {
   @Test
   void anUnreachableLeaderTransfersWithGrowingPausesAndNeverResigns() {
     links.put("n1", LinkState.DOWN);
-    for (long seconds : new long[] {3, 30, 60, 120, 240, 480, 600, 600}) {
+    pass(3_000);
+    assertActions("transfer n2");
+    pass(3_000);
+    assertActions("transfer n2", "transfer n3");
+    raft.actions.clear();
+    for (long seconds : new long[] {27, 60, 120, 240, 480, 600, 600}) {
       pass(1_000 * seconds - 100);
       assertActions();
       pass(100);
@@ -136,7 +142,7 @@ final class LeaderNetworkWatchTest {
     pass(6_000);
     loseAppend(2_000);
     pass(5_000);
-    assertActions("transfer n2", "resign 1");
+    assertActions("transfer n2", "transfer n3", "resign 1");
   }
 
   @Test
@@ -206,6 +212,37 @@ final class LeaderNetworkWatchTest {
     assertEquals(Map.of(), progress.health().links());
   }
 
+  @Test
+  void largeRequestsThatAreOnlyLateDoNotShortenTheWait() {
+    congested = true;
+    largePacketsArrive = false;
+    loseAppend(1_000_000);
+    pass(20_000);
+    assertActions();
+  }
+
+  @Test
+  void aLeaderThatWasReplacedAndIsElectedAgainResignsWithoutAPause() {
+    resign();
+    raft.append();
+    raft.commitAndApply();
+    pass(100);
+    raft.leader = FakeRaft.N1;
+    raft.term = 3;
+    loseAppend(0);
+    pass(5_100);
+    assertActions("resign 1", "resign 3");
+  }
+
+  @Test
+  void aFormerLeaderThatCannotReachItsSuccessorIsStalledAtOnce() {
+    largePacketsArrive = false;
+    resign();
+    raft.leader = N2;
+    pass(100);
+    assertTrue(progress.isLeftBehind());
+  }
+
   private void resign() {
     loseAppend(0);
     pass(5_000);
@@ -237,6 +274,8 @@ final class LeaderNetworkWatchTest {
     }
     if (largePacketsArrive) {
       peers.respondedToLarge(follower);
+    } else if (!congested) {
+      peers.largeFailed(follower);
     }
   }
 

@@ -130,7 +130,7 @@ final class ProgressWatchTest {
     pass(12_000);
     assertEquals("", watch.stall());
     pass(1_000);
-    assertStall("its requests to the leader have failed");
+    assertStall("its requests to the leader fail");
     assertFalse(watch.isLeftBehind());
     peers.responded(
         FakeRaft.N3,
