@@ -1,6 +1,7 @@
 package io.tidemark.encoding;
 
 import static io.tidemark.encoding.Codec.FLAG;
+import static io.tidemark.encoding.Codec.NUMBER;
 import static io.tidemark.encoding.ValueEncoding.CLUSTER_SECRET;
 import static io.tidemark.encoding.ValueEncoding.DETAILS;
 import static io.tidemark.encoding.ValueEncoding.INCARNATION;
@@ -15,6 +16,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.incarnation.IncarnationCommand.FinishUpgrade;
 import io.tidemark.core.incarnation.IncarnationCommand.RegisterIncarnation;
 import io.tidemark.core.incarnation.IncarnationCommand.ReportClock;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineCommand.RaiseHighWaterMark;
 import io.tidemark.core.line.LineCommand.ReserveRange;
 import io.tidemark.core.line.LineCommand.SealRange;
@@ -97,7 +99,8 @@ final class CommandEncoding {
                 f.number(ReserveRange::countWanted),
                 f.optional(WINDOW, ReserveRange::period, TimeWindow.EMPTY),
                 f.optional(FLAG, ReserveRange::late, false),
-                f.optional(DETAILS, ReserveRange::details, DocumentDetails.NONE)));
+                f.optional(DETAILS, ReserveRange::details, DocumentDetails.NONE),
+                f.optional(NUMBER, ReserveRange::dateEndMillis, LineCommand.NO_DATE_END)));
     union.add(
         "seal",
         SealRange.class,

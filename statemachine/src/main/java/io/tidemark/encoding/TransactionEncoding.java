@@ -20,6 +20,7 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.command.Outcome;
 import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.RangeKey;
 import io.tidemark.core.namespace.ReservedCapacityRecord;
 import io.tidemark.core.state.OneRow;
@@ -59,7 +60,8 @@ final class TransactionEncoding {
                   f.field(WINDOW, Place::window),
                   f.optional(DETAILS, Place::details, DocumentDetails.NONE),
                   f.withPrevious(FLAG, Place::dated, false),
-                  f.withPrevious(TEXTS, Place::ids, List.of())));
+                  f.withPrevious(TEXTS, Place::ids, List.of()),
+                  f.optional(NUMBER, Place::dateEndMillis, LineCommand.NO_DATE_END)));
 
   private static final Codec<Wanted> WANTED =
       array(

@@ -497,6 +497,8 @@ final class GoldenFilesTest {
     goldens.add(entry("entry-put-immediate-retention", 11, RegisterSamples.IMMEDIATE_RETENTION));
     goldens.add(entry("entry-registry-import-overwrite", 11, RegisterSamples.OVERWRITE));
     goldens.add(extended(RegisterSamples.SHORTENED));
+    goldens.add(entry("entry-reserve-date-end", 11, RegisterSamples.reservationWithDateEnd()));
+    goldens.add(entry("entry-tx-commit-date-end", 11, RegisterSamples.commitWithDateEnd()));
   }
 
   private static void addTenants(List<Golden<?>> goldens) throws IOException {

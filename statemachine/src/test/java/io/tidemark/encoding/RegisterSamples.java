@@ -200,6 +200,17 @@ final class RegisterSamples {
             Samples.ORDERS, NamespaceRule.of(restricted), Precondition.none()));
   }
 
+  static Command reservationWithDateEnd() {
+    return new LineCommand.ReserveRange(
+        Samples.ORDERS, 4, LABEL, 1, 1, PERIOD, false, DETAILS, PERIOD.endMillis());
+  }
+
+  static Command commitWithDateEnd() {
+    var place =
+        new TransactionCommand.Place(LABEL, PERIOD, DETAILS, false, List.of(), PERIOD.endMillis());
+    return new TransactionCommand.Commit("t-1", List.of(place), 1, IssueScope.ALL);
+  }
+
   static List<Outcome> level7Outcomes() {
     return List.of(
         new RegisterOutcome.Imported(490, 3, 7, 2),

@@ -184,6 +184,11 @@ final class IssuingProcess {
     knownReplicatedMillis = Math.max(knownReplicatedMillis, replicatedTimeMillis);
   }
 
+  /** Returns the end of a date that this process chooses now. A date lasts a simulated hour. */
+  long dateEndMillis() {
+    return new SimulatedCalendar(0).at(knownReplicatedMillis).window().endMillis();
+  }
+
   /**
    * Returns the window end to request. It is some time after the earliest start, which is in the
    * future if the time line was used up early. It is capped at the bound after the last known

@@ -245,6 +245,7 @@ final class Ledger {
   private void checkReply(Envelope envelope, Reply reply, SimulatedStore after) {
     times.passed(envelope, reply);
     LateCommits.check(envelope.command(), reply, after.cluster().featureLevel(), coverage);
+    DateEnds.check(envelope.command(), reply);
     if (register.decided(envelope.command(), reply)) {
       return;
     }

@@ -93,6 +93,8 @@ enum Mutant {
   HOLD_IGNORED(BrokenRegister.IGNORES_HOLDS, Invariant.HELD_UNTIL_RESUMED),
   /** See {@link BrokenRegister#IGNORES_DATES}. */
   DATE_IGNORED(BrokenRegister.IGNORES_DATES, Invariant.DATES_IN_ORDER),
+  /** See {@link DateEnds#IGNORED}. */
+  DATE_END_IGNORED(DateEnds.IGNORED, Invariant.DATE_NOT_ENDED),
   /** See {@link BrokenRegister#IGNORES_CLOSING}. */
   CLOSING_IGNORED(BrokenRegister.IGNORES_CLOSING, Invariant.CLOSED_BOOKS_UNCHANGED),
   /** See {@link BrokenRegister#SKIPS_RETENTION_WAIT}. */

@@ -90,9 +90,14 @@ enum RegisterNamespace {
   }
 
   Command bind(long generation, String ref, DocumentDetails details) {
+    return bind(generation, ref, details, LineCommand.NO_DATE_END);
+  }
+
+  Command bind(long generation, String ref, DocumentDetails details, long dateEndMillis) {
     return new IdempotentCommand.BindRef(
         ref,
-        new LineCommand.ReserveRange(id(), generation, label(), 1, 1, period(), false, details));
+        new LineCommand.ReserveRange(
+            id(), generation, label(), 1, 1, period(), false, details, dateEndMillis));
   }
 
   ForeignValue value(long value, DocumentDetails details) {

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class RegisterWorkload {
 
   private static final int REFS = 16;
+  private static final int UNDATED_REFS = 2;
   private static final int FOREIGN_VALUES = 12;
 
   private final Chance chance;
@@ -68,13 +69,13 @@ final class RegisterWorkload {
           known == null
               ? namespace.create()
               : namespace.isGapless()
-                  ? ofGapless(namespace, known.generation())
+                  ? ofGapless(namespace, known.generation(), process.dateEndMillis())
                   : ofExpiring(namespace, known);
       process.proposer().propose(command, OutcomeCallback.IGNORED);
     }
   }
 
-  private Command ofGapless(RegisterNamespace namespace, long generation) {
+  private Command ofGapless(RegisterNamespace namespace, long generation, long dateEndMillis) {
     return switch (chance.between(0, 16)) {
       case 0 -> cancel(namespace);
       case 1, 2, 3 -> importing(namespace, generation);
@@ -113,7 +114,11 @@ final class RegisterWorkload {
               new Precondition.AtGeneration(generation));
       default -> {
         int ref = chance.between(1, REFS);
-        yield namespace.bind(generation, ref(ref), details(series(ref)));
+        yield namespace.bind(
+            generation,
+            ref(ref),
+            details(series(ref)),
+            ref > REFS - UNDATED_REFS ? dateEndMillis : LineCommand.NO_DATE_END);
       }
     };
   }

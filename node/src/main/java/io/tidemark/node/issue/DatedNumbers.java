@@ -176,7 +176,7 @@ public final class DatedNumbers {
                       Instant.ofEpochMilli(endMillis),
                       PeriodAdvice.afterEnd(namespace, endMillis, false, now))));
     }
-    Command command = placement.reservation(namespace, count);
+    Command command = placement.reservation(namespace, count, context.applied()::featureLevel);
     long begun = context.nanos().getAsLong();
     Proposal proposal =
         context.proposer().propose(command, RequestContext.ofNode(namespace.tenant())).join();
@@ -195,9 +195,20 @@ public final class DatedNumbers {
               printing.epoch().getAsLong(),
               reserved.details()));
     }
-    boolean periodEnded =
+    boolean outside =
         !placement.dated() && ReservationResult.isOutsidePeriod(proposal, context.periodClock());
-    return periodEnded || ReservationResult.isStale(proposal)
+    if (outside
+        && Placement.of(
+                namespace,
+                null,
+                placement.details().series(),
+                context.periodClock().replicatedMillis(),
+                false)
+            instanceof Result.Success<Placement>(Placement later)
+        && !later.equals(placement)) {
+      return reserve(namespace, rule, later, count); // The period or date ended in flight.
+    }
+    return outside || ReservationResult.isStale(proposal)
         ? null
         : Result.failure(refusal(proposal, span));
   }

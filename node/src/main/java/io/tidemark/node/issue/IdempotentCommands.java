@@ -124,7 +124,9 @@ final class IdempotentCommands {
           yield Finish.with(mistyped);
         }
         LineCommand.ReserveRange reservation =
-            placement.correcting(request.corrects()).reservation(namespace, request.count());
+            placement
+                .correcting(request.corrects())
+                .reservation(namespace, request.count(), context.applied()::featureLevel);
         Command command =
             request.idempotency() instanceof Idempotency.ByRef(String ref)
                 ? new IdempotentCommand.BindRef(ref, reservation)

@@ -176,8 +176,9 @@ final class IdempotentRequest {
       Proposal proposal = context.proposer().propose(step.command(), request.context()).join();
       if (request.date() == null
           && ReservationResult.isOutsidePeriod(proposal, context.periodClock())
-          && !caughtUp) {
-        return CatchUp.TO_PROPOSE; // The entry showed that the period has ended; try the next one.
+          && commands.firstStep(request, step.namespace()) instanceof Propose later
+          && !later.command().equals(step.command())) {
+        return proposeUntilDecided(later); // The reply showed that the period or date has ended.
       }
       String detail;
       switch (proposal) {

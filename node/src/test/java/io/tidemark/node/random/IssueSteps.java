@@ -1,13 +1,18 @@
 package io.tidemark.node.random;
 
+import io.tidemark.core.document.RefKey;
+import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.Numbering;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceKey;
+import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.service.Idempotency;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.IssuedIds;
 import io.tidemark.node.service.request.ProblemException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +41,16 @@ final class IssueSteps {
 
   static Step byKey(Dice dice) {
     return generate(dice, dice.pick(1, 1, 2), new Idempotency.ByKey("k" + dice.below(6)));
+  }
+
+  /** Requests a document on a day that the node learns of only from the reply. */
+  static Step onTheNextDay(Dice dice) {
+    Step request = byRef(dice);
+    return client -> {
+      client.note("a day passes without an entry");
+      client.cluster().clock.pass(Duration.ofDays(1).toMillis());
+      request.run(client);
+    };
   }
 
   static Step cancel(Dice dice) {
@@ -120,9 +135,31 @@ final class IssueSteps {
                 if (!issued.replayed() && ruleBefore.equals(cluster.liveSequence(key))) {
                   ruleBefore.ifPresent(
                       rule -> checkRestrictions(rule.numbering(), issued, particulars.series()));
+                  if (!particulars.dated() && !owner.ref().isEmpty()) {
+                    ruleBefore
+                        .filter(SequenceRule::needsDate)
+                        .ifPresent(rule -> checkDate(cluster, key, rule, owner.ref()));
+                  }
                 }
               });
     };
+  }
+
+  private static void checkDate(Cluster cluster, NamespaceKey key, SequenceRule rule, String ref) {
+    if (cluster.log().read(view -> view.cluster().featureLevel()) < FeatureLevel.DATE_ENDS) {
+      return;
+    }
+    RefKey refKey = RefKey.of(cluster.issuing(key), ref);
+    RefRecord stored =
+        cluster
+            .log()
+            .read(view -> Optional.ofNullable(view.table(RefRecord.TABLE).get(refKey)))
+            .orElseThrow();
+    String today =
+        PeriodCalendar.require(key.name(), rule).dateAt(stored.boundMillis(), null, rule);
+    if (!stored.details().date().equals(today)) {
+      throw new Violation("an undated ref gets the date of its entry", stored + " on " + today);
+    }
   }
 
   private static void checkRestrictions(Numbering rule, IssuedIds issued, String series) {

@@ -186,6 +186,9 @@ final class ScriptWriter {
     if (dice.percent(hasHistory ? 80 : 10)) {
       leaving(Dice.OTHER_TENANT);
     }
+    dice.refocus();
+    mostlyNewSequence();
+    steps.add(IssueSteps.onTheNextDay(dice));
     return List.copyOf(steps);
   }
 

@@ -11,6 +11,7 @@ import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.template.Template;
+import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +121,17 @@ public final class DetailRules {
         : Rejected.of(
             RejectionReason.BAD_COMMAND,
             "'%s' is not a date of period '%s'".formatted(details.date(), label));
+  }
+
+  /** Returns a rejection if the proposer chose the date and it has ended since, or null. */
+  static @Nullable Rejected ended(LineCommand.ReserveRange command, long nowMillis) {
+    long endMillis = command.dateEndMillis();
+    return endMillis == LineCommand.NO_DATE_END || nowMillis < endMillis
+        ? null
+        : Rejected.of(
+            RejectionReason.CLOCK_OUT_OF_BOUNDS,
+            "the node chose the date %s, which ended at %s; retry the request"
+                .formatted(command.details().date(), Instant.ofEpochMilli(endMillis)));
   }
 
   private static boolean isValid(@Nullable LocalDateTime date) {

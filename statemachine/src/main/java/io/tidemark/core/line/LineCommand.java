@@ -18,6 +18,9 @@ public sealed interface LineCommand extends Command {
   /** How long before a period starts its values may be reserved. */
   long PERIOD_AHEAD_MILLIS_MAX = 60_000;
 
+  /** The {@link ReserveRange#dateEndMillis} of a command whose date, if any, stays valid. */
+  long NO_DATE_END = 0;
+
   /**
    * Reserves the next values of a line for the proposing incarnation. Not idempotent: a retry
    * reserves another range.
@@ -30,6 +33,8 @@ public sealed interface LineCommand extends Command {
    * @param late whether a period that has ended or not begun is acceptable while the rule keeps it
    *     open. Set only if the caller named the period, so that a node with a wrong clock can't
    *     continue an old one
+   * @param dateEndMillis if the proposer chose the date, the replicated time from which that date
+   *     is rejected; otherwise {@link #NO_DATE_END}
    */
   record ReserveRange(
       NamespaceName namespace,
@@ -39,11 +44,28 @@ public sealed interface LineCommand extends Command {
       long countWanted,
       TimeWindow period,
       boolean late,
-      DocumentDetails details)
+      DocumentDetails details,
+      long dateEndMillis)
       implements LineCommand {
+
+    /** For a command without a date, or with the caller's. */
+    public ReserveRange(
+        NamespaceName namespace,
+        long generation,
+        PeriodLabel label,
+        long countMin,
+        long countWanted,
+        TimeWindow period,
+        boolean late,
+        DocumentDetails details) {
+      this(namespace, generation, label, countMin, countWanted, period, late, details, NO_DATE_END);
+    }
 
     @Override
     public int featureLevel() {
+      if (dateEndMillis != NO_DATE_END) {
+        return FeatureLevel.DATE_ENDS;
+      }
       if (!details.equals(DocumentDetails.NONE)) {
         return details.featureLevel();
       }

@@ -231,6 +231,9 @@ public final class LineRules {
     if (refusal == null) {
       refusal = DetailRules.dateRefusal(rule, command.label(), command.details(), needsDate);
     }
+    if (refusal == null) {
+      refusal = DetailRules.ended(command, transition.replicatedTimeMillis());
+    }
     // A node that is still in a past period by mistake learns that from the period's own rules.
     boolean dated = command.late() || !command.details().documentDate().isEmpty();
     return refusal != null || !dated

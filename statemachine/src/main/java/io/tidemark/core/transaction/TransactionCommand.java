@@ -3,6 +3,7 @@ package io.tidemark.core.transaction;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.document.IdempotentCommand;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
@@ -52,16 +53,28 @@ public sealed interface TransactionCommand extends Command {
    * @param window {@link TimeWindow#EMPTY} without reset
    * @param dated whether the caller gave the date, which then also holds for the commit
    * @param ids the IDs that the proposer generated, unless the namespace is a sequence
+   * @param dateEndMillis as in {@link LineCommand.ReserveRange}
    */
   record Place(
       PeriodLabel label,
       TimeWindow window,
       DocumentDetails details,
       boolean dated,
-      List<String> ids) {
+      List<String> ids,
+      long dateEndMillis) {
 
     public Place {
       ids = List.copyOf(ids);
+    }
+
+    /** A place without a date, or with the caller's. */
+    public Place(
+        PeriodLabel label,
+        TimeWindow window,
+        DocumentDetails details,
+        boolean dated,
+        List<String> ids) {
+      this(label, window, details, dated, ids, LineCommand.NO_DATE_END);
     }
 
     /** The current period of a sequence without series or printed dates. */
@@ -71,6 +84,9 @@ public sealed interface TransactionCommand extends Command {
 
     /** Returns the lowest feature level that supports it. */
     public int featureLevel() {
+      if (dateEndMillis != LineCommand.NO_DATE_END) {
+        return FeatureLevel.DATE_ENDS;
+      }
       return Math.max(
           details.featureLevel(),
           dated || !ids.isEmpty() ? FeatureLevel.EXTENDED_ITEMS : FeatureLevel.TRANSACTIONS);
@@ -170,12 +186,11 @@ public sealed interface TransactionCommand extends Command {
 
     @Override
     public int featureLevel() {
-      if (scope.isStated()) {
-        return FeatureLevel.SCOPED_COMMANDS;
-      }
-      return places.stream()
-          .mapToInt(Place::featureLevel)
-          .reduce(TransactionAttempts.featureLevel(attempt), Math::max);
+      int own =
+          scope.isStated()
+              ? FeatureLevel.SCOPED_COMMANDS
+              : TransactionAttempts.featureLevel(attempt);
+      return places.stream().mapToInt(Place::featureLevel).reduce(own, Math::max);
     }
   }
 

@@ -140,7 +140,8 @@ final class TransactionItems {
                 new DocumentDetails(numbers.details().series(), place.details().date())
                     .withCorrects(numbers.details().corrects()),
                 false,
-                List.of())
+                List.of(),
+                place.dateEndMillis())
             : new Place(numbers.label(), numbers.period(), numbers.details(), true, List.of());
     return number(
         item,
@@ -243,6 +244,7 @@ final class TransactionItems {
         item.count(),
         place.window(),
         place.dated(),
-        place.details());
+        place.details(),
+        place.dateEndMillis());
   }
 }

@@ -210,6 +210,9 @@ public final class FeatureLevel {
   /** Enables the count of open transactions by date, which closing the books checks. */
   public static final int OPEN_DATES = 11;
 
+  /** Enables refusing a date that a node chose as the present one, once it has ended. */
+  public static final int DATE_ENDS = 11;
+
   /** Enables the higher limits of tenants and destinations, and the index of keys by tenant. */
   public static final int MANY_TENANTS = 11;
 

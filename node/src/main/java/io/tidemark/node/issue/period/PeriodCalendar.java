@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Optional;
@@ -88,13 +89,26 @@ public final class PeriodCalendar {
       LocalDateTime last = period.end().minusHours(1);
       local = local.isBefore(first) ? first : local.isAfter(last) ? last : local;
     }
+    return local.toLocalDate()
+        + (needsHour(rule, local) ? (local.getHour() < 10 ? "T0" : "T") + local.getHour() : "");
+  }
+
+  /** Returns the end of the {@linkplain #dateAt date at} an instant. It is after that instant. */
+  long dateEndMillis(long millis, SequenceRule rule) {
+    LocalDateTime local = LocalDateTime.ofInstant(Instant.ofEpochMilli(millis), offsetAt(millis));
+    ChronoUnit unit = needsHour(rule, local) ? ChronoUnit.HOURS : ChronoUnit.DAYS;
+    LocalDateTime end = local.truncatedTo(unit).plus(1, unit);
+    while (firstInstant(end) <= millis) { // Local time is repeating.
+      end = end.plus(1, unit);
+    }
+    return firstInstant(end);
+  }
+
+  private static boolean needsHour(SequenceRule rule, LocalDateTime local) {
     LocalDateTime midnight = local.toLocalDate().atStartOfDay();
     Template template = rule.compiled();
-    boolean hourly =
-        rule.periods().reset() == Reset.HOURLY
-            || (template != null && !template.printsSameDate(midnight, midnight.plusHours(1)));
-    return local.toLocalDate()
-        + (hourly ? (local.getHour() < 10 ? "T0" : "T") + local.getHour() : "");
+    return rule.periods().reset() == Reset.HOURLY
+        || (template != null && !template.printsSameDate(midnight, midnight.plusHours(1)));
   }
 
   /** Returns the next span, skipping hours or days that don't exist in local time. */

@@ -7,19 +7,23 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.DocumentId;
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.node.service.DocumentDate;
 import io.tidemark.node.service.request.Problem;
 import io.tidemark.node.service.request.Result;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Where the numbers of a request come from: the period, the series and the date.
  *
  * @param dated whether the caller gave the date
+ * @param dateEndMillis as in {@link LineCommand.ReserveRange}
  */
-public record Placement(PeriodSpan span, DocumentDetails details, boolean dated) {
+public record Placement(
+    PeriodSpan span, DocumentDetails details, boolean dated, long dateEndMillis) {
 
   /**
    * Places a request for a sequence.
@@ -46,7 +50,9 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
     if (date == null) {
       PeriodSpan span = calendar.get().at(nowMillis);
       String today = rule.needsDate() ? calendar.get().dateAt(nowMillis, span.period(), rule) : "";
-      return Result.of(new Placement(span, new DocumentDetails(series, today), false));
+      long endMillis =
+          today.isEmpty() ? LineCommand.NO_DATE_END : calendar.get().dateEndMillis(nowMillis, rule);
+      return Result.of(new Placement(span, new DocumentDetails(series, today), false, endMillis));
     }
     boolean kept = storesDate || rule.needsDate();
     if (!rule.resets() && !kept) {
@@ -59,7 +65,11 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
     // The state machine refuses a closed date, unless the request is a retry.
     boolean sent = kept || namespace.rule().closing().covers(date.day());
     return Result.of(
-        new Placement(span, new DocumentDetails(series, sent ? date.toString() : ""), true));
+        new Placement(
+            span,
+            new DocumentDetails(series, sent ? date.toString() : ""),
+            true,
+            LineCommand.NO_DATE_END));
   }
 
   /** Returns a problem if a new document can't be dated {@linkplain MistypedDates so far ahead}. */
@@ -76,11 +86,22 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
 
   /** Returns the placement of a document that corrects the given one, if any. */
   public Placement correcting(@Nullable DocumentId target) {
-    return target == null ? this : new Placement(span, details.withCorrects(target), dated);
+    return target == null
+        ? this
+        : new Placement(span, details.withCorrects(target), dated, dateEndMillis);
+  }
+
+  /** Returns the date's end for a command. Reads the cluster's level only if there is an end. */
+  public long supportedDateEnd(IntSupplier featureLevel) {
+    return dateEndMillis != LineCommand.NO_DATE_END
+            && featureLevel.getAsInt() >= FeatureLevel.DATE_ENDS
+        ? dateEndMillis
+        : LineCommand.NO_DATE_END;
   }
 
   /** Returns the command that reserves exactly this many values. */
-  public LineCommand.ReserveRange reservation(NamespaceRecord namespace, int count) {
+  public LineCommand.ReserveRange reservation(
+      NamespaceRecord namespace, int count, IntSupplier featureLevel) {
     SequenceRule rule = namespace.sequenceAt(namespace.templateVersion());
     boolean opensOthers = rule.periods().lateMillis() > 0 || rule.numbering().earlyMillis() > 0;
     return new LineCommand.ReserveRange(
@@ -91,6 +112,7 @@ public record Placement(PeriodSpan span, DocumentDetails details, boolean dated)
         count,
         span.proposed(),
         dated && opensOthers,
-        details);
+        details,
+        supportedDateEnd(featureLevel));
   }
 }

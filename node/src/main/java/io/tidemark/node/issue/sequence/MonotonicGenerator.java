@@ -230,7 +230,8 @@ public final class MonotonicGenerator implements IdGenerator {
   }
 
   private ReservationResult conclude(Proposal proposal, PeriodSpan span, Group group) {
-    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
+    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, long time)) {
+      context.periodClock().observe(time); // No ID is dated before its reservation.
       if (rule.remainingFrom(reserved.range().end()) == 0) {
         usedUp = span.label();
       }

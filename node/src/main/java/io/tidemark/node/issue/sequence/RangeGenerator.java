@@ -263,7 +263,8 @@ public final class RangeGenerator implements IdGenerator {
   }
 
   private ReservationResult conclude(Proposal proposal, OpenLine line, long countMin) {
-    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, _)) {
+    if (proposal instanceof Proposal.Decided(_, LineOutcome.RangeReserved reserved, long time)) {
+      context.periodClock().observe(time); // No ID is dated before its reservation.
       line.granted(reserved.period());
       line.usedUpTo(reserved.range().end());
       line.pool()

@@ -47,8 +47,8 @@ public sealed interface ReservationResult {
   }
 
   /**
-   * Returns whether a reservation was rejected because its period is not open. If so, passes the
-   * replicated time of the rejection to the clock.
+   * Returns whether a reservation was rejected because its period is not open or its date has
+   * ended. If so, passes the replicated time of the rejection to the clock.
    */
   static boolean isOutsidePeriod(Proposal proposal, PeriodClock clock) {
     if (proposal instanceof Proposal.Decided(_, Outcome.Rejected rejected, long replicatedMillis)

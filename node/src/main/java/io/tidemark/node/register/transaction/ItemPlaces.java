@@ -68,7 +68,8 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
         place.window(),
         place.details().withCorrects(target),
         place.dated(),
-        place.ids());
+        place.ids(),
+        place.dateEndMillis());
   }
 
   /** Returns the warnings about items that are being opened. */
@@ -133,7 +134,12 @@ record ItemPlaces(ClusterState state, Function<IssueRequest, IssuedIds> generato
     Placement placement = Placement.of(namespace, date, series, nowMillis, true).orThrow();
     PeriodSpan span = placement.span();
     return new Place(
-        span.label(), span.proposed(), placement.details(), placement.dated(), List.of());
+        span.label(),
+        span.proposed(),
+        placement.details(),
+        placement.dated(),
+        List.of(),
+        placement.supportedDateEnd(state::featureLevel));
   }
 
   private Place generated(RequestContext context, NamespaceRecord namespace, int count) {

@@ -3,7 +3,6 @@ package io.tidemark.node.register.transaction;
 import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
-import io.tidemark.core.state.AgeRecord;
 import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.IssueScope;
 import io.tidemark.core.transaction.TransactionItem;
@@ -13,7 +12,6 @@ import io.tidemark.core.transaction.TransactionState;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.node.issue.StoredNamespaces;
-import io.tidemark.node.issue.period.PeriodCalendar;
 import io.tidemark.node.log.ClusterState;
 import io.tidemark.node.service.request.Caller;
 import io.tidemark.node.service.request.ProblemException;
@@ -73,13 +71,13 @@ final class TransactionLookup {
     Optional<TransactionRecord> applied = applied(tenant, id);
     return remembered(new TransactionKey(tenant, id))
         .filter(row -> applied.isEmpty() || applied.get().attempt() < row.attempt())
-        .filter(row -> row.items().stream().allMatch(item -> canPlace(tenant, row, item)))
+        .filter(row -> row.items().stream().allMatch(item -> canPlace(tenant, item)))
         .or(() -> applied)
         .filter(TransactionLookup::isLive);
   }
 
   /** Returns whether a node that hasn't applied the opening knows an item's period and date. */
-  private boolean canPlace(TenantId tenant, TransactionRecord row, TransactionItem item) {
+  private boolean canPlace(TenantId tenant, TransactionItem item) {
     return state.readLocal(
         view -> {
           NamespaceRecord namespace = StoredNamespaces.find(view, tenant, item.namespace());
@@ -93,27 +91,14 @@ final class TransactionLookup {
                   && (!rule.needsDate()
                       || item.isAssigned()
                       || !item.numbers().details().date().isEmpty()
-                      || hasOneDate(view, rule, row)));
+                      || canDate(view, rule)));
         });
   }
 
-  /**
-   * Returns whether the date stays the same until the transaction expires. The replicated state
-   * checks the period of a commit, but takes the day from the command.
-   */
-  private static boolean hasOneDate(View view, SequenceRule rule, TransactionRecord row) {
-    long opened = row.opening().millis();
-    // This overestimates by the node's lag, which errs on the safe side.
-    long lifeMillis = row.endMillis() - AgeRecord.servedMillis(view);
+  /** Returns whether a date that this node chooses is either right or rejected. */
+  private static boolean canDate(View view, SequenceRule rule) {
     boolean zoneIsFixed = rule.namesZone() || rule.resets() || rule.printsDocumentDate();
-    return row.state() == TransactionState.OPEN
-        && zoneIsFixed
-        && PeriodCalendar.of(rule)
-            .filter(
-                days ->
-                    days.dateAt(opened, null, rule)
-                        .equals(days.dateAt(opened + lifeMillis, null, rule)))
-            .isPresent();
+    return zoneIsFixed && view.cluster().featureLevel() >= FeatureLevel.DATE_ENDS;
   }
 
   /** Returns the row to authorize a change by. A row that leads to a refusal is confirmed first. */

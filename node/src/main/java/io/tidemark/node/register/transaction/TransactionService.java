@@ -305,8 +305,8 @@ public final class TransactionService {
   }
 
   /**
-   * If the caller chose the date, a period that is not open is no matter of clocks, and a retry
-   * won't help.
+   * If the caller chose the date, a period that is not open is no matter of clocks, and the
+   * caller's retry won't help.
    */
   private TransactionStatus decidedInPeriod(
       RequestContext context, Command command, List<Item> items, boolean dated) {
@@ -404,13 +404,17 @@ public final class TransactionService {
     return state.read(view -> query.page(view, printing));
   }
 
-  /** Retries if a period ended between the lookup and the commit. */
+  /** Retries if a period or date ended between the lookup and the commit. */
   private TransactionStatus retryingOnPeriodEnd(Supplier<TransactionStatus> attempt) {
     for (int tries = 1; ; tries++) {
       try {
         return attempt.get();
       } catch (ProblemException e) {
-        if (tries == ATTEMPTS_MAX || !e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS)) {
+        // A refusal that is blamed on the caller's date may be due to an undated item beside it.
+        boolean mayHaveEnded =
+            e.isRefusal(Problem.Code.CLOCK_OUT_OF_BOUNDS)
+                || (tries == 1 && e.isRefusal(Problem.Code.PERIOD_NOT_OPEN));
+        if (tries == ATTEMPTS_MAX || !mayHaveEnded) {
           throw e;
         }
         state.catchUp(); // A follower may not have applied the new time yet.

@@ -94,6 +94,22 @@ class PeriodCalendarTest {
     assertTrue(next.window().startMillis() < next.window().endMillis());
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Europe/Berlin,yyyyMMdd,2026-10-24T22:00:00Z,2026-10-25T23:00:00Z",
+    "Europe/Berlin,yyyyMMddHH,2026-03-29T00:30:00Z,2026-03-29T01:00:00Z",
+    "Europe/Berlin,yyyyMMddHH,2026-10-25T00:30:00Z,2026-10-25T02:00:00Z",
+    "Asia/Kolkata,yyyyMMddHH,2026-01-01T00:00:00Z,2026-01-01T00:30:00Z",
+    "Antarctica/Troll,yyyyMMddHH,2026-10-25T01:30:00Z,2026-10-25T03:00:00Z"
+  })
+  void aDateEndsWhenANewOneBegins(String zone, String pattern, Instant now, Instant end) {
+    SequenceRule rule =
+        SequenceRule.DEFAULT.withTemplate("{date:" + pattern + "}-{seq}", Reset.YEARLY, zone);
+    assertEquals(
+        end.toEpochMilli(),
+        PeriodCalendar.of(rule).orElseThrow().dateEndMillis(now.toEpochMilli(), rule));
+  }
+
   @Test
   void anUnknownZoneHasNoCalendar() {
     SequenceRule rule =
