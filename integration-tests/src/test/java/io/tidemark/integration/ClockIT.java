@@ -64,28 +64,26 @@ final class ClockIT {
   }
 
   @Test
-  void aLeaderAnHourAheadIsRefusedWindowsWhileTheOthersServe() {
+  void aLeaderAnHourAheadStampsTheTrueTimeEvenAfterARestart() {
     RealNode leader = cluster.awaitLeader();
 
     clocks.set(leader, HOUR);
     awaitClockOff(leader);
 
-    Awaitility.await("a refusal")
-        .atMost(RealCluster.PATIENCE)
-        .until(() -> !leader.generate(IdKind.SNOWFLAKE.one()).ok());
-    Answer refusal = leader.generate(IdKind.SNOWFLAKE.one());
-    assertEquals(503, refusal.status(), refusal::toString);
-    assertEquals("clock_out_of_bounds", refusal.code());
-    for (RealNode node : cluster.others(leader)) {
-      takeSnowflakes(node);
-      node.issue(IdKind.UUID7);
-    }
-    assertReplicatedTimeIsTrue();
+    cluster.nodes().forEach(this::assertStampsTheTrueTime);
 
-    clocks.set(leader, Duration.ZERO);
-    Awaitility.await("serving again")
-        .atMost(RealCluster.PATIENCE)
-        .until(() -> leader.generate(IdKind.SNOWFLAKE.one()).ok());
+    leader.kill();
+    cluster.start(leader);
+    cluster.awaitAllReady();
+    assertStampsTheTrueTime(leader);
+    assertReplicatedTimeIsTrue();
+  }
+
+  private void assertStampsTheTrueTime(RealNode node) {
+    takeSnowflakes(node);
+    long millis = IdKind.UUID7.bits(node.issue(IdKind.UUID7)).high() >>> 16;
+    Duration off = Duration.between(Instant.now(), Instant.ofEpochMilli(millis)).abs();
+    assertTrue(off.compareTo(TIME_OFF_MAX) < 0, () -> node + " stamps " + off + " off");
   }
 
   /** Requests IDs; each must be new and larger than earlier ones from the same worker. */

@@ -65,17 +65,6 @@ final class NodeLogIT {
     clocks.set(off, Duration.ofHours(5));
     cluster.startAll();
     awaitLine(off, "the clock of this machine says", "5 h 0 min ahead of the other voters'");
-    awaitClock(off, true);
-    // At first they may have no other clock to compare with.
-    cluster.others(off).forEach(other -> awaitClock(other, false));
-  }
-
-  private static void awaitClock(RealNode node, boolean blamed) {
-    Awaitility.await("what %s gives as the reason".formatted(node))
-        .atMost(RealCluster.PATIENCE)
-        .until(
-            () ->
-                node.call("GET", "/health/readiness", Map.of(), null).body().contains("clock")
-                    == blamed);
+    cluster.awaitAllReady();
   }
 }

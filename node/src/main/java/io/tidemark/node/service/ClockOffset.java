@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 public record ClockOffset(long millis) {
 
-  /** The offset at which a clock is clearly wrong. A node this far ahead gets no time window. */
+  /** The offset at which a clock is clearly wrong. */
   private static final long OFF_MILLIS = 60_000;
 
   /**

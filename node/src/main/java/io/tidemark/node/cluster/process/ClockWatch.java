@@ -104,8 +104,7 @@ public final class ClockWatch {
     if (why.isEmpty() || now == null) {
       return why;
     }
-    String clock =
-        "its clock is %s the other voters'; check its time synchronisation".formatted(now);
-    return why.equals(WINDOWLESS) ? clock : "%s; also, %s".formatted(why, clock);
+    return "%s; also, its clock is %s the other voters'; check its time synchronisation"
+        .formatted(why, now);
   }
 }

@@ -7,7 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * The clock that decides which period's IDs a process may print.
+ * The clock that decides which period's IDs a process may print. It also provides the time for
+ * {@linkplain #stampMillis timestamps}.
  *
  * <ol>
  *   <li>It follows the node's wall clock as long as that agrees with replicated time, the time of
@@ -44,7 +45,7 @@ public final class PeriodClock {
    * The observations of replicated time.
    *
    * @param millis the latest value; 0 if there is none
-   * @param leadMillis its maximum lead over the monotonic clock since {@code begunNanos}
+   * @param leadMillis its maximum lead over {@link #ageMillis} since {@code begunNanos}
    * @param earlierLeadMillis the same for the previous interval
    * @param firstNanos when it was first observed
    * @param polledNanos when it was last looked up
@@ -62,10 +63,10 @@ public final class PeriodClock {
       if (seenMillis <= millis) {
         return new Observed(millis, leadMillis, earlierLeadMillis, begunNanos, firstNanos, now);
       }
-      long lead = seenMillis - now / NANOS_PER_MILLI;
       if (millis == 0) {
-        return new Observed(seenMillis, lead, lead, now, now, now);
+        return new Observed(seenMillis, seenMillis, seenMillis, now, now, now);
       }
+      long lead = seenMillis - ageMillis(now);
       return (now - begunNanos) / NANOS_PER_MILLI < intervalMillis
           ? new Observed(
               seenMillis,
@@ -78,7 +79,11 @@ public final class PeriodClock {
     }
 
     long majorityMillis(long now) {
-      return Math.max(leadMillis, earlierLeadMillis) + now / NANOS_PER_MILLI;
+      return Math.max(leadMillis, earlierLeadMillis) + ageMillis(now);
+    }
+
+    long ageMillis(long now) {
+      return (now - firstNanos) / NANOS_PER_MILLI;
     }
   }
 
@@ -134,6 +139,23 @@ public final class PeriodClock {
     return Math.max(last, millis);
   }
 
+  /**
+   * Returns the time for timestamps and their windows: the wall clock, or the majority's time if
+   * the wall clock is too far ahead of it. Unlike {@link #millis}, it follows a clock that goes
+   * back, so that windows stay near a replicated time that stands still. Reads no state.
+   *
+   * @return 0 while replicated time is unknown
+   */
+  public long stampMillis(long nowNanos) {
+    Observed seen = observed;
+    if (seen.millis() == 0) {
+      return 0;
+    }
+    long millis = wall.millis();
+    long majority = seen.majorityMillis(nowNanos);
+    return millis - majority > trustMillis(seen, nowNanos) ? majority : millis;
+  }
+
   private Observed seen(long nowNanos) {
     if (nowNanos - observed.polledNanos() >= POLL_NANOS) {
       observe(replicatedMillis.getAsLong());
@@ -156,8 +178,7 @@ public final class PeriodClock {
 
   /** Returns the tolerance, which is larger until a whole interval has been observed. */
   private long trustMillis(Observed seen, long now) {
-    long seenForMillis = (now - seen.firstNanos()) / NANOS_PER_MILLI;
-    return seenForMillis < intervalMillis + TRUST_MILLIS
+    return seen.ageMillis(now) < intervalMillis + TRUST_MILLIS
         ? intervalMillis + TRUST_MILLIS
         : TRUST_MILLIS;
   }

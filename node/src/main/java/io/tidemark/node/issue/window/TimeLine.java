@@ -124,8 +124,8 @@ public final class TimeLine extends WindowLine {
      *     if none ever will be
      */
     long take(int count, long endMillis) {
-      long nowMillis = context().wall().millis();
       long nowNanos = context().nanos().getAsLong();
+      long nowMillis = clockMillis(nowNanos);
       WindowHolding held = lastGranted(nowMillis, nowNanos);
       boolean confirmed = context().confirmation().isLive(nowNanos);
       if (held == null || (!confirmed && held.isExpired(nowNanos))) {

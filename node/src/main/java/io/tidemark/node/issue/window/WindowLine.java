@@ -84,9 +84,17 @@ public abstract class WindowLine {
     return replenishment;
   }
 
+  /** Returns the time to stamp, which doesn't follow a wall clock that is far ahead. */
+  final long clockMillis(long nowNanos) {
+    return context.periodClock().stampMillis(nowNanos);
+  }
+
+  private long clockMillis() {
+    return clockMillis(context.nanos().getAsLong());
+  }
+
   /** Returns the window to stamp in, or null. Requests the next window ahead of time. */
-  final @Nullable WindowHolding held(long nowMillis) {
-    long nowNanos = context.nanos().getAsLong();
+  final @Nullable WindowHolding held(long nowMillis, long nowNanos) {
     WindowHolding held = lastGranted(nowMillis, nowNanos);
     return held == null || held.isExpired(nowNanos) ? null : held;
   }
@@ -122,7 +130,7 @@ public abstract class WindowLine {
       kept = false;
     }
     WindowHolding held = holding;
-    if (kept && held != null && isLow(held, context.wall().millis(), nowNanos)) {
+    if (kept && held != null && isLow(held, clockMillis(nowNanos), nowNanos)) {
       replenishment.trigger();
     }
   }
@@ -138,13 +146,13 @@ public abstract class WindowLine {
     WindowHolding held = holding;
     return held != null
         && !held.isExpired(context.nanos().getAsLong())
-        && held.window().endMillis() > context.wall().millis();
+        && held.window().endMillis() > clockMillis();
   }
 
   /** Returns how much of the window lies ahead of the clock. */
   final long aheadMillis() {
     WindowHolding held = holding;
-    return held == null ? 0 : Math.max(0, held.window().endMillis() - context.wall().millis());
+    return held == null ? 0 : Math.max(0, held.window().endMillis() - clockMillis());
   }
 
   /** Drops the window permanently; a reservation that returns later has no effect. */
@@ -164,9 +172,7 @@ public abstract class WindowLine {
     }
     WindowHolding held = holding;
     boolean enough =
-        held != null
-            && held != usedUp
-            && !isLow(held, context.wall().millis(), context.nanos().getAsLong());
+        held != null && held != usedUp && !isLow(held, clockMillis(), context.nanos().getAsLong());
     return enough ? null : next();
   }
 
@@ -184,7 +190,7 @@ public abstract class WindowLine {
   }
 
   private long latestMillis() {
-    return Math.max(context.wall().millis(), context.applied().replicatedMillis());
+    return Math.max(clockMillis(), context.applied().replicatedMillis());
   }
 
   /**
@@ -234,8 +240,8 @@ public abstract class WindowLine {
         .propose(command, extension.nonce(), RequestContext.ofNode())
         .thenCompose(
             proposal ->
-                proposal instanceof Proposal.Decided(_, Outcome outcome, _)
-                    ? decided(proposal, outcome, worker, extension, repeated, expiryNanos)
+                proposal instanceof Proposal.Decided reply
+                    ? decided(reply, worker, extension, repeated, expiryNanos)
                     : CompletableFuture.completedFuture(ReservationResult.without(proposal)));
   }
 
@@ -257,12 +263,13 @@ public abstract class WindowLine {
   }
 
   private CompletableFuture<ReservationResult> decided(
-      Proposal proposal,
-      Outcome outcome,
+      Proposal.Decided proposal,
       int worker,
       Extension extension,
       boolean repeated,
       long expiryNanos) {
+    context.periodClock().observe(proposal.replicatedTimeMillis());
+    Outcome outcome = proposal.outcome();
     if (repeated && staysUndecided(extension, outcome)) {
       return CompletableFuture.completedFuture(ReservationResult.without(proposal));
     }
@@ -272,7 +279,7 @@ public abstract class WindowLine {
       return CompletableFuture.completedFuture(new ReservationResult.Held());
     }
     CompletableFuture<ReservationResult> refused =
-        CompletableFuture.completedFuture(ReservationResult.without(proposal));
+        CompletableFuture.completedFuture(withoutWindow(proposal, extension.newEnd()));
     if (!(outcome instanceof Outcome.Rejected(var reason, String detail, _))) {
       return refused;
     }
@@ -290,6 +297,20 @@ public abstract class WindowLine {
       case CLOCK_OUT_OF_BOUNDS -> repeated ? next() : refused;
       default -> refused;
     };
+  }
+
+  /**
+   * Converts a proposal that was granted no window. If replicated time had overtaken it, as after a
+   * step of all clocks, waiting requests ask again instead of failing.
+   */
+  final ReservationResult withoutWindow(Proposal proposal, long endMillis) {
+    if (ReservationResult.isRefusedFor(RejectionReason.CLOCK_OUT_OF_BOUNDS, proposal)) {
+      long startMillisMax = context.periodClock().sampledMillis() + TimeWindow.UNIT_MILLIS_MAX;
+      if (endMillis < startMillisMax && wantedEndMillis() - endMillis >= aheadMillis / 2) {
+        return new ReservationResult.Held();
+      }
+    }
+    return ReservationResult.without(proposal);
   }
 
   /**

@@ -74,8 +74,9 @@ public final class WorkerLine extends WindowLine {
 
   /** Takes a block of stamps for a layout of the class; null if that is not possible now. */
   @Nullable Block take(SnowflakeLayout layout, int count) {
-    long nowMillis = context().wall().millis();
-    WindowHolding held = held(nowMillis);
+    long nowNanos = context().nanos().getAsLong();
+    long nowMillis = clockMillis(nowNanos);
+    WindowHolding held = held(nowMillis, nowNanos);
     StampCounter[] all = counters;
     if (held == null || all == null) {
       return null;
@@ -139,21 +140,23 @@ public final class WorkerLine extends WindowLine {
       return extend(new WindowOwner.Worker(owned), owned.number(), grantedEndMillis);
     }
     long expiryNanos = context().expiryNanos();
+    long endMillis = wantedEndMillis();
     if (claimNonce == 0) {
       claimNonce = context().proposer().nextNonce();
     }
     return context()
         .proposer()
         .propose(
-            new WindowCommand.ClaimWorker(workerClass, wantedEndMillis(), workers),
+            new WindowCommand.ClaimWorker(workerClass, endMillis, workers),
             claimNonce,
             RequestContext.ofNode())
-        .thenApply(proposal -> claimed(proposal, expiryNanos));
+        .thenApply(proposal -> claimed(proposal, endMillis, expiryNanos));
   }
 
   /** Handles the result of a claim. If the response was lost, the retry uses the same nonce. */
-  private ReservationResult claimed(Proposal proposal, long expiryNanos) {
-    if (proposal instanceof Proposal.Decided) {
+  private ReservationResult claimed(Proposal proposal, long endMillis, long expiryNanos) {
+    if (proposal instanceof Proposal.Decided(_, _, long replicatedMillis)) {
+      context().periodClock().observe(replicatedMillis);
       claimNonce = 0;
     }
     if (proposal instanceof Proposal.Decided(_, WindowOutcome.WorkerClaimed claim, _)) {
@@ -166,7 +169,7 @@ public final class WorkerLine extends WindowLine {
       publish(claim.worker().number(), claim.window(), expiryNanos);
       return new ReservationResult.Held();
     }
-    return ReservationResult.without(proposal);
+    return withoutWindow(proposal, endMillis);
   }
 
   /**

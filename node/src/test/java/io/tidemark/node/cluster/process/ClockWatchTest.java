@@ -41,12 +41,16 @@ final class ClockWatchTest {
   }
 
   @Test
-  void onlyANodeWhoseClockIsHoursOffReportsThatAsTheReason() {
+  void onlyANodeWhoseClockIsHoursOffAddsThatToTheReason() {
     assertEquals(
-        "its clock is 5 h 0 min ahead of the other voters'; check its time synchronisation",
+        ClockWatch.WINDOWLESS
+            + "; also, its clock is 5 h 0 min ahead of the other voters'; check its time"
+            + " synchronisation",
         explained(NOW + 5 * HOUR - 2, NOW, NOW + 3));
     assertEquals(
-        "its clock is 2 h 0 min behind the other voters'; check its time synchronisation",
+        ClockWatch.WINDOWLESS
+            + "; also, its clock is 2 h 0 min behind the other voters'; check its time"
+            + " synchronisation",
         explained(NOW - 2 * HOUR, NOW, -1));
     assertEquals(ClockWatch.WINDOWLESS, explained(NOW, NOW + 5 * HOUR, NOW), "another one is off");
     assertEquals(ClockWatch.WINDOWLESS, explained(NOW, -1, -1), "no other clock to compare with");

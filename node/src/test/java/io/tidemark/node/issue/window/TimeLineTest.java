@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.command.Envelope;
 import io.tidemark.core.fault.Fault;
+import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.value.NodeName;
@@ -42,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class TimeLineTest {
 
@@ -124,9 +126,34 @@ final class TimeLineTest {
     assertEquals(TestingClock.START_MILLIS, cluster.replicatedMillis());
   }
 
+  /** As if the other clocks stood still, so that this node can't tell that it is ahead of them. */
+  private void passOnThisNodeOnly(long millis) {
+    cluster.ticker.advanceMillis(millis);
+    node.clock.stepMillis(millis);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {30_000, 90_000, 100_000 * HOUR})
+  void aNodeThatStartsWithAFastClockStampsTheMajoritysTime(long aheadMillis) {
+    node.clock.stepMillis(aheadMillis);
+    for (int i = 0; i < 40; i++) {
+      assertEquals(cluster.node(2).clock.millis(), millisOf(id(node.issue(generator, 1))));
+      assertTrue(line.isStampable());
+      cluster.passMillis(5_000);
+    }
+    assertEquals(0, node.metrics.clockRefusals.get());
+  }
+
   @Test
-  void aClockThatIsAheadIsRejectedUntilItIsCorrected() {
-    node.clock.stepMillis(HOUR);
+  void aStepOfAMajoritysClocksFailsNoRequest() {
+    cluster.nodes.forEach(each -> each.clock.stepMillis(HOUR));
+    cluster.node(2).outcomeOf(new IncarnationCommand.ReportClock());
+    assertEquals(node.clock.millis(), millisOf(id(node.issue(generator, 1))));
+  }
+
+  @Test
+  void aClockThatOutrunsReplicatedTimeIsRejectedUntilItIsCorrected() {
+    passOnThisNodeOnly(HOUR);
     Problem problem = problem(node.issue(generator, 1));
     assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem.code());
     assertTrue(problem.detail().contains("check its time synchronisation"), problem.detail());
@@ -153,28 +180,24 @@ final class TimeLineTest {
   }
 
   @Test
-  void aClockThatJumpsAheadWhileAWindowIsHeldStampsNothingBeyondIt() {
+  void aClockThatJumpsAheadWhileAWindowIsHeldIsNotFollowed() {
     id(node.issue(generator, 1));
     node.clock.stepMillis(HOUR);
-    assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
+    assertEquals(TestingClock.START_MILLIS, millisOf(id(node.issue(generator, 1))));
     node.clock.stepMillis(-HOUR);
     assertEquals(TestingClock.START_MILLIS, millisOf(id(node.issue(generator, 1))));
   }
 
   @Test
   void aRejectionOutlastsTheCorrectionOfTheClockBy200MillisAtMost() {
-    cluster.passMillis(HOUR); // Without a confirmation, stamps stay within the window.
-    id(node.issue(generator, 1));
-    cluster.passMillis(node.limits.get(Limit.WINDOW_AHEAD_MILLIS) - 100);
-    node.clock.stepMillis(HOUR);
+    passOnThisNodeOnly(HOUR);
     assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
 
     node.clock.stepMillis(-HOUR);
-    String fromTheOldWindow = id(node.issue(generator, 1));
     cluster.passMillis(199);
     assertEquals(Problem.Code.CLOCK_OUT_OF_BOUNDS, problem(node.issue(generator, 1)).code());
     cluster.passMillis(1);
-    assertEquals(millisOf(fromTheOldWindow) + 200, millisOf(id(node.issue(generator, 1))));
+    assertEquals(node.clock.millis(), millisOf(id(node.issue(generator, 1))));
   }
 
   @Test
@@ -210,7 +233,7 @@ final class TimeLineTest {
 
   @Test
   void anExtensionRejectedAsTooFarAheadStaysUndecidedBecauseItsFirstAttemptMayCommit() {
-    node.clock.stepMillis(HOUR);
+    passOnThisNodeOnly(HOUR);
     node.log.next(Fate.LOSE_ENTRY);
     assertNull(generator.tryIssue(1));
     cluster.ticker.advanceMillis(25);
@@ -287,11 +310,11 @@ final class TimeLineTest {
   @Test
   void adjoiningWindowsBecomeOne() {
     id(node.issue(generator, 1));
-    WindowHolding first = line.held(node.clock.millis());
+    WindowHolding first = line.held(node.clock.millis(), cluster.ticker.getAsLong());
     assertNotNull(first);
     cluster.passMillis(11_000);
     id(node.issue(generator, 1));
-    WindowHolding merged = line.held(node.clock.millis());
+    WindowHolding merged = line.held(node.clock.millis(), cluster.ticker.getAsLong());
     assertNotNull(merged);
     assertEquals(first.window().startMillis(), merged.window().startMillis());
     assertTrue(merged.window().endMillis() > first.window().endMillis());
@@ -376,7 +399,7 @@ final class TimeLineTest {
     loseQuorum();
     long lead = node.limits.get(Limit.WINDOW_AHEAD_MILLIS);
     node.clock.stepMillis(lead);
-    assertNull(generator.tryIssue(1));
+    assertEquals(node.clock.millis() - lead, millisOf(id(generator.tryIssue(1))));
     node.clock.stepMillis(-lead);
     assertEquals(node.clock.millis(), millisOf(id(generator.tryIssue(1))));
   }
@@ -393,7 +416,7 @@ final class TimeLineTest {
 
   @Test
   void stampingContinuesIfTheNextWindowEndsBeforeTheLastStamp() {
-    node.clock.stepMillis(30_000);
+    passOnThisNodeOnly(30_000);
     line.warmUp();
     node.clock.stepMillis(-30_000);
     cluster.passMillis(HOUR);

@@ -162,8 +162,27 @@ final class WorkerLineTest {
     }
   }
 
+  @Test
+  void aNodeWithAFastClockStampsTheMajoritysTime() {
+    TestingNode node = cluster.node(1);
+    WorkerLine line = line(node);
+    node.clock.stepMillis(90_000);
+    for (int i = 0; i < 40; i++) {
+      assertEquals(cluster.node(2).clock.millis(), millisOf(issue(node, line, 1).getFirst()));
+      cluster.passMillis(5_000);
+    }
+  }
+
+  @Test
+  void aStepOfAMajoritysClocksFailsNoClaim() {
+    TestingNode alone = new TestingNode();
+    alone.clock.stepMillis(3_600_000);
+    assertEquals(alone.clock.millis(), millisOf(issue(alone, line(alone), 1).getFirst()));
+  }
+
   /** Stamps the last tick of a window that ends 50 s ahead, then corrects the clock. */
   private long stampFarAheadAndCorrectTheClock(TestingNode node, WorkerLine line) {
+    cluster.ticker.advanceMillis(50_000); // The node trusts a clock that gains this much.
     node.clock.stepMillis(30_000);
     issue(node, line, 1);
     node.clock.stepMillis(stored(0).window().endMillis() - 1 - node.context.wall().millis());
