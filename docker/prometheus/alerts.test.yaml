@@ -680,6 +680,17 @@ tests:
         eval_time: 5m
         exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveDamaged", alertstate="firing", severity="warning"}', value: 1}]
 
+  - name: a voter that can't write the archive
+    interval: 15s
+    input_series:
+      - {series: 'tidemark_raft_leader_known{job="tidemark", node="n1"}', values: '1x200'}
+      - {series: 'tidemark_archive_unwritable{job="tidemark", node="n1"}', values: '0x4 1x40'}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertstate="firing"}', eval_time: 5m, exp_samples: []}
+      - expr: 'ALERTS{alertstate="firing"}'
+        eval_time: 8m
+        exp_samples: [{labels: 'ALERTS{alertname="TidemarkArchiveUnwritable", alertstate="firing", node="n1", severity="warning"}', value: 1}]
+
   - name: a daily base that is overdue
     interval: 15s
     input_series:

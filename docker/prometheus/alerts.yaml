@@ -186,6 +186,14 @@ groups:
           summary: "the leader knows of no base that a restore could start from"
           action: "Take a backup. tidemark archive status shows the error; docs/operations/archive.md, When an object is damaged."
 
+      - alert: TidemarkArchiveUnwritable
+        expr: max by (node) (tidemark_archive_unwritable{job="tidemark"}) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} can't write the archive, so it can't take over as the leader"
+          action: "tidemark cluster findings shows the error; docs/operations/archive.md, When a voter cannot write."
+
       - alert: TidemarkArchiveDamaged
         expr: max(tidemark_archive_damaged{job="tidemark"}) == 1
         for: 1m

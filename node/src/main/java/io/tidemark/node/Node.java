@@ -210,7 +210,7 @@ public final class Node implements NodeServices {
             config.zones(),
             started,
             started.peers(),
-            voter -> started.archive().isFitToLead(voter).join(),
+            voter -> started.archive().canWrite(voter).join(),
             nanos)
         .start(drainThread);
     checks.start(drainThread, started, watch, () -> notReadyReason().isEmpty());

@@ -5,13 +5,16 @@ import io.tidemark.http.api.archive.ArchiveProgress;
 import io.tidemark.http.api.archive.ArchiveProgress.ArchiveBase;
 import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Findings.Severity;
+import io.tidemark.http.api.cluster.Member;
 import io.tidemark.node.recovery.archive.ArchiveStatus;
 import io.tidemark.node.recovery.archive.admin.ArchiveService;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Describes an archive that is off, behind or damaged, or can't be restored from. */
+/** Describes an archive that is off, behind or damaged, or can't be written or restored from. */
 final class ArchiveFindings {
   private static final String CHECK = "archive";
   private static final Remedy FOLLOW = Remedy.run("Follow the progress", "tidemark archive status");
@@ -28,7 +31,11 @@ final class ArchiveFindings {
   private ArchiveFindings() {}
 
   static void add(
-      FindingList found, ArchiveService.Status status, boolean configured, Instant now) {
+      FindingList found,
+      ArchiveService.Status status,
+      List<Member> members,
+      boolean configured,
+      Instant now) {
     if (status.mode() == ArchiveMode.OFF) {
       if (configured) {
         found.add(
@@ -46,7 +53,29 @@ final class ArchiveFindings {
     if (status.writer() != null) {
       addBase(found, status.writer(), now);
     }
+    members.forEach(member -> addVoter(found, member, status));
     addProgress(found, ArchiveReport.of(status));
+  }
+
+  private static void addVoter(FindingList found, Member voter, ArchiveService.Status status) {
+    if (voter.archiveFault() != null && !hasOtherFinding(found, voter.name(), status.writer())) {
+      found.add(
+          Severity.WARNING,
+          CHECK,
+          voter.name(),
+          "%s can't write the archive: %s".formatted(voter.name(), voter.archiveFault()),
+          "Check its archive settings, its credentials, and its mount or network. Without a voter"
+              + " that can write, "
+              + (status.mode() == ArchiveMode.SYNC ? "requests fail" : "nothing is archived"));
+    }
+  }
+
+  /** The leader reports its own failures, and the voters that use another storage. */
+  private static boolean hasOtherFinding(
+      FindingList found, String voter, @Nullable ArchiveStatus writer) {
+    return (writer != null && writer.error() != null && writer.node().equals(voter))
+        || found.toFindings().findings().stream()
+            .anyMatch(each -> each.check().equals(CHECK) && voter.equals(each.node()));
   }
 
   private static void addBase(FindingList found, ArchiveStatus writer, Instant now) {

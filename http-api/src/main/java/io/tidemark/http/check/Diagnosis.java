@@ -116,7 +116,7 @@ public final class Diagnosis {
 
   /** Checks the archive, if it is enabled or this node has a location for it. */
   public void checkArchive(ArchiveService.Status status, boolean configured) {
-    ArchiveFindings.add(found, status, configured, now);
+    ArchiveFindings.add(found, status, cluster.members(), configured, now);
   }
 
   /** Checks that the cluster and its archive belong together. */

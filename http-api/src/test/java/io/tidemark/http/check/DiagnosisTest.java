@@ -166,6 +166,17 @@ final class DiagnosisTest {
     assertEquals("warning", archiveSeverities(ArchiveMode.SYNC, writer, true));
   }
 
+  @Test
+  void aVoterThatCannotWriteTheArchiveIsNamed() throws IOException {
+    FakeArchiveControl writer = new FakeArchiveControl();
+    writer.baseMillis = NOW.toEpochMilli();
+    Diagnosis diagnosis =
+        of("enforce", UP + ",'archive_fault':'denied'", UP + ",'archive_untested':true");
+    diagnosis.checkArchive(
+        new ArchiveService.Status(ArchiveMode.SYNC, null, true, false, 0, writer.status()), true);
+    assertEquals(List.of("warning archive n2"), summary(diagnosis));
+  }
+
   private static String archiveSeverities(
       ArchiveMode mode, FakeArchiveControl writer, boolean configured) throws IOException {
     Diagnosis diagnosis = of("enforce", UP, UP);

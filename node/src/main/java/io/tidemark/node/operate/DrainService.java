@@ -41,6 +41,13 @@ public final class DrainService implements DrainControl {
   /** The interval at which a drained node checks whether it is the leader. */
   private static final long POLL_MILLIS = 1_000;
 
+  /** A slow leader is better than one that can't write the archive. */
+  private static final Comparator<MemberStatus.RaftStatus> SUITABILITY =
+      Comparator.comparing((MemberStatus.RaftStatus voter) -> voter.health().working())
+          .thenComparing(voter -> voter.health().archiveFault().isEmpty())
+          .thenComparing(voter -> voter.health().fitToLead())
+          .thenComparingLong(MemberStatus.RaftStatus::commitIndex);
+
   private final NodeName self;
   private final long requestMillisMax;
   private final Work work;
@@ -187,7 +194,7 @@ public final class DrainService implements DrainControl {
     }
     Optional<NodeName> successor =
         successors().stream()
-            .max(Comparator.comparingLong(status -> status.raft().commitIndex()))
+            .max(Comparator.comparing(MemberStatus::raft, SUITABILITY))
             .map(MemberStatus::name);
     if (successor.isEmpty()) {
       return "it is still the leader, because no other voter serves";

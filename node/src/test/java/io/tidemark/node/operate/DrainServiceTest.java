@@ -21,6 +21,7 @@ import io.tidemark.node.support.schedule.TestingScheduler;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -73,13 +74,18 @@ final class DrainServiceTest {
   }
 
   private static MemberStatus voter(NodeName name, long commitIndex, boolean ready) {
+    return voter(name, commitIndex, ready, MemberHealth.UNKNOWN);
+  }
+
+  private static MemberStatus voter(
+      NodeName name, long commitIndex, boolean ready, MemberHealth health) {
     return new MemberStatus(
         name,
         MemberStatus.Role.VOTER,
         MemberStatus.State.UP,
         "h:1",
         ProcessStatus.UNKNOWN,
-        new RaftStatus(null, null, -1, commitIndex, -1, MemberHealth.UNKNOWN),
+        new RaftStatus(null, null, -1, commitIndex, -1, health),
         ready,
         ready ? "" : "draining",
         false);
@@ -130,6 +136,20 @@ final class DrainServiceTest {
     assertFalse(service.isDrained());
     assertEquals(DrainControl.DrainResult.done(""), done(service::resume), "already serving");
     assertEquals(List.of("pause", "resume"), work.done);
+  }
+
+  @Test
+  void theSuccessorCanWriteTheArchiveAndIsHealthyIfPossible() {
+    MemberHealth slow = new MemberHealth(9, true, "", "its disk is slow", 900, Map.of());
+    MemberStatus ahead = voter(FakePeers.N3, 8, true, slow);
+    peers.statuses = List.of(voter(FakePeers.N2, 7, true), ahead);
+    done(() -> service.drain(false));
+    peers.statuses =
+        List.of(
+            voter(FakePeers.N2, 9, true, MemberHealth.UNKNOWN.withArchiveFault("denied")), ahead);
+    thread.passMillis(1_000);
+    assertEquals(
+        List.of(Optional.of(FakePeers.N2), Optional.of(FakePeers.N3)), peers.drainRequests);
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.peer.TlsState;
 import io.tidemark.node.cluster.peer.Vitals;
 import io.tidemark.node.operate.ClusterObservation.Overview;
+import io.tidemark.node.recovery.archive.ArchiveControl;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * @param zone its availability zone
  * @param preferredLeaderZone the zone to which it hands over leadership
  * @param formsAlone whether its settings let it form a new cluster by itself if it loses its data
+ * @param archiveFault why this voter could not write the archive if it led
+ * @param archiveUntested whether this voter's first test of the archive has no result yet
  */
 public record Member(
     String name,
@@ -77,7 +80,9 @@ public record Member(
     @Nullable List<String> historyDiffersFrom,
     @Nullable String zone,
     @Nullable String preferredLeaderZone,
-    @Nullable Boolean formsAlone) {
+    @Nullable Boolean formsAlone,
+    @Nullable String archiveFault,
+    @Nullable Boolean archiveUntested) {
 
   private static final Vitals NO_VITALS =
       new Vitals(false, 0, 0, -1, 0, null, null, null, null, false);
@@ -94,6 +99,7 @@ public record Member(
     boolean mapKnown = vitals.mapBytes() > 0;
     TlsState tls = vitals.tls();
     HistoryReport history = vitals.history();
+    String archiveFault = member.raft().health().archiveFault();
     return new Member(
         member.name().value(),
         ApiNames.of(member.role()),
@@ -123,6 +129,8 @@ public record Member(
         history == null ? null : history.differsFrom(),
         ApiJson.emptyToNull(member.zones().own()),
         ApiJson.emptyToNull(member.zones().preferredLeader()),
-        vitals.formsAlone());
+        vitals.formsAlone(),
+        ArchiveControl.isFault(archiveFault) ? archiveFault : null,
+        archiveFault.equals(ArchiveControl.UNTESTED));
   }
 }

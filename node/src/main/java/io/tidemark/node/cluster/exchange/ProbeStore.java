@@ -11,8 +11,9 @@ public final class ProbeStore {
   /**
    * @param clusterId the sender's cluster
    * @param race names the object that all voters try to create; null to check the existing archive
+   * @param marker names an object that a future voter must find instead; otherwise null
    */
-  public record Request(String clusterId, @Nullable UUID race) {}
+  public record Request(String clusterId, @Nullable UUID race, @Nullable UUID marker) {}
 
   /** What the receiver found. */
   public record Response(StoreProbe.Result result) {}

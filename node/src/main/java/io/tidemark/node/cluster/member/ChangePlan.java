@@ -45,6 +45,9 @@ final class ChangePlan {
      * @param listener whether it joins as a non-voting member
      */
     Admission admit(NodeName node, HostPort address, boolean listener, Membership members);
+
+    /** Returns a refusal if a listener can't write the archive, or else null. */
+    @Nullable Refused checkArchive(NodeName listener);
   }
 
   /** Whether a node may be added now. */
@@ -321,7 +324,7 @@ final class ChangePlan {
             Verdict.NOT_YET,
             "%s is %d log entries behind, and the limit is %d; wait until it has caught up"
                 .formatted(node, lag, LAG_ENTRIES_MAX))
-        : null;
+        : cluster.checkArchive(node);
   }
 
   /** Refuses the change unless a majority of the new voters is responding. */

@@ -7,11 +7,14 @@ import io.tidemark.node.cluster.exchange.Admit;
 import io.tidemark.node.cluster.exchange.ExchangeClient;
 import io.tidemark.node.cluster.exchange.PeerRpc;
 import io.tidemark.node.cluster.exchange.Probe;
+import io.tidemark.node.cluster.exchange.ProbeStore;
 import io.tidemark.node.cluster.exchange.WrongPeerException;
 import io.tidemark.node.cluster.peer.MemberChange.Verdict;
 import io.tidemark.node.cluster.peer.MemberStatus;
 import io.tidemark.node.cluster.start.StartExchange;
 import io.tidemark.node.config.HostPort;
+import io.tidemark.node.recovery.archive.AdmissionCheck;
+import io.tidemark.node.recovery.archive.Archiver;
 import io.tidemark.node.support.failure.Causes;
 import io.tidemark.replica.DataKeyStatus;
 import java.util.List;
@@ -23,6 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Queries the members and a joining node on behalf of the leader's {@link ChangePlan}. */
 final class ClusterInspector implements ChangePlan.ClusterAccess {
@@ -34,6 +38,7 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
   private final ExchangeClient client;
   private final List<String> agreed;
   private final Supplier<DataKeyStatus> keys;
+  private final Supplier<Archiver> archiver;
 
   /**
    * @param agreed the log entries that the members have agreed to skip
@@ -44,7 +49,9 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
       PeerSurvey survey,
       ExchangeClient client,
       List<String> agreed,
-      Supplier<DataKeyStatus> keys) {
+      Supplier<DataKeyStatus> keys,
+      Supplier<Archiver> archiver) {
+    this.archiver = archiver;
     this.keys = keys;
     this.agreed = List.copyOf(agreed);
     this.division = division;
@@ -101,6 +108,10 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
           "the cluster is encrypted, and node %s lacks master key %s; restart it with the members' keys in --encryption-key-file or --encryption-key-command"
               .formatted(node, String.join(" and ", missing)));
     }
+    ChangePlan.Refused unfit = ours && applies && !listener ? checkArchive(node, address) : null;
+    if (unfit != null) {
+      return unfit;
+    }
     return switch (response.phase()) {
       case STARTING -> notYet("node %s is starting".formatted(node));
       case APPLICANT -> {
@@ -123,6 +134,34 @@ final class ClusterInspector implements ChangePlan.ClusterAccess {
                       .formatted(node, division.clusterId()))
               : wrongCluster(node, response);
     };
+  }
+
+  @Override
+  public ChangePlan.@Nullable Refused checkArchive(NodeName listener) {
+    HostPort address = division.listeners().get(listener);
+    return address == null ? null : checkArchive(listener, address);
+  }
+
+  private ChangePlan.@Nullable Refused checkArchive(NodeName node, HostPort address) {
+    AdmissionCheck.Candidate candidate =
+        (marker, timeoutMillis) ->
+            client
+                .call(
+                    node,
+                    address,
+                    PeerRpc.PROBE_STORE,
+                    new ProbeStore.Request(division.clusterId(), null, marker),
+                    timeoutMillis)
+                .thenApply(ProbeStore.Response::result);
+    return archiver
+        .get()
+        .faultOf(candidate)
+        .map(
+            fault ->
+                ineligible(
+                    "node %s can't write the archive: %s. A voter needs the members' archive settings and credentials"
+                        .formatted(node, fault)))
+        .orElse(null);
   }
 
   /** A new node gets the leader's files, which may still need a former key during a rotation. */

@@ -39,6 +39,7 @@ import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.recovery.archive.Archiver;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -333,9 +334,14 @@ final class MemberExchange implements PeerExchange {
   @Override
   public CompletableFuture<ProbeStore.Response> probeStore(ProbeStore.Request request) {
     Running now = running;
-    return now == null || !request.clusterId().equals(identity().clusterId())
-        ? unable("test the archive", request.clusterId())
-        : now.archiver().probe(request.race()).thenApply(ProbeStore.Response::new);
+    if (now == null || !request.clusterId().equals(identity().clusterId())) {
+      return unable("test the archive", request.clusterId());
+    }
+    UUID marker = request.marker();
+    return (marker == null
+            ? now.archiver().probe(request.race())
+            : now.archiver().probeAsCandidate(marker))
+        .thenApply(ProbeStore.Response::new);
   }
 
   private <T> CompletableFuture<T> unable(String action, String clusterId) {
@@ -347,7 +353,9 @@ final class MemberExchange implements PeerExchange {
 
   private @Nullable MemberHealth health() {
     Running now = running;
-    return now == null ? null : now.progress().health();
+    return now == null
+        ? null
+        : now.progress().health().withArchiveFault(now.archiver().localFault());
   }
 
   private Identity identity() {

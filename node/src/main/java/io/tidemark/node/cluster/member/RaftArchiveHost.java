@@ -99,7 +99,7 @@ record RaftArchiveHost(
   @Override
   public CompletableFuture<StoreProbe.Result> probe(
       NodeName voter, @Nullable UUID race, long timeoutMillis) {
-    ProbeStore.Request request = new ProbeStore.Request(division.clusterId(), race);
+    ProbeStore.Request request = new ProbeStore.Request(division.clusterId(), race, null);
     return peers
         .send(voter, PeerRpc.PROBE_STORE, request, local::probeStore, timeoutMillis)
         .thenApply(ProbeStore.Response::result);
@@ -111,8 +111,8 @@ record RaftArchiveHost(
   }
 
   @Override
-  public boolean isSlow(NodeName voter) {
-    return health.of(voter).slow();
+  public boolean isHealthy(NodeName voter) {
+    return health.of(voter).fitToLead();
   }
 
   @Override

@@ -140,7 +140,8 @@ public final class RaftMember implements LocalMember, AutoCloseable {
                     client,
                     SkipAgreement.report(SkippedEntries.open(setup.directory().replica()), null)
                         .agreed(),
-                    stateMachine::keyStatus)));
+                    stateMachine::keyStatus,
+                    this::archive)));
     this.checkpoints =
         new CheckpointExchange(
             division,

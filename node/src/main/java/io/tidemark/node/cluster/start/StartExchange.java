@@ -13,6 +13,7 @@ import io.tidemark.node.cluster.exchange.Inquiry;
 import io.tidemark.node.cluster.exchange.PeerExchange;
 import io.tidemark.node.cluster.exchange.Pending;
 import io.tidemark.node.cluster.exchange.Probe;
+import io.tidemark.node.cluster.exchange.ProbeStore;
 import io.tidemark.node.cluster.exchange.Propose;
 import io.tidemark.node.cluster.exchange.ReadIndex;
 import io.tidemark.node.cluster.exchange.TakeSnapshot;
@@ -25,12 +26,14 @@ import io.tidemark.node.config.Move;
 import io.tidemark.node.config.NodeConfig;
 import io.tidemark.node.config.identity.DataDirectory;
 import io.tidemark.node.config.identity.Identity;
+import io.tidemark.node.recovery.archive.AdmissionCheck;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -227,6 +230,14 @@ public final class StartExchange implements PeerExchange {
   public CompletableFuture<HandOver.Response> handOver(HandOver.Request request) {
     return CompletableFuture.completedFuture(
         new HandOver.Response(null, "node %s is starting".formatted(config.name())));
+  }
+
+  @Override
+  public CompletableFuture<ProbeStore.Response> probeStore(ProbeStore.Request request) {
+    UUID marker = request.marker();
+    return marker == null || !request.clusterId().equals(wanted)
+        ? PeerExchange.super.probeStore(request)
+        : AdmissionCheck.respond(config.archive(), marker).thenApply(ProbeStore.Response::new);
   }
 
   /** Records that the leader has admitted this node, which may then run Raft. */

@@ -52,6 +52,11 @@ public final class ArchiveMeters {
             "tidemark.archive.configured", () -> archive.localStatus().location() == null ? 0 : 1)
         .description("1 if this node has an archive location")
         .register(registry);
+    Gauge.builder(
+            "tidemark.archive.unwritable",
+            () -> ArchiveControl.isFault(archive.localFault()) ? 1 : 0)
+        .description("1 while this voter fails its regular test of writing the archive")
+        .register(registry);
     FunctionCounter.builder(
             "tidemark.archive.put.failures",
             archive,

@@ -4,6 +4,20 @@ import io.tidemark.node.service.request.ProblemException;
 
 /** What a node's services need from the archive's writer, wherever it runs. Thread-safe. */
 public interface ArchiveControl {
+  /** Stands in for a voter's fault until its first test has a result. Sent between nodes. */
+  String UNTESTED = "it has not tested the store yet";
+
+  /** Returns whether a {@link #localFault} is the result of failed tests. */
+  static boolean isFault(String reported) {
+    return !reported.isEmpty() && !reported.equals(UNTESTED);
+  }
+
+  /**
+   * Returns why this node could not write the archive if it led, or {@link #UNTESTED}. Empty if it
+   * could, if it doesn't vote, or if the archive is off. Reads only volatile fields.
+   */
+  String localFault();
+
   /** Returns what this node knows, which is little unless it leads. Never blocks. */
   ArchiveStatus localStatus();
 

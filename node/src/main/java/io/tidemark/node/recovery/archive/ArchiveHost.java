@@ -36,8 +36,8 @@ public interface ArchiveHost extends StateReader {
   /** Returns whether another voter last reported that it applies the leader's entries. */
   boolean isWorking(NodeName voter);
 
-  /** Returns whether another voter last reported that it is slow. */
-  boolean isSlow(NodeName voter);
+  /** Returns whether another voter last reported that its health lets it lead. */
+  boolean isHealthy(NodeName voter);
 
   /** Starts to transfer this node's leadership. */
   void handOver(NodeName successor);

@@ -48,6 +48,8 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   private final ArchiveHost host;
   private final ArchiveFeed feed;
   private final NodeStore store;
+  private final StandbyCheck standby;
+  private final @Nullable ArchiveLocation location;
   private final @Nullable String address;
   private final RecordedLocations locations;
   private final @Nullable HistoryComparison comparison;
@@ -62,7 +64,6 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   private volatile boolean closed;
 
   // Only used by the polling thread.
-  private boolean warmedUp;
   private long handOverDueMillis;
 
   public Archiver(
@@ -76,7 +77,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     this.self = config.name();
     this.host = host;
     this.feed = feed;
-    ArchiveLocation location = config.archive();
+    this.location = config.archive();
     this.address = location == null ? null : location.address();
     this.locations =
         new RecordedLocations(
@@ -90,6 +91,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     this.workspace = workspace;
     this.wall = wall;
     this.random = random;
+    this.standby = new StandbyCheck(this::checkRoutinely, feed::elapsedMillis);
   }
 
   /** Follows leadership and the record. One thread calls it at short intervals. Never blocks. */
@@ -106,13 +108,18 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     }
     ArchiveRecord record = feed.enabled();
     if (record == null || closed) {
+      standby.reset(UNTESTED);
       return;
+    }
+    if (host.voters().contains(self)) {
+      standby.poll();
+    } else {
+      standby.reset("");
     }
     feed.gate().expire();
     long leading = host.leadingTerm();
     if (leading < 0) {
       feed.gate().abandon();
-      warmUp();
     } else if (current == null) {
       begin(record, leading);
     } else {
@@ -122,22 +129,21 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     }
   }
 
-  /** Loads the store's client before an election, and reports a wrong setting early. */
-  private void warmUp() {
-    if (!warmedUp) {
-      warmedUp = true;
-      var _ =
-          probe(null)
-              .thenAccept(
-                  result -> {
-                    if (result.error() != null) {
-                      LOG.warn(
-                          "as the leader, node {} could not write the archive: {}",
-                          self,
-                          result.error());
-                    }
-                  });
-    }
+  /** Also loads the store's client before an election. */
+  private CompletableFuture<StoreProbe.Result> checkRoutinely() {
+    return start(
+        () -> StoreProbe.checkRoutinely(store.get(), record().orElseThrow(), feed::elapsedMillis));
+  }
+
+  @Override
+  public String localFault() {
+    return feed.enabled() == null ? "" : standby.fault();
+  }
+
+  /** Returns whether replies wait for the archive. Reads only a volatile field. */
+  public boolean isSync() {
+    ArchiveRecord record = feed.enabled();
+    return record != null && record.isGated();
   }
 
   private void begin(ArchiveRecord record, long leading) {
@@ -166,14 +172,13 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   /** This node takes the same test, so leadership never circles among nodes that fare alike. */
   private void handOver(WriterTerm failing) {
     Map<NodeName, CompletableFuture<Boolean>> checks = new TreeMap<>();
-    host.voters().forEach(voter -> checks.put(voter, isFitToLead(voter)));
+    host.voters().forEach(voter -> checks.put(voter, canWrite(voter)));
     List<NodeName> fit =
         checks.entrySet().stream()
             .filter(check -> check.getValue().join())
             .map(Map.Entry::getKey)
             .toList();
-    List<NodeName> successors =
-        successors(fit, host::isWorking, host::isSlow, feed.gate().isGated());
+    List<NodeName> successors = successors(fit, host::isWorking, host::isHealthy, isSync());
     if (!successors.isEmpty()
         && !fit.contains(self)
         && failing.isCurrent()
@@ -185,20 +190,40 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   }
 
   /**
-   * In {@code sync}, a slow voter is better than none, because nothing is acknowledged meanwhile.
+   * In {@code sync}, an unhealthy voter is better than none, because nothing is acknowledged
+   * meanwhile.
    */
   static List<NodeName> successors(
       List<NodeName> voters,
       Predicate<NodeName> isWorking,
-      Predicate<NodeName> isSlow,
+      Predicate<NodeName> isHealthy,
       boolean sync) {
     List<NodeName> working = voters.stream().filter(isWorking).toList();
-    List<NodeName> fast = working.stream().filter(isSlow.negate()).toList();
-    return fast.isEmpty() && sync ? working : fast;
+    List<NodeName> healthy = working.stream().filter(isHealthy).toList();
+    return healthy.isEmpty() && sync ? working : healthy;
   }
 
-  /** Completes with whether a voter can write the archive, or with true if there is none. */
+  /**
+   * Completes with whether the archive lets a voter replace a sick leader: it can write, or the
+   * mode is {@code async} and no voter can.
+   */
   public CompletableFuture<Boolean> isFitToLead(NodeName voter) {
+    CompletableFuture<Boolean> writes = canWrite(voter);
+    if (isSync()) {
+      return writes;
+    }
+    CompletableFuture<Boolean> anotherWrites =
+        host.voters().stream()
+            .filter(other -> !other.equals(voter))
+            .map(this::canWrite)
+            .reduce(
+                CompletableFuture.completedFuture(false),
+                (a, b) -> a.thenCombine(b, Boolean::logicalOr));
+    return writes.thenCompose(can -> can ? writes : anotherWrites.thenApply(another -> !another));
+  }
+
+  /** Completes with whether a voter can write the archive now, or with true if there is none. */
+  public CompletableFuture<Boolean> canWrite(NodeName voter) {
     return feed.enabled() == null
         ? CompletableFuture.completedFuture(true)
         : host.probe(voter, null, CHECK_MILLIS_MAX)
@@ -211,6 +236,28 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
    * @param race names the object that all voters try to create; null to check the existing archive
    */
   public CompletableFuture<StoreProbe.Result> probe(@Nullable UUID race) {
+    return start(
+        () ->
+            race == null
+                ? StoreProbe.check(store.get(), record().orElseThrow(), feed::elapsedMillis)
+                : StoreProbe.race(store.unchecked(), race));
+  }
+
+  /** Returns why a node that is to vote can't write the archive. Blocks for a bounded time. */
+  public Optional<String> faultOf(AdmissionCheck.Candidate candidate) {
+    return feed.enabled() == null ? Optional.empty() : AdmissionCheck.run(store, candidate);
+  }
+
+  /** Takes the leader's {@link AdmissionCheck}. Never blocks. */
+  public CompletableFuture<StoreProbe.Result> probeAsCandidate(UUID marker) {
+    return AdmissionCheck.respond(location, marker);
+  }
+
+  private interface StoreTest {
+    StoreProbe.Result run() throws IOException, InterruptedException;
+  }
+
+  private CompletableFuture<StoreProbe.Result> start(StoreTest test) {
     if (!probes.tryAcquire()) {
       return CompletableFuture.completedFuture(
           StoreProbe.Result.failed("the store has not responded to earlier tests"));
@@ -218,9 +265,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     return CompletableFuture.supplyAsync(
         () -> {
           try {
-            return race == null
-                ? StoreProbe.check(store.get(), record().orElseThrow(), feed::elapsedMillis)
-                : StoreProbe.race(store.unchecked(), race);
+            return test.run();
           } catch (IOException | InterruptedException e) {
             return StoreProbe.Result.failed(Causes.message(e));
           } finally {

@@ -31,6 +31,8 @@ public final class StoreProbe {
    * @param error why the node can't use its store; null if it can
    */
   public record Result(int wins, String content, @Nullable String error) {
+    static final Result PASSED = new Result(1, "", null);
+
     static Result failed(String error) {
       return new Result(0, "", error);
     }
@@ -42,12 +44,36 @@ public final class StoreProbe {
   static Result check(ObjectStore store, ArchiveRecord record, LongSupplier millis)
       throws IOException {
     Tail.require(store, record, 0);
+    return write(store, millis);
+  }
+
+  /**
+   * Like {@link #check}, but cheap enough to repeat: it avoids listing the segments, of which a
+   * directory can hold millions. A slow write fails only in {@code sync}.
+   */
+  static Result checkRoutinely(ObjectStore store, ArchiveRecord record, LongSupplier millis)
+      throws IOException {
+    list(store);
+    if (!Tail.hasRecordedSegment(store, record)) {
+      Tail.require(store, record, 0);
+    }
+    Result timed = write(store, millis);
+    return record.isGated() ? timed : Result.PASSED;
+  }
+
+  /** Listing is a permission of its own, which a new leader needs. */
+  static void list(ObjectStore store) throws IOException {
+    store.list(ArchiveKeys.PROBES, "", 1);
+  }
+
+  /** Creates and deletes an object. The result is a failure if the put was slow. */
+  static Result write(ObjectStore store, LongSupplier millis) throws IOException {
     String key = keyOf(UUID.randomUUID());
     long began = millis.getAsLong();
     put(store, key);
     boolean slow = millis.getAsLong() - began > ReplyGate.BEHIND_MILLIS;
     store.delete(key);
-    return slow ? Result.failed(ReplyGate.SLOW) : new Result(1, "", null);
+    return slow ? Result.failed(ReplyGate.SLOW) : Result.PASSED;
   }
 
   /**
@@ -89,7 +115,7 @@ public final class StoreProbe {
     return ArchiveKeys.probe(name.toString());
   }
 
-  private static boolean put(ObjectStore store, String key) throws IOException {
+  static boolean put(ObjectStore store, String key) throws IOException {
     byte[] content = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
     for (int attempt = 1; ; attempt++) {
       try {

@@ -95,6 +95,16 @@ record Tail(long number, String hash, @Nullable Header segment) {
     return tail;
   }
 
+  /** Returns whether the last segment that the record knows of is readable, and of its archive. */
+  static boolean hasRecordedSegment(ObjectStore store, ArchiveRecord record) {
+    try {
+      Header header = read(store, record.chain().lastSegment()).segment();
+      return header != null && header.author().archiveId().equals(record.id());
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /** Returns whether the cluster with this record may write the next link. */
   boolean belongsTo(ArchiveRecord record) {
     return segment == null

@@ -21,7 +21,11 @@ import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.incarnation.IncarnationCommand;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.crypto.MasterKey;
+import io.tidemark.node.cluster.peer.MemberChange;
+import io.tidemark.node.cluster.peer.MemberChange.Action;
+import io.tidemark.node.cluster.peer.MemberChange.Verdict;
 import io.tidemark.node.cluster.process.LiveStores;
+import io.tidemark.node.config.HostPort;
 import io.tidemark.node.config.NodeConfigs;
 import io.tidemark.node.log.ArchiveOutage;
 import io.tidemark.node.log.Submission;
@@ -92,6 +96,15 @@ final class ArchivingClusterTest {
       assertNotEquals(cutOff.name, cluster.leader().name);
       assertFalse(cluster.leader().member().archive().isFitToLead(cutOff.name).join());
       assertEquals(cluster.leader().name.value(), cutOff.member().archive().status().node());
+
+      LocalNode leader = cluster.leader();
+      Archiver archiver = leader.member().archive();
+      assertTrue(archiver.isSync());
+      commit(leader, new ArchiveCommand.SetMode(ArchiveMode.ASYNC, true));
+      await(() -> !archiver.isSync() && !archiver.isFitToLead(cutOff.name).join());
+      cluster.nodes.forEach(node -> clientOf(node).goDown());
+      assertTrue(archiver.isFitToLead(cutOff.name).join(), "it is no worse than the others");
+      assertFalse(archiver.canWrite(cutOff.name).join());
     }
   }
 
@@ -284,7 +297,45 @@ final class ArchivingClusterTest {
       await(() -> archiver.history().strayVoters().equals(List.of("n3")));
       await(() -> archiver.isFitToLead(alias.name).join());
       assertFalse(archiver.isFitToLead(stray.name).join());
+      await(
+          () ->
+              alias.member().peers().statuses(1_000).join().stream()
+                  .anyMatch(
+                      member ->
+                          member.name().equals(stray.name)
+                              && member.raft().health().archiveFault().contains("may be a copy")));
     }
+  }
+
+  @Test
+  void aNodeWithoutTheArchiveMayListenButNotVote() throws Exception {
+    try (LocalCluster cluster = cluster(1)) {
+      LocalNode leader = startInSync(cluster);
+      NodeName name = new NodeName("n2");
+      Map<NodeName, HostPort> peers = new HashMap<>(cluster.peers);
+      peers.put(name, new HostPort("127.0.0.1", TestPorts.next()));
+      LocalNode node = new LocalNode(name, root.resolve("n2"), peers, leader.member().clusterId());
+      cluster.nodes.add(node);
+      var _ = node.start();
+
+      await(() -> change(leader, Action.ADD, node).detail().contains("no archive location"));
+      await(() -> change(leader, Action.ADD_LISTENER, node).verdict() == Verdict.DONE);
+      await(() -> change(leader, Action.PROMOTE, node).detail().contains("no archive location"));
+      await(() -> node.member().archive().localFault().isEmpty());
+
+      node.config = NodeConfigs.with(node.config, "archive", clientOf(node));
+      restart(cluster, node);
+      await(() -> change(leader, Action.PROMOTE, node).verdict() == Verdict.DONE);
+    }
+  }
+
+  private static MemberChange.Result change(LocalNode leader, Action action, LocalNode node) {
+    HostPort address = action == Action.PROMOTE ? null : node.config.raft();
+    return leader
+        .member()
+        .roster()
+        .change(new MemberChange(action, node.name, address, null, MemberChange.ANY_INDEX), 5_000)
+        .join();
   }
 
   private LocalCluster cluster(int size) {

@@ -71,6 +71,11 @@ final class ChangePlanTest {
 
   private static final class OldVoterIsDown implements ChangePlan.ClusterAccess {
     @Override
+    public ChangePlan.@Nullable Refused checkArchive(NodeName listener) {
+      return null;
+    }
+
+    @Override
     public SortedMap<NodeName, Long> lagEntries() {
       return new TreeMap<>(Map.of(N1, 0L, N2, 0L, NEW, 0L));
     }

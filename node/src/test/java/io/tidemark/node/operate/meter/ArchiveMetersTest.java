@@ -52,6 +52,11 @@ final class ArchiveMetersTest {
     writer.damage = writer.error;
     assertEquals(List.of(1.0, 1.0), values("unrestorable", "damaged"));
 
+    writer.fault = FakeArchiveControl.UNTESTED;
+    assertEquals(List.of(0.0), values("unwritable"));
+    writer.fault = "permission denied";
+    assertEquals(List.of(1.0), values("unwritable"));
+
     writer.writing = false;
     assertEquals(List.of(Double.NaN, Double.NaN, Double.NaN), progress());
     assertEquals(1, registry.get("tidemark.archive.mode").tag("mode", "off").gauge().value());

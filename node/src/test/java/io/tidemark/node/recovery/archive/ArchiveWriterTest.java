@@ -20,6 +20,7 @@ import io.tidemark.core.archive.ArchiveCommand;
 import io.tidemark.core.archive.ArchiveConflict;
 import io.tidemark.node.log.Submission;
 import io.tidemark.node.recovery.backup.BackupWorkspace;
+import io.tidemark.node.support.objectstore.InMemoryStore.Operation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -325,6 +326,20 @@ final class ArchiveWriterTest {
     assertEquals(
         ReplyGate.SLOW,
         StoreProbe.check(leader.store, leader.record(), leader.clock::millis).error());
+  }
+
+  @Test
+  void theRegularTestFailsInAReadOnlyStore() throws IOException {
+    leader.runAfter(0);
+    assertNull(StoreProbe.checkRoutinely(leader.store, leader.record(), () -> 0).error());
+    leader.store.before(
+        (operation, _) -> {
+          if (operation == Operation.PUT) {
+            throw new IOException("read-only");
+          }
+        });
+    assertThrows(
+        IOException.class, () -> StoreProbe.checkRoutinely(leader.store, leader.record(), () -> 0));
   }
 
   @Test

@@ -20,6 +20,6 @@ final class ArchiverTest {
   }
 
   private static List<NodeName> successors(boolean sync, NodeName... voters) {
-    return Archiver.successors(List.of(voters), it -> !it.equals(HUNG), SLOW::equals, sync);
+    return Archiver.successors(List.of(voters), it -> !it.equals(HUNG), FAST::equals, sync);
   }
 }

@@ -229,8 +229,8 @@ final class WriterTermTest {
     }
 
     @Override
-    public boolean isSlow(NodeName voter) {
-      return false;
+    public boolean isHealthy(NodeName voter) {
+      return true;
     }
 
     @Override

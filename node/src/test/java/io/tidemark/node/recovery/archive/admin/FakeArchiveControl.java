@@ -13,6 +13,7 @@ public final class FakeArchiveControl implements ArchiveControl {
   public volatile boolean writing = true;
   public volatile boolean hasBase = true;
   public volatile long lagMillis;
+  public volatile String fault = "";
   public volatile @Nullable String error;
   public volatile @Nullable String damage;
   public volatile long baseMillis = 60_000;
@@ -21,6 +22,11 @@ public final class FakeArchiveControl implements ArchiveControl {
 
   /** Fails every request that needs other nodes. */
   public volatile @Nullable Problem problem;
+
+  @Override
+  public String localFault() {
+    return fault;
+  }
 
   @Override
   public ArchiveStatus localStatus() {
