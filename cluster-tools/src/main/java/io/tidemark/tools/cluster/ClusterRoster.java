@@ -37,6 +37,7 @@ record ClusterRoster(
    * @param notReadyReason the reason it reports for not serving; empty if it reports none
    * @param lag entries that it has yet to apply; -1 if unknown
    * @param incarnation the incarnation of its process; -1 if unknown
+   * @param archiveFault why it can't write the archive; empty if it reports no reason
    */
   record Entry(
       String name,
@@ -47,17 +48,22 @@ record ClusterRoster(
       String raftAddress,
       String httpAddress,
       long lag,
-      long incarnation) {
+      long incarnation,
+      String archiveFault,
+      boolean archiveUntested) {
 
-    /** Returns why the member is not yet serving and caught up, or an empty string if it is. */
-    String unhealthyReason() {
+    /** Returns what the member has yet to do after a start, or an empty string. */
+    String unhealthyReason(boolean mustServe) {
       if (!isUp) {
         return "is down";
       }
-      if (!isReady) {
+      if (mustServe && !isReady) {
         return notReadyReason.isEmpty()
             ? "does not serve yet"
             : "does not serve: " + notReadyReason;
+      }
+      if (archiveUntested) {
+        return "has not tested the archive yet";
       }
       return lag >= 0 && lag <= LAG_ENTRIES_MAX ? "" : "has not caught up with the log";
     }
@@ -72,7 +78,13 @@ record ClusterRoster(
           member.raftAddress(),
           requireNonNullElse(member.httpAddress(), ""),
           requireNonNullElse(member.lag(), -1L),
-          requireNonNullElse(member.incarnation(), -1L));
+          requireNonNullElse(member.incarnation(), -1L),
+          requireNonNullElse(member.archiveFault(), ""),
+          Boolean.TRUE.equals(member.archiveUntested()));
+    }
+
+    boolean lacksArchive() {
+      return !archiveFault.isEmpty();
     }
 
     boolean isVoter() {

@@ -6,17 +6,17 @@ import io.tidemark.tools.client.ApiCall;
 import io.tidemark.tools.client.ApiResult;
 import io.tidemark.tools.client.ClientOptions;
 import io.tidemark.tools.client.Failure;
+import io.tidemark.tools.cluster.ClusterRoster.Entry;
 import io.tidemark.tools.cluster.MemberSteps.Ended;
 import io.tidemark.tools.output.CommandOutput;
 import io.tidemark.tools.output.ConfirmationPrompt;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Restart all nodes one at a time, the leader last. Each node is drained and"
           + " restarted with your command, and must be serving and caught up before the next"
-          + " one starts. Stops at the first node that doesn't come back.",
+          + " one starts. Stops at the first node that doesn't come back, or comes back unable to"
+          + " write the archive. Voters that already can't write it are restarted first.",
       "The command runs in sh with TIDEMARK_NODE, TIDEMARK_NODE_RAFT and"
           + " TIDEMARK_NODE_HTTP set. It must exit once the restart has begun."
     },
@@ -59,7 +60,7 @@ final class RollingRestartCommand implements Callable<Integer> {
     if (found.isEmpty()) {
       return ExitCode.UNREACHABLE.code();
     }
-    List<String> order = order(found.get());
+    List<String> order = new RestartRules(found.get()).order();
     if (!consent.confirm("Will restart %s, in this order.".formatted(order), "yes")) {
       return ExitCode.FAILED.code();
     }
@@ -73,39 +74,39 @@ final class RollingRestartCommand implements Callable<Integer> {
     return ExitCode.OK.code();
   }
 
-  /** Orders the nodes with the leader last, so that leadership moves only once. */
-  static List<String> order(ClusterRoster roster) {
-    List<String> names = new ArrayList<>(roster.names());
-    names.sort(
-        Comparator.comparing((String name) -> name.equals(roster.leader()))
-            .thenComparing(Comparator.naturalOrder()));
-    return names;
-  }
-
   /** Restarts one node and returns the exit code. */
   private int restart(String name) throws InterruptedException {
     MemberSteps steps = new MemberSteps(spec, client, options.duration(), System::nanoTime);
-    Optional<ClusterRoster.Entry> before = awaitHealthy(steps, name, -1);
-    if (before.isEmpty()) {
+    Optional<ClusterRoster> healthy = await(steps, name, RestartRules::beforeRestart);
+    if (healthy.isEmpty()) {
       return failed(
           ExitCode.UNHEALTHY,
           "%s, so %s was not restarted; look with: tidemark cluster status"
               .formatted(steps.waitingFor(), name));
     }
-    say("%s: draining".formatted(name));
-    if (steps.drain(name) instanceof Ended.Failed(int exitCode)) {
-      return exitCode;
+    Entry before = healthy.get().member(name).orElseThrow();
+    if (new RestartRules(healthy.get()).drains(before)) {
+      say("%s: draining".formatted(name));
+      if (steps.drain(name) instanceof Ended.Failed(int exitCode)) {
+        return exitCode;
+      }
     }
     say("%s: restarting".formatted(name));
-    Optional<String> broken = run(before.get());
+    Optional<String> broken = run(before);
     if (broken.isPresent()) {
       return failed(ExitCode.FAILED, "%s: %s".formatted(name, broken.get()));
     }
-    if (awaitHealthy(steps, name, before.get().incarnation()).isEmpty()) {
+    Optional<Entry> after =
+        await(steps, name, (rules, node) -> rules.afterRestart(before, node))
+            .flatMap(roster -> roster.member(name));
+    if (after.isEmpty()) {
       return failed(
           ExitCode.UNHEALTHY,
           "%s did not come back in time (%s); the nodes after it were left alone"
               .formatted(name, steps.waitingFor()));
+    }
+    if (after.get().lacksArchive()) {
+      say("warning: " + RestartRules.archiveProblem(after.get()));
     }
     CommandOutput.print(spec, "%s is restarted and serves".formatted(name));
     return ExitCode.OK.code();
@@ -115,43 +116,27 @@ final class RollingRestartCommand implements Callable<Integer> {
     return CommandOutput.fail(spec, Failure.of(exitCode, line));
   }
 
-  /**
-   * Waits until every member is serving and caught up, and the named one runs a new process.
-   *
-   * @param incarnation the incarnation that must have been replaced; -1 to accept any
-   */
-  private Optional<ClusterRoster.Entry> awaitHealthy(
-      MemberSteps steps, String name, long incarnation) throws InterruptedException {
+  /** Waits until a rule finds no problem for the named member. Returns empty if time is up. */
+  private Optional<ClusterRoster> await(
+      MemberSteps steps, String name, BiFunction<RestartRules, Entry, List<String>> rule) {
     while (true) {
       Optional<ClusterRoster> roster = roster();
       String reasonToWait =
           roster
-              .map(known -> reasonToWait(known, name, incarnation))
+              .map(
+                  known ->
+                      known
+                          .member(name)
+                          .map(node -> String.join(", ", rule.apply(new RestartRules(known), node)))
+                          .orElse(name + " is not a member"))
               .orElse("no endpoint returns the cluster status");
       if (reasonToWait.isEmpty()) {
-        return roster.flatMap(known -> known.member(name));
+        return roster;
       }
       if (!steps.waited(reasonToWait)) {
         return Optional.empty();
       }
     }
-  }
-
-  /** Describes the members still being waited for, or returns an empty string if there are none. */
-  static String reasonToWait(ClusterRoster roster, String name, long incarnation) {
-    List<String> problems = new ArrayList<>();
-    for (ClusterRoster.Entry member : roster.members()) {
-      String reasonToWait = member.unhealthyReason();
-      if (!reasonToWait.isEmpty()) {
-        problems.add("%s %s".formatted(member.name(), reasonToWait));
-      } else if (member.name().equals(name) && member.incarnation() <= incarnation) {
-        problems.add("%s still runs as before".formatted(name));
-      }
-    }
-    if (roster.member(name).isEmpty()) {
-      problems.add("%s is not a member".formatted(name));
-    }
-    return String.join(", ", problems);
   }
 
   /** Fetches the members without printing errors, which are expected while a node restarts. */
@@ -163,7 +148,7 @@ final class RollingRestartCommand implements Callable<Integer> {
   }
 
   /** Runs the restart command and returns the reason if it failed. */
-  private Optional<String> run(ClusterRoster.Entry member) throws InterruptedException {
+  private Optional<String> run(Entry member) throws InterruptedException {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).inheritIO();
     builder.environment().put("TIDEMARK_NODE", member.name());
     builder.environment().put("TIDEMARK_NODE_RAFT", member.raftAddress());

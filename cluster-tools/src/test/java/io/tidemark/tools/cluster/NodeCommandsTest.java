@@ -147,9 +147,10 @@ final class NodeCommandsTest {
       assertTrue(run.err().contains(waited + ", so n2 was not restarted"), run.err());
     }
     ClusterRoster roster = ClusterRoster.of(ApiJson.MAPPER.readValue(cluster, Cluster.class));
-    assertTrue(
-        RollingRestartCommand.reasonToWait(roster, "n1", 4).startsWith("n1 still runs as before"));
-    assertEquals(waited, RollingRestartCommand.reasonToWait(roster, "n1", 3));
+    ClusterRoster.Entry n1 = roster.member("n1").orElseThrow();
+    assertEquals(
+        "n1 still runs as before, " + waited,
+        String.join(", ", new RestartRules(roster).afterRestart(n1, n1)));
   }
 
   private static CommandRun drainWithResponse(int status, String code) {
