@@ -68,6 +68,11 @@ final class LoopbackHosts implements AutoCloseable {
     }
   }
 
+  /** Ends a host's service for good. */
+  void stopService(String address) {
+    services.get(address).close();
+  }
+
   /** Takes the command and the environment from the package's unit. */
   private RealProcess startService(String address) throws IOException {
     Properties unit = read(DEBIAN.resolve("tidemark.service"));

@@ -40,6 +40,7 @@ final class ProductionIT {
   private static final Path ROOT = Path.of("..").toAbsolutePath();
   private static final Path MINIO = ROOT.resolve("packaging/minio");
   private static final List<String> NODES = List.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
+  private static final String NEW_NODE = "127.0.0.4";
   private static final String PROMETHEUS = "127.0.0.9";
   private static final String REF = "first-test";
   private static final Duration STEP_MAX = Duration.ofMinutes(4);
@@ -71,7 +72,7 @@ final class ProductionIT {
     hosts =
         new LoopbackHosts(
             directory,
-            Stream.concat(NODES.stream(), Stream.of(PROMETHEUS)).toList(),
+            Stream.concat(NODES.stream(), Stream.of(NEW_NODE, PROMETHEUS)).toList(),
             Map.of(
                 "TIDEMARK_JAVA_OPTS", "-XX:TieredStopAtLevel=1",
                 // These keep the SDK and curl on this machine, even if the page loses a setting.
@@ -94,15 +95,13 @@ final class ProductionIT {
 
   @Test
   void thePageLeadsToASecureArchivedAndMonitoredCluster() throws IOException {
-    Guide page =
-        Guide.parse(adapted(Files.readString(ROOT.resolve("docs/operations/production.md"))));
+    String text = adapted(Files.readString(ROOT.resolve("docs/operations/production.md")));
+    int replacement = text.indexOf("## Replace a host");
+    Guide page = Guide.parse(text.substring(0, replacement));
     for (Map.Entry<String, String> file : page.files().entrySet()) {
       Files.writeString(workstation.resolve(file.getKey()), file.getValue());
     }
-    for (Step step : page.steps()) {
-      follow(step);
-      hosts.startEnabledServices();
-    }
+    follow(page);
 
     for (String node : NODES) {
       assertRequiresHttpsAndAKey(node);
@@ -116,6 +115,13 @@ final class ProductionIT {
                 == NODES.size());
     assertPrometheusSeesEveryFeature(page.files().get("prometheus.yml"));
     assertTrue(page.steps().stream().anyMatch(step -> step.command().contains("--ref " + REF)));
+
+    hosts.stopService(NODES.getLast());
+    follow(Guide.parse(text.substring(replacement)));
+    assertRequiresHttpsAndAKey(NEW_NODE);
+    assertSecretsAreProtected(NEW_NODE);
+    assertReportsEveryFeature(NEW_NODE + ":" + httpPort, page.files().get("prometheus.yml"));
+
     hosts.close();
     store.close();
     assertNothingIsStoredInClearText();
@@ -131,6 +137,13 @@ final class ProductionIT {
         .replace("YOUR_KEY_ID", "tidemark")
         .replace("YOUR_SECRET", "tidemark-secret")
         .replace("/usr/share/doc/tidemark", "\"" + ROOT + "\"");
+  }
+
+  private void follow(Guide guide) throws IOException {
+    for (Step step : guide.steps()) {
+      follow(step);
+      hosts.startEnabledServices();
+    }
   }
 
   private void follow(Step step) {
@@ -181,6 +194,10 @@ final class ProductionIT {
     assertTrue(rules.contains("up{job=\"%s\"}".formatted(job)), job);
     List<String> targets = all("targets: \\['(.+?)'], labels: \\{node: ", configuration);
     assertEquals(NODES.stream().map(node -> node + ":" + httpPort).toList(), targets);
+    targets.forEach(target -> assertReportsEveryFeature(target, configuration));
+  }
+
+  private void assertReportsEveryFeature(String target, String configuration) {
     String scheme = all("scheme: (\\w+)", configuration).getFirst();
     Path authority = prometheusFile("ca_file:", configuration);
     Path key = prometheusFile("credentials_file:", configuration);
@@ -189,19 +206,19 @@ final class ProductionIT {
             "encryption_enabled\\S* 1",
             "encryption_clear_data\\S* 0",
             "archive_mode\\S*mode=\"sync\"\\S* 1",
+            "archive_configured\\S* 1",
+            "archive_unwritable\\S* 0",
             "https_certificate_seconds\\S* [1-9]",
             "peer_certificate_seconds\\S* [1-9]",
             "backup_age_seconds",
             "raft_voters\\S* 3");
-    for (String target : targets) {
-      await(
-          target + " reports " + expected,
-          () -> {
-            String metrics = get(scheme + "://" + target + "/metrics", authority, key);
-            return expected.stream()
-                .noneMatch(line -> all("(?m)^tidemark_(" + line + ")", metrics).isEmpty());
-          });
-    }
+    await(
+        target + " reports " + expected,
+        () -> {
+          String metrics = get(scheme + "://" + target + "/metrics", authority, key);
+          return expected.stream()
+              .noneMatch(line -> all("(?m)^tidemark_(" + line + ")", metrics).isEmpty());
+        });
   }
 
   private Path prometheusFile(String setting, String configuration) {
@@ -210,7 +227,8 @@ final class ProductionIT {
 
   /** Searches the data directories, the backups and the bucket. */
   private void assertNothingIsStoredInClearText() throws IOException {
-    Stream<Path> disks = NODES.stream().map(node -> hosts.file(node, "/var"));
+    Stream<Path> disks =
+        Stream.concat(NODES.stream(), Stream.of(NEW_NODE)).map(node -> hosts.file(node, "/var"));
     Path bucket = directory.resolve("minio/data/example-archive");
     for (Path place : Stream.concat(disks, Stream.of(bucket)).toList()) {
       for (Path file : filesUnder(place)) {

@@ -23,13 +23,25 @@ final class StartInstructions {
   static String of(ClusterRoster roster, String name, String raftAddress) {
     String all = peers(roster, name, raftAddress);
     return """
-    Start %1$s on its machine, with an empty data directory:
+    Start %1$s on its machine, with an empty data directory, unless it already waits there.
+    Copy a member's configuration, with the master key and the archive's credentials if it has them,
+    and change these settings:
+
+      name: %1$s
+      http: "%4$s"
+      join: %2$s
+      peers: %3$s
+
+    Also adapt raft, advertise, redis and zone if they are set. With HTTPS, the certificate must cover
+    the new address ('tidemark certs https').
+
+    Without a configuration file, add the members' other flags to this command:
 
       tidemark server --name %1$s --data-dir /var/lib/tidemark --http %4$s \\
         --join %2$s \\
         --peers %3$s
 
-    or with these variables beside TIDEMARK_DATA_DIR and TIDEMARK_HTTP:
+    or set these variables beside TIDEMARK_HTTP and the members' others:
 
       TIDEMARK_NAME=%1$s
       TIDEMARK_JOIN=%2$s

@@ -23,6 +23,13 @@ final class StartInstructionsTest {
   }
 
   @Test
+  void theInstructionsStartFromTheConfigurationOfAMember() throws Exception {
+    String text = instructions("null");
+    assertTrue(text.contains("Copy a member's configuration"), text);
+    assertTrue(text.contains("  join: c\n  peers: n1=10.0.0.1:7400,n4=10.0.0.4:7400\n"), text);
+  }
+
+  @Test
   void theInstructionsIncludeThePeerTlsModeOfTheMembers() throws Exception {
     assertTrue(instructions("\"required\"").contains("TIDEMARK_PEER_TLS_MODE=required"));
     assertTrue(instructions("\"required\"").contains("tidemark certs issue n4"));
