@@ -59,6 +59,7 @@ public final class Diagnosis {
   /** Checks what the nodes measure about their disks, the network and their requests. */
   public void checkNodes(Overview overview, List<NodeTraffic> traffic) {
     ProgressFindings.add(found, overview.members());
+    TrafficFindings.checkIssuerClocks(found, traffic);
     TrafficFindings.checkRequests(found, traffic);
     if (hasQuorum()) {
       TrafficFindings.checkIssuers(
@@ -254,7 +255,7 @@ public final class Diagnosis {
         (name, value) ->
             "The clock of %s is off by %s"
                 .formatted(name, new ClockOffset(value.longValue()).amount()),
-        "Check its time synchronisation. With a large offset, it can't issue time-based IDs");
+        "Check its time synchronisation");
     TimeFault.find(cluster, checks.voters())
         .ifPresent(
             fault ->

@@ -74,6 +74,13 @@ final class FindingList {
     }
   }
 
+  /** Takes back {@link #otherwiseOk}, for a problem that is found later. */
+  void withdrawOk(String check) {
+    bySeverity
+        .getOrDefault(Severity.OK, new ArrayList<>())
+        .removeIf(passed -> passed.check().equals(check));
+  }
+
   /** Returns advice that changes the cluster, which is possible only with a quorum. */
   Remedy needingQuorum(String advice, String command) {
     return Remedy.run(

@@ -17,6 +17,8 @@ final class TrafficFindings {
   /** How long after its registration an issuer must report to a voter. */
   private static final long START_MILLIS = 10_000;
 
+  private static final long AHEAD_MILLIS_MAX = 10_000;
+
   private TrafficFindings() {}
 
   static void checkRequests(FindingList found, List<NodeTraffic> nodes) {
@@ -33,6 +35,32 @@ final class TrafficFindings {
       }
     }
     found.otherwiseOk("requests", "No node that responds keeps failing requests for IDs");
+  }
+
+  /** An issuer's report is seconds old, so only a clock that is far ahead is certainly wrong. */
+  static void checkIssuerClocks(FindingList found, List<NodeTraffic> nodes) {
+    long[] voters =
+        nodes.stream()
+            .filter(node -> node.role().equals("voter"))
+            .mapToLong(node -> node.counts().clockMillis())
+            .sorted()
+            .toArray();
+    if (voters.length == 0) {
+      return;
+    }
+    for (NodeTraffic node : nodes) {
+      long aheadMillis = node.counts().clockMillis() - voters[voters.length / 2];
+      if (node.role().equals(NodeTraffic.ISSUER) && aheadMillis > AHEAD_MILLIS_MAX) {
+        found.withdrawOk("clock");
+        found.add(
+            Severity.WARNING,
+            "clock",
+            node.name(),
+            "The clock of issuer %s is about %d s ahead"
+                .formatted(node.name(), aheadMillis / 1_000),
+            "Check its time synchronisation");
+      }
+    }
   }
 
   /** Compares names, because the lease of a restarted issuer's former process lasts for minutes. */

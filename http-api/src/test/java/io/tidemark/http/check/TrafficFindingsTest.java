@@ -39,6 +39,19 @@ final class TrafficFindingsTest {
     assertEquals(List.of("Issuer silent is in contact with no voter that responds"), messages());
   }
 
+  @Test
+  void anIssuerWhoseClockIsAheadIsNamed() {
+    TrafficFindings.checkIssuerClocks(
+        found,
+        List.of(
+            clock("n1", "voter", 5_000), clock("i1", "issuer", 0), clock("i2", "issuer", 95_000)));
+    assertEquals(List.of("The clock of issuer i2 is about 90 s ahead"), messages());
+  }
+
+  private static NodeTraffic clock(String name, String role, long millis) {
+    return new NodeTraffic(name, role, null, new TrafficCounts(millis, 0, 0, 0L, List.of(), null));
+  }
+
   private List<String> messages() {
     return found.toFindings().findings().stream().map(Finding::message).toList();
   }

@@ -227,6 +227,10 @@ public final class Mutants {
             false,
             List.of(
                 new Edit(
+                    ISSUE + "period/PeriodClock.java",
+                    "return millis - majority > trustMillis(seen, nowNanos) ? majority : millis;",
+                    "return millis;"),
+                new Edit(
                     ISSUE + "window/WindowLine.java",
                     "CompletableFuture<ReservationResult> refused =",
                     """

@@ -65,7 +65,9 @@ final class ClockFaults {
     return Injection.of(victim, Duration.ZERO, () -> resetClock(victim));
   }
 
-  /** Moves the clock ahead in small steps, from an offset that nodes accept to one they don't. */
+  /**
+   * Moves the clock ahead in small steps, from an offset that nodes trust to one that they correct.
+   */
   private static Injection drift(Db db, SplittableRandom random) {
     Node victim = Victims.any(db.nodes(), random);
     long start = System.nanoTime();
