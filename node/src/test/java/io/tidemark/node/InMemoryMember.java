@@ -57,6 +57,11 @@ public final class InMemoryMember implements LocalMember {
   public volatile ArchiveControl archive =
       new ArchiveControl() {
         @Override
+        public String localFault() {
+          return "";
+        }
+
+        @Override
         public HistoryStatus history() {
           return HistoryStatus.UNKNOWN;
         }

@@ -3,14 +3,13 @@ package io.tidemark.node.cluster.member;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.node.cluster.health.SickLeaderWatch;
 import io.tidemark.node.recovery.archive.Archiver;
-import io.tidemark.node.recovery.archive.ReplyGate;
 import java.util.List;
 
 /**
  * Starts each transfer on a thread of its own, because it needs Ratis' lock. That is a platform
  * thread: reads from a hung disk may occupy all carriers of virtual threads.
  */
-record BackgroundTransfers(Leadership leadership, Archiver archiver, ReplyGate gate)
+record BackgroundTransfers(Leadership leadership, Archiver archiver)
     implements SickLeaderWatch.Transfers {
 
   private static final long TRANSFER_MILLIS_MAX = 2_000;
@@ -32,7 +31,7 @@ record BackgroundTransfers(Leadership leadership, Archiver archiver, ReplyGate g
 
   @Override
   public boolean needsArchive() {
-    return gate.isGated();
+    return archiver.isSync();
   }
 
   private void transfer(NodeName successor) {

@@ -203,7 +203,7 @@ public final class RaftMember implements LocalMember, AutoCloseable {
       RaftMember member = new RaftMember(setup, raft);
       member.watches.start(
           member.pending,
-          new BackgroundTransfers(member.leadership, member.archiver, member.gate),
+          new BackgroundTransfers(member.leadership, member.archiver),
           member.archiver);
       started = true;
       return member;
