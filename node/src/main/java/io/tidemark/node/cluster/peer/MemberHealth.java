@@ -18,8 +18,8 @@ import java.util.Objects;
  *     not known yet
  * @param gaveWay why it recently gave up leadership because of its network; otherwise empty
  * @param snapshotStalledMillis how long the writing of a snapshot has made no progress
- * @param archiveFault why it could not write the archive if it led; empty if nothing is known to be
- *     wrong
+ * @param archiveFault why it could not write the archive if it led; empty if it could, or there is
+ *     no archive. Before its first test, a text that says so
  */
 public record MemberHealth(
     long appliedIndex,
