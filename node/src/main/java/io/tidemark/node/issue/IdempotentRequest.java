@@ -116,7 +116,8 @@ final class IdempotentRequest {
         .propose(step.command(), request.context())
         .thenCompose(
             proposal -> {
-              if (proposal instanceof Proposal.Decided decided
+              if (!ReservationResult.isOutsidePeriod(proposal, context.periodClock())
+                  && proposal instanceof Proposal.Decided decided
                   && IdempotentOutcomes.isFinal(step, decided)
                   && outcomes.verdict(step, decided) instanceof Finish(var result)) {
                 return CompletableFuture.completedFuture(result);

@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.SequenceRule.RangeSize;
 import io.tidemark.core.time.TimeCommand;
 import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.config.Limit;
+import io.tidemark.node.issue.period.PeriodClock;
 import io.tidemark.node.issue.support.Confirmation;
 import io.tidemark.node.issue.support.IdGenerator;
 import io.tidemark.node.issue.support.IssuingContext;
@@ -59,7 +60,11 @@ final class IssuingSpeed {
             System::nanoTime,
             InstantSource.system(),
             base.printing(),
-            base.periodClock(),
+            new PeriodClock(
+                base.applied()::replicatedMillis,
+                System::nanoTime,
+                InstantSource.system(),
+                base.limits()),
             () -> ThreadLocalRandom.current().nextLong(),
             new SecureRandomBits(),
             base.failed(),

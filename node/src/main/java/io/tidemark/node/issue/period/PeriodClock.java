@@ -36,6 +36,7 @@ public final class PeriodClock {
   private final InstantSource wall;
   private final long intervalMillis;
   private final AtomicLong latest = new AtomicLong();
+  private final ClockLead wallLead = new ClockLead();
   private volatile Observed observed;
 
   /** How far the wall clock may be ahead of the estimated majority time and still be trusted. */
@@ -156,6 +157,24 @@ public final class PeriodClock {
     return millis - majority > trustMillis(seen, nowNanos) ? majority : millis;
   }
 
+  /** Returns whether a result of {@link #stampMillis} overrules a wall clock that may be right. */
+  public boolean isInDoubt(long stampMillis) {
+    return wallLead.isInDoubt(wall.millis() - stampMillis);
+  }
+
+  /** Records that a window was granted that was requested {@linkplain #isInDoubt in doubt}. */
+  public void grantedInDoubt() {
+    long now = nanos.getAsLong();
+    synchronized (latest) {
+      wallLead.replied(wall.millis() - stampMillis(now), observed.millis(), now);
+    }
+  }
+
+  /** Ends any doubt, because the cluster has refused to follow a jump of the clocks. */
+  public void timeHeld() {
+    wallLead.confirm(wall.millis() - stampMillis(nanos.getAsLong()));
+  }
+
   private Observed seen(long nowNanos) {
     if (nowNanos - observed.polledNanos() >= POLL_NANOS) {
       observe(replicatedMillis.getAsLong());
@@ -173,6 +192,7 @@ public final class PeriodClock {
     long now = nanos.getAsLong();
     synchronized (latest) {
       observed = observed.next(millis, now, intervalMillis);
+      wallLead.update(wall.millis() - stampMillis(now));
     }
   }
 

@@ -35,7 +35,7 @@ public final class TimeLine extends WindowLine {
 
   private final Stamps millis;
   private final Stamps seconds;
-  private long grantedEndMillis; // Accessed by one reservation at a time.
+  private volatile long grantedEndMillis; // Written by one reservation at a time.
   private volatile boolean started;
 
   /**
@@ -72,13 +72,16 @@ public final class TimeLine extends WindowLine {
    * Never blocks.
    */
   public void warmUp() {
-    if (!started) {
+    if (!hasStarted()) {
       replenishment().trigger();
     }
   }
 
-  /** Returns whether a window was ever granted, after which the node can accept requests. */
+  /** Returns whether a window was ever usable, after which the node can accept requests. */
   public boolean hasStarted() {
+    if (!started && grantedEndMillis > 0 && !isClockInDoubt()) {
+      started = true;
+    }
     return started;
   }
 
@@ -171,6 +174,5 @@ public final class TimeLine extends WindowLine {
   @Override
   void ended(long endMillis) {
     grantedEndMillis = endMillis;
-    started = true;
   }
 }

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  *       still be granted. Neither is one during a hold of replicated time.
  *   <li>Losing the compare-and-set to another process halts the node, because it means that a clone
  *       of this process is running.
+ *   <li>While it is in doubt whether the wall clock is ahead or replicated time is old, nothing is
+ *       stamped. The line requests extensions until their replies settle it.
  * </ol>
  */
 public abstract class WindowLine {
@@ -93,6 +95,10 @@ public abstract class WindowLine {
     return clockMillis(context.nanos().getAsLong());
   }
 
+  final boolean isClockInDoubt() {
+    return context.periodClock().isInDoubt(clockMillis());
+  }
+
   /** Returns the window to stamp in, or null. Requests the next window ahead of time. */
   final @Nullable WindowHolding held(long nowMillis, long nowNanos) {
     WindowHolding held = lastGranted(nowMillis, nowNanos);
@@ -104,7 +110,7 @@ public abstract class WindowLine {
     if (!used) {
       used = true; // Written once per call of keepReady, not per request.
     }
-    WindowHolding held = holding;
+    WindowHolding held = context.periodClock().isInDoubt(nowMillis) ? null : holding;
     if (held == null || isLow(held, nowMillis, nowNanos)) {
       replenishment.trigger();
     }
@@ -173,7 +179,7 @@ public abstract class WindowLine {
     WindowHolding held = holding;
     boolean enough =
         held != null && held != usedUp && !isLow(held, clockMillis(), context.nanos().getAsLong());
-    return enough ? null : next();
+    return enough && !isClockInDoubt() ? null : next();
   }
 
   /** Returns the range of worker numbers that this line is restricted to, or null. */
@@ -190,7 +196,12 @@ public abstract class WindowLine {
   }
 
   private long latestMillis() {
-    return Math.max(clockMillis(), context.applied().replicatedMillis());
+    return Math.max(clockMillis(), replicatedMillis());
+  }
+
+  /** A follower that lags learns a later time from replies than from its state. */
+  private long replicatedMillis() {
+    return Math.max(context.applied().replicatedMillis(), context.periodClock().sampledMillis());
   }
 
   /**
@@ -217,7 +228,7 @@ public abstract class WindowLine {
     if (held != null && held == usedUp) {
       end = Math.max(end, catchUpEndMillis(held));
     }
-    if (held == null || endsSoon(held, context.nanos().getAsLong())) {
+    if (held == null || endsSoon(held, context.nanos().getAsLong()) || isClockInDoubt()) {
       // While replicated time stands still, renew the holding with the minimum extension.
       end = Math.max(end, knownEndMillis + EXTENSION_MILLIS_MIN);
     }
@@ -232,6 +243,7 @@ public abstract class WindowLine {
   private CompletableFuture<ReservationResult> propose(
       Extension extension, int worker, boolean repeated) {
     long expiryNanos = context.expiryNanos();
+    boolean inDoubt = isClockInDoubt();
     Command command =
         new WindowCommand.ExtendWindow(
             extension.owner(), extension.expectedEnd(), extension.newEnd(), workers());
@@ -241,7 +253,7 @@ public abstract class WindowLine {
         .thenCompose(
             proposal ->
                 proposal instanceof Proposal.Decided reply
-                    ? decided(reply, worker, extension, repeated, expiryNanos)
+                    ? decided(reply, worker, extension, repeated, inDoubt, expiryNanos)
                     : CompletableFuture.completedFuture(ReservationResult.without(proposal)));
   }
 
@@ -252,6 +264,14 @@ public abstract class WindowLine {
 
   private boolean endsSoon(WindowHolding held, long nowNanos) {
     return held.isExpired(nowNanos + holdNanos / 4);
+  }
+
+  private static ReservationResult clockInDoubt() {
+    return new ReservationResult.Failed(
+        Problem.unavailable(
+            Problem.Code.CLOCK_OUT_OF_BOUNDS,
+            "this node's clock is ahead of replicated time, and it is waiting for the voters'"
+                + " clocks; retry the request"));
   }
 
   private static ReservationResult tooFast() {
@@ -267,16 +287,24 @@ public abstract class WindowLine {
       int worker,
       Extension extension,
       boolean repeated,
+      boolean inDoubt,
       long expiryNanos) {
     context.periodClock().observe(proposal.replicatedTimeMillis());
+    if (ReservationResult.isRefusedFor(RejectionReason.TIME_HELD, proposal)) {
+      context.periodClock().timeHeld();
+    }
     Outcome outcome = proposal.outcome();
     if (repeated && staysUndecided(extension, outcome)) {
       return CompletableFuture.completedFuture(ReservationResult.without(proposal));
     }
     undecided = null;
     if (outcome instanceof WindowOutcome.WindowExtended(TimeWindow window)) {
+      if (inDoubt) {
+        context.periodClock().grantedInDoubt();
+      }
       publish(worker, window, expiryNanos);
-      return CompletableFuture.completedFuture(new ReservationResult.Held());
+      return CompletableFuture.completedFuture(
+          isClockInDoubt() ? clockInDoubt() : new ReservationResult.Held());
     }
     CompletableFuture<ReservationResult> refused =
         CompletableFuture.completedFuture(withoutWindow(proposal, extension.newEnd()));
@@ -322,7 +350,7 @@ public abstract class WindowLine {
     }
     return reason == RejectionReason.TIME_HELD
         || (reason == RejectionReason.CLOCK_OUT_OF_BOUNDS
-            && extension.newEnd() > context.applied().replicatedMillis()
+            && extension.newEnd() > replicatedMillis()
             && extension.newEnd() < latestMillis() + UNDECIDED_AHEAD_MILLIS_MAX);
   }
 

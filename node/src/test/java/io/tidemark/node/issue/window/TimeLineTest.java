@@ -136,6 +136,10 @@ final class TimeLineTest {
   @ValueSource(longs = {30_000, 90_000, 100_000 * HOUR})
   void aNodeThatStartsWithAFastClockStampsTheMajoritysTime(long aheadMillis) {
     node.clock.stepMillis(aheadMillis);
+    line.warmUp();
+    cluster.passMillis(1_500);
+    line.warmUp();
+    assertTrue(line.hasStarted());
     for (int i = 0; i < 40; i++) {
       assertEquals(cluster.node(2).clock.millis(), millisOf(id(node.issue(generator, 1))));
       assertTrue(line.isStampable());
@@ -183,9 +187,41 @@ final class TimeLineTest {
   void aClockThatJumpsAheadWhileAWindowIsHeldIsNotFollowed() {
     id(node.issue(generator, 1));
     node.clock.stepMillis(HOUR);
-    assertEquals(TestingClock.START_MILLIS, millisOf(id(node.issue(generator, 1))));
+    assertNull(generator.tryIssue(1));
+    cluster.passMillis(300);
+    cluster.node(2).outcomeOf(new IncarnationCommand.ReportClock());
+    assertEquals(TestingClock.START_MILLIS + 300, millisOf(id(node.issue(generator, 1))));
     node.clock.stepMillis(-HOUR);
-    assertEquals(TestingClock.START_MILLIS, millisOf(id(node.issue(generator, 1))));
+    assertEquals(TestingClock.START_MILLIS + 300, millisOf(id(node.issue(generator, 1))));
+
+    cluster.passMillis(200);
+    node.clock.stepMillis(HOUR);
+    assertNull(generator.tryIssue(1), "the next jump is checked again");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theTimeBeforeAPauseOrAnOutageIsNotStamped(boolean running) {
+    if (running) {
+      line.warmUp();
+      assertTrue(line.hasStarted());
+    }
+    cluster.nodes.forEach(each -> each.clock.stepMillis(8 * HOUR));
+    for (int i = 0; i < 6; i++) {
+      assertNull(generator.tryIssue(1));
+      assertEquals(running, line.hasStarted());
+      cluster.ticker.advanceMillis(200);
+    }
+    cluster.node(2).outcomeOf(new IncarnationCommand.ReportClock());
+    assertEquals(node.clock.millis(), millisOf(id(node.issue(generator, 1))));
+    assertTrue(line.hasStarted());
+  }
+
+  @Test
+  void aLaggingNodeWithASlowClockRequestsAWindowAfterTheTimeOfTheLastReply() {
+    long replied = cluster.replicatedMillis() + HOUR;
+    node.context.periodClock().observe(replied);
+    assertEquals(replied + node.limits.get(Limit.WINDOW_AHEAD_MILLIS), line.wantedEndMillis());
   }
 
   @Test
@@ -252,6 +288,14 @@ final class TimeLineTest {
     node.log.next(Fate.LOSE_REPLY);
     assertNull(generator.tryIssue(1));
     assertServesOnceTheClocksReturn();
+  }
+
+  @Test
+  void aRunningNodeIgnoresAJumpThatIsHeld() {
+    line.warmUp();
+    stepAllClocks(100_000 * HOUR);
+    assertNull(generator.tryIssue(1));
+    assertEquals(TestingClock.START_MILLIS, millisOf(id(generator.tryIssue(1))));
   }
 
   @Test

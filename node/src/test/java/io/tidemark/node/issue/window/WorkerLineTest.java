@@ -167,6 +167,9 @@ final class WorkerLineTest {
     TestingNode node = cluster.node(1);
     WorkerLine line = line(node);
     node.clock.stepMillis(90_000);
+    line.warmUp();
+    assertNull(line.take(TWO_WORKERS, 1), "replicated time may be old");
+    cluster.passMillis(1_500);
     for (int i = 0; i < 40; i++) {
       assertEquals(cluster.node(2).clock.millis(), millisOf(issue(node, line, 1).getFirst()));
       cluster.passMillis(5_000);

@@ -66,6 +66,15 @@ final class DateEndTest {
   }
 
   @Test
+  void aRefTakesTwoProposalsAtMidnight() {
+    node.put(NAME.value(), RULE);
+    reachMidnight();
+    int before = node.log.submitted().size();
+    assertEquals("20260102-1", number("a", true));
+    assertEquals(before + 2, node.log.submitted().size());
+  }
+
+  @Test
   void aChronologicalSequenceAcceptsTheRequestAfterADocumentOfTheNextDay() {
     node.put(NAME.value(), RULE.withNumbering(new Numbering(0, true, false)));
     reachMidnight();
