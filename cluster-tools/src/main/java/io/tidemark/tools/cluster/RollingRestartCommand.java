@@ -1,5 +1,7 @@
 package io.tidemark.tools.cluster;
 
+import io.tidemark.http.api.archive.ArchiveProgress;
+import io.tidemark.http.api.archive.ArchiveReport;
 import io.tidemark.http.api.cluster.Cluster;
 import io.tidemark.server.command.ExitCode;
 import io.tidemark.tools.client.ApiCall;
@@ -60,7 +62,8 @@ final class RollingRestartCommand implements Callable<Integer> {
     if (found.isEmpty()) {
       return ExitCode.UNREACHABLE.code();
     }
-    List<String> order = new RestartRules(found.get()).order();
+    List<String> order = rules(found.get()).order();
+    found.get().members().forEach(this::warnOfArchive);
     if (!consent.confirm("Will restart %s, in this order.".formatted(order), "yes")) {
       return ExitCode.FAILED.code();
     }
@@ -85,7 +88,7 @@ final class RollingRestartCommand implements Callable<Integer> {
               .formatted(steps.waitingFor(), name));
     }
     Entry before = healthy.get().member(name).orElseThrow();
-    if (new RestartRules(healthy.get()).drains(before)) {
+    if (rules(healthy.get()).drains(before)) {
       say("%s: draining".formatted(name));
       if (steps.drain(name) instanceof Ended.Failed(int exitCode)) {
         return exitCode;
@@ -100,16 +103,48 @@ final class RollingRestartCommand implements Callable<Integer> {
         await(steps, name, (rules, node) -> rules.afterRestart(before, node))
             .flatMap(roster -> roster.member(name));
     if (after.isEmpty()) {
-      return failed(
-          ExitCode.UNHEALTHY,
-          "%s did not come back in time (%s); the nodes after it were left alone"
-              .formatted(name, steps.waitingFor()));
+      return failed(ExitCode.UNHEALTHY, whyIncomplete(before, steps.waitingFor()));
     }
-    if (after.get().lacksArchive()) {
-      say("warning: " + RestartRules.archiveProblem(after.get()));
-    }
+    warnOfArchive(after.get());
     CommandOutput.print(spec, "%s is restarted and serves".formatted(name));
     return ExitCode.OK.code();
+  }
+
+  private String whyIncomplete(Entry before, String waitingFor) {
+    return roster()
+        .flatMap(roster -> roster.member(before.name()))
+        // In sync, a node that can't register has no new incarnation.
+        .filter(node -> !node.isReady() || node.incarnation() > before.incarnation())
+        .filter(Entry::lacksArchive)
+        .map(
+            node ->
+                "%s is back, but can't write the archive: %s; the nodes after it were left alone. Correct its access and run this command again, or restart them yourself, each after: tidemark node drain NAME"
+                    .formatted(node.name(), node.archiveFault()))
+        .orElse(
+            "%s did not come back in time (%s); the nodes after it were left alone"
+                .formatted(before.name(), waitingFor));
+  }
+
+  private void warnOfArchive(Entry member) {
+    if (member.lacksArchive()) {
+      say("warning: " + RestartRules.archiveProblem(member));
+    }
+  }
+
+  private RestartRules rules(ClusterRoster roster) {
+    return new RestartRules(
+        roster, roster.members().stream().anyMatch(Entry::lacksArchive) && isAsyncOutage());
+  }
+
+  private boolean isAsyncOutage() {
+    return client.call(ApiCall.get("/v1/cluster/archive")) instanceof ApiResult.Response response
+        && response.succeeded()
+        && response
+            .tryAs(ArchiveReport.class)
+            .filter(report -> "async".equals(report.mode()))
+            .map(ArchiveReport::writer)
+            .map(ArchiveProgress::error)
+            .isPresent();
   }
 
   private int failed(ExitCode exitCode, String line) {
@@ -127,7 +162,7 @@ final class RollingRestartCommand implements Callable<Integer> {
                   known ->
                       known
                           .member(name)
-                          .map(node -> String.join(", ", rule.apply(new RestartRules(known), node)))
+                          .map(node -> String.join(", ", rule.apply(rules(known), node)))
                           .orElse(name + " is not a member"))
               .orElse("no endpoint returns the cluster status");
       if (reasonToWait.isEmpty()) {

@@ -150,7 +150,39 @@ final class NodeCommandsTest {
     ClusterRoster.Entry n1 = roster.member("n1").orElseThrow();
     assertEquals(
         "n1 still runs as before, " + waited,
-        String.join(", ", new RestartRules(roster).afterRestart(n1, n1)));
+        String.join(", ", new RestartRules(roster, false).afterRestart(n1, n1)));
+  }
+
+  @Test
+  void aRollingRestartNamesAVoterWithoutTheArchiveAndPassesAnOutage() {
+    // One body serves as the status of both the cluster and the archive.
+    String status =
+        """
+        {"leader":"n1","mode":"%s","writer":{"error":"down"},"members":[
+        {"name":"n1","role":"voter","state":"up","raft_role":"leader","ready":true,"lag":0,
+         "raft_address":"h:1"},
+        {"name":"n2","role":"voter","state":"up","raft_role":"follower","ready":true,"lag":0,
+         "raft_address":"h:2","incarnation":%d,"archive_fault":"denied"}]}
+        """;
+    for (String mode : List.of("sync", "async")) {
+      try (FakeNode node = FakeNode.answering(200, status.formatted(mode, 2))) {
+        for (int i = 0; i < 3; i++) {
+          node.first(status.formatted(mode, 1));
+        }
+        String err =
+            CommandRun.run(
+                    "cluster",
+                    "rolling-restart",
+                    "--yes",
+                    "--wait=1s",
+                    "--command=true",
+                    "--endpoints",
+                    node.url())
+                .err();
+        assertTrue(err.startsWith("warning: n2 can't write the archive: denied"), err);
+        assertTrue(err.contains(mode.equals("sync") ? "n2 is back, but" : "n1: restarting"), err);
+      }
+    }
   }
 
   private static CommandRun drainWithResponse(int status, String code) {
