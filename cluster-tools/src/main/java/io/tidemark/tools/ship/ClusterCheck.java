@@ -31,7 +31,7 @@ final class ClusterCheck {
    * @param page the events after the cursor
    * @param last the position after that page
    */
-  static Optional<String> shared(String cursor, EventFeed.Page.Lines page, String last)
+  private static Optional<String> shared(String cursor, EventFeed.Page.Lines page, String last)
       throws IOException {
     if (page.gap().isEmpty()) {
       return Optional.of(cursor);
@@ -45,9 +45,18 @@ final class ClusterCheck {
         .filter(id -> EventFeed.clusterOf(id).equals(EventFeed.clusterOf(next)));
   }
 
+  /** Returns whether a page may repeat stored events, because another cluster left the cursor. */
+  static boolean needsReadBack(String cursor, EventFeed.Page.Lines page, String last)
+      throws IOException {
+    return shared(cursor, page, last).isEmpty()
+        || (!page.gap().isEmpty()
+            && !Gap.of(page.gap()).lost()
+            && !EventFeed.clusterOf(cursor).equals(EventFeed.clusterOf(last)));
+  }
+
   /**
-   * Returns the id to continue after, for a cursor that shares no event with the cluster. Earlier
-   * events in the target still may, as after a second restore from the same backup.
+   * Returns the id to continue after, for another cluster's cursor. Earlier events in the target
+   * may share more with this cluster, as when it takes turns with the one it was restored from.
    *
    * @param cluster the id of the cluster that sent the page
    * @throws RefusedException if the cluster is unrelated to the target, and not accepted
@@ -55,8 +64,8 @@ final class ClusterCheck {
   String resumeAfter(Target target, String cursor, Gap gap, String cluster)
       throws IOException, RefusedException {
     Optional<List<String>> stored = target.newestOfEachCluster();
-    String resume = "";
-    long furthest = -1;
+    String resume = gap.common().isEmpty() ? "" : cursor;
+    long furthest = resume.isEmpty() ? -1 : EventFeed.numberOf(gap.common());
     for (String event : stored.orElse(List.of())) {
       EventFeed feed = new EventFeed(client, event);
       EventFeed.Page.Lines page = feed.nextLines(false);

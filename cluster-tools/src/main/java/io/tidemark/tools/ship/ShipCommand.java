@@ -198,7 +198,7 @@ public final class ShipCommand implements Callable<Integer> {
     for (boolean wait = false; ; wait = !once) {
       String from = feed.last();
       EventFeed.Page.Lines page = feed.nextLines(wait);
-      if (!kept.isEmpty() && ClusterCheck.shared(from, page, feed.last()).isEmpty()) {
+      if (!kept.isEmpty() && ClusterCheck.needsReadBack(from, page, feed.last())) {
         from =
             new ClusterCheck(client, acceptedCluster)
                 .resumeAfter(target, from, Gap.of(page.gap()), EventFeed.clusterOf(feed.last()));

@@ -85,8 +85,21 @@ final class ShipHistoryTest {
   }
 
   @Test
+  void aRestoredClusterAndItsOriginalTakeTurnsWithoutDuplicates() throws IOException {
+    String restored = RESTORED + events("b-2");
+    ship(0, restored, restored, restored);
+    String original = FORKED + events("a-1", "a-2", "a-3");
+    ship(0, original, events("a-3"), original, events("a-3"));
+    restored += events("b-3");
+    ship(0, restored, restored, events("b-3"), events("b-3"));
+    assertTrue(node.calls().reversed().get(1).contains("after=b-2"), node.calls()::toString);
+    assertAdded("b-2", "a-3", "b-3");
+  }
+
+  @Test
   void twoRestoresOfOneBackupContinueWithoutDuplicates() throws IOException {
-    ship(0, RESTORED + events("b-2"));
+    String first = RESTORED + events("b-2");
+    ship(0, first, first, first);
     String all = FORKED + events("a-1", "c-2");
     ship(0, all, RESTORED + events("c-2"), all, RESTORED + events("c-2"));
     assertTrue(node.calls().reversed().get(1).contains("after=a-2"), node.calls()::toString);
