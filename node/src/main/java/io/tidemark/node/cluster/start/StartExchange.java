@@ -197,12 +197,9 @@ public final class StartExchange implements PeerExchange {
 
   @Override
   public CompletableFuture<Inquiry.Response> status(Inquiry.Request request) {
-    Opened now = opened;
-    @Nullable String clusterId =
-        now == null ? null : now.directory().identity().map(Identity::clusterId).orElse(null);
     return CompletableFuture.completedFuture(
         new Inquiry.Response(
-            clusterId,
+            recordedClusterId(),
             config.httpAddress().toString(),
             null,
             null,
@@ -235,9 +232,17 @@ public final class StartExchange implements PeerExchange {
   @Override
   public CompletableFuture<ProbeStore.Response> probeStore(ProbeStore.Request request) {
     UUID marker = request.marker();
-    return marker == null || !request.clusterId().equals(wanted)
+    // A node that restarts after its admission knows its cluster only from its directory.
+    boolean ours =
+        request.clusterId().equals(wanted) || request.clusterId().equals(recordedClusterId());
+    return marker == null || !ours
         ? PeerExchange.super.probeStore(request)
         : AdmissionCheck.respond(config.archive(), marker).thenApply(ProbeStore.Response::new);
+  }
+
+  private @Nullable String recordedClusterId() {
+    Opened now = opened;
+    return now == null ? null : now.directory().identity().map(Identity::clusterId).orElse(null);
   }
 
   /** Records that the leader has admitted this node, which may then run Raft. */

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class AdmissionCheck {
   private static final long MARK_MILLIS_MAX = 5_000;
   private static final long RESPONSE_MILLIS_MAX = StandbyCheck.TEST_MILLIS_MAX + 2_000;
+  private static final StoreProbe.Result SILENT =
+      StoreProbe.Result.failed("the store does not respond");
 
   /** The node that is to become a voter. */
   public interface Candidate {
@@ -30,22 +32,32 @@ public final class AdmissionCheck {
   /**
    * Returns why the candidate can't write the archive. Blocks for a bounded time. Finds nothing if
    * the leader can't write either, so that a lost voter can be replaced during an outage.
+   *
+   * @throws java.util.concurrent.CompletionException if the candidate did not take the test
    */
-  static Optional<String> run(NodeStore leaders, Candidate candidate) {
-    UUID marker = UUID.randomUUID();
-    String key = StoreProbe.keyOf(marker);
+  static Optional<String> run(NodeStore leaders, ProbeNames names, Candidate candidate) {
+    CompletableFuture<UUID> marker = new CompletableFuture<>();
     try {
-      if (start(() -> StoreProbe.put(leaders.get(), key), MARK_MILLIS_MAX).join().error() != null) {
+      if (start(() -> marker.complete(names.put(leaders.get())), MARK_MILLIS_MAX).join().error()
+          != null) {
         return Optional.empty();
       }
-      return candidate
-          .probe(marker, RESPONSE_MILLIS_MAX)
-          .thenApply(result -> Optional.ofNullable(result.error()))
-          .exceptionally(_ -> Optional.empty()) // An earlier version can't take the test.
-          .join();
+      StoreProbe.Result result = candidate.probe(marker.join(), RESPONSE_MILLIS_MAX).join();
+      if (result.error() != null && !result.equals(SILENT)) {
+        // Even a healthy store fails a request now and then.
+        result = candidate.probe(marker.join(), RESPONSE_MILLIS_MAX).join();
+      }
+      return Optional.ofNullable(result.error());
     } finally {
-      var _ = start(() -> leaders.unchecked().delete(key), MARK_MILLIS_MAX);
+      var _ =
+          marker.thenCompose(
+              name -> start(() -> names.delete(leaders.unchecked(), name), MARK_MILLIS_MAX));
     }
+  }
+
+  /** Returns whether a release is too early to take the test. */
+  public static boolean isExempt(String version) {
+    return version.matches("(0|1\\.[01])\\..*");
   }
 
   /** Takes the test on the candidate. Never blocks, and completes normally in a bounded time. */
@@ -59,7 +71,8 @@ public final class AdmissionCheck {
               throw new IOException(location + " is not the storage that the leader writes to");
             }
             StoreProbe.list(store);
-            var _ = StoreProbe.write(store, () -> 0); // A new client's first put may be slow.
+            ProbeNames names = new ProbeNames();
+            names.delete(store, names.put(store));
           }
         },
         StandbyCheck.TEST_MILLIS_MAX);
@@ -80,7 +93,6 @@ public final class AdmissionCheck {
               }
             },
             task -> Archiver.threads("probe").newThread(task).start())
-        .completeOnTimeout(
-            StoreProbe.Result.failed("the store does not respond"), timeoutMillis, MILLISECONDS);
+        .completeOnTimeout(SILENT, timeoutMillis, MILLISECONDS);
   }
 }

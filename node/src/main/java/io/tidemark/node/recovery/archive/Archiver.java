@@ -48,6 +48,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   private final ArchiveHost host;
   private final ArchiveFeed feed;
   private final NodeStore store;
+  private final ProbeNames names = new ProbeNames();
   private final StandbyCheck standby;
   private final @Nullable ArchiveLocation location;
   private final @Nullable String address;
@@ -132,7 +133,9 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
   /** Also loads the store's client before an election. */
   private CompletableFuture<StoreProbe.Result> checkRoutinely() {
     return start(
-        () -> StoreProbe.checkRoutinely(store.get(), record().orElseThrow(), feed::elapsedMillis));
+        () ->
+            StoreProbe.checkRoutinely(
+                store.get(), names, record().orElseThrow(), feed::elapsedMillis));
   }
 
   @Override
@@ -239,13 +242,16 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
     return start(
         () ->
             race == null
-                ? StoreProbe.check(store.get(), record().orElseThrow(), feed::elapsedMillis)
+                ? StoreProbe.check(store.get(), names, record().orElseThrow(), feed::elapsedMillis)
                 : StoreProbe.race(store.unchecked(), race));
   }
 
-  /** Returns why a node that is to vote can't write the archive. Blocks for a bounded time. */
+  /**
+   * Returns why a node that is to vote can't write the archive. Blocks and throws like {@link
+   * AdmissionCheck#run}.
+   */
   public Optional<String> faultOf(AdmissionCheck.Candidate candidate) {
-    return feed.enabled() == null ? Optional.empty() : AdmissionCheck.run(store, candidate);
+    return feed.enabled() == null ? Optional.empty() : AdmissionCheck.run(store, names, candidate);
   }
 
   /** Takes the leader's {@link AdmissionCheck}. Never blocks. */

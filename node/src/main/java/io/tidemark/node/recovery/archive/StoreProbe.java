@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -41,23 +42,26 @@ public final class StoreProbe {
   private StoreProbe() {}
 
   /** Checks that the store holds the cluster's archive and accepts a write in time. */
-  static Result check(ObjectStore store, ArchiveRecord record, LongSupplier millis)
+  static Result check(
+      ObjectStore store, ProbeNames names, ArchiveRecord record, LongSupplier millis)
       throws IOException {
     Tail.require(store, record, 0);
-    return write(store, millis);
+    // A hand-over can't wait for a throttled delete.
+    return write(store, names, millis, task -> Archiver.threads("probe").newThread(task).start());
   }
 
   /**
    * Like {@link #check}, but cheap enough to repeat: it avoids listing the segments, of which a
    * directory can hold millions. A slow write fails only in {@code sync}.
    */
-  static Result checkRoutinely(ObjectStore store, ArchiveRecord record, LongSupplier millis)
+  static Result checkRoutinely(
+      ObjectStore store, ProbeNames names, ArchiveRecord record, LongSupplier millis)
       throws IOException {
     list(store);
     if (!Tail.hasRecordedSegment(store, record)) {
       Tail.require(store, record, 0);
     }
-    Result timed = write(store, millis);
+    Result timed = write(store, names, millis, Runnable::run);
     return record.isGated() ? timed : Result.PASSED;
   }
 
@@ -67,12 +71,13 @@ public final class StoreProbe {
   }
 
   /** Creates and deletes an object. The result is a failure if the put was slow. */
-  static Result write(ObjectStore store, LongSupplier millis) throws IOException {
-    String key = keyOf(UUID.randomUUID());
+  private static Result write(
+      ObjectStore store, ProbeNames names, LongSupplier millis, Executor cleanup)
+      throws IOException {
     long began = millis.getAsLong();
-    put(store, key);
+    UUID name = names.put(store);
     boolean slow = millis.getAsLong() - began > ReplyGate.BEHIND_MILLIS;
-    store.delete(key);
+    cleanup.execute(() -> names.delete(store, name));
     return slow ? Result.failed(ReplyGate.SLOW) : Result.PASSED;
   }
 

@@ -1,14 +1,18 @@
 package io.tidemark.node.recovery.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.archive.ArchiveKeys;
 import io.tidemark.node.support.objectstore.ArchiveLocation;
 import io.tidemark.node.support.objectstore.InMemoryStore;
 import java.io.IOException;
-import java.util.Optional;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,17 +38,41 @@ final class AdmissionCheckTest {
   }
 
   @Test
-  void neitherAnEarlierVersionNorAnOutageKeepsANodeOut() {
+  void onlyAnEarlierVersionMaySkipTheTest() {
+    AdmissionCheck.Candidate unreachable =
+        (_, _) -> CompletableFuture.failedFuture(new IOException());
+    assertThrows(
+        CompletionException.class,
+        () -> AdmissionCheck.run(leaders, new ProbeNames(), unreachable));
     assertEquals(
-        Optional.empty(),
-        AdmissionCheck.run(
-            leaders, (_, _) -> CompletableFuture.failedFuture(new IllegalStateException())));
+        List.of("1.0.0", "1.1.0"),
+        Stream.of("1.0.0", "1.1.0", "1.2.0-SNAPSHOT", "1.10.0")
+            .filter(AdmissionCheck::isExempt)
+            .toList());
+  }
+
+  @Test
+  void neitherOneFailureNorAFailedDeleteKeepsANodeOut() {
+    InMemoryStore client = store.newClient();
+    AtomicBoolean first = new AtomicBoolean(true);
+    client.before(
+        (operation, _) -> {
+          if (first.getAndSet(false) || operation == InMemoryStore.Operation.DELETE) {
+            throw new IOException("slow down");
+          }
+        });
+    assertEquals("", faultAt(client));
+  }
+
+  @Test
+  void anOutageKeepsNoNodeOut() {
     store.goDown();
     assertEquals("", faultAt(store));
   }
 
   private String faultAt(@Nullable ArchiveLocation location) {
-    return AdmissionCheck.run(leaders, (marker, _) -> AdmissionCheck.respond(location, marker))
+    return AdmissionCheck.run(
+            leaders, new ProbeNames(), (marker, _) -> AdmissionCheck.respond(location, marker))
         .orElse("");
   }
 }

@@ -321,17 +321,38 @@ final class ArchiveWriterTest {
 
   @Test
   void aNodeWithASlowStoreIsUnfitToLead() throws IOException {
-    assertNull(StoreProbe.check(leader.store, leader.record(), leader.clock::millis).error());
+    assertNull(
+        StoreProbe.check(leader.store, new ProbeNames(), leader.record(), leader.clock::millis)
+            .error());
     leader.store.before((_, _) -> leader.clock.stepMillis(1_001));
     assertEquals(
         ReplyGate.SLOW,
-        StoreProbe.check(leader.store, leader.record(), leader.clock::millis).error());
+        StoreProbe.check(leader.store, new ProbeNames(), leader.record(), leader.clock::millis)
+            .error());
+  }
+
+  @Test
+  void theRegularTestPassesWithoutItsDeleteAndReusesTheObject() throws IOException {
+    ProbeNames names = new ProbeNames();
+    leader.store.before(
+        (operation, _) -> {
+          if (operation == Operation.DELETE) {
+            throw new IOException("denied");
+          }
+        });
+    assertNull(StoreProbe.checkRoutinely(leader.store, names, leader.record(), () -> 0).error());
+    assertEquals(1, leader.store.keys(ArchiveKeys.PROBES).size());
+    leader.store.heal();
+    assertNull(StoreProbe.checkRoutinely(leader.store, names, leader.record(), () -> 0).error());
+    assertEquals(List.of(), leader.store.keys(ArchiveKeys.PROBES));
   }
 
   @Test
   void theRegularTestFailsInAReadOnlyStore() throws IOException {
     leader.runAfter(0);
-    assertNull(StoreProbe.checkRoutinely(leader.store, leader.record(), () -> 0).error());
+    assertNull(
+        StoreProbe.checkRoutinely(leader.store, new ProbeNames(), leader.record(), () -> 0)
+            .error());
     leader.store.before(
         (operation, _) -> {
           if (operation == Operation.PUT) {
@@ -339,7 +360,8 @@ final class ArchiveWriterTest {
           }
         });
     assertThrows(
-        IOException.class, () -> StoreProbe.checkRoutinely(leader.store, leader.record(), () -> 0));
+        IOException.class,
+        () -> StoreProbe.checkRoutinely(leader.store, new ProbeNames(), leader.record(), () -> 0));
   }
 
   @Test

@@ -1,0 +1,36 @@
+package io.tidemark.node.cluster.member;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.tidemark.core.value.NodeName;
+import io.tidemark.crypto.MasterKeys;
+import io.tidemark.node.cluster.exchange.ProbeStore;
+import io.tidemark.node.cluster.start.PeerProgressStore;
+import io.tidemark.node.cluster.start.StartExchange;
+import io.tidemark.node.config.identity.DataDirectory;
+import io.tidemark.node.config.identity.Identity;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class JoiningNodeTest {
+  @TempDir Path root;
+
+  @Test
+  void aNodeThatRestartsAfterItsAdmissionTakesTheTestBeforeRaftRuns() throws Exception {
+    String id = UUID.randomUUID().toString();
+    NodeName name = new NodeName("n2");
+    try (LocalCluster cluster = new LocalCluster(root, 1);
+        DataDirectory directory = DataDirectory.open(root.resolve("n2"), name)) {
+      directory.record(Identity.joining(id, name, new TreeMap<>(cluster.peers), Set.of(), 1));
+      LocalNode node = cluster.node(1);
+      StartExchange exchange = new StartExchange(node.config, node, MasterKeys.NONE);
+      exchange.open(directory, PeerProgressStore.open(directory.peerProgress()));
+      var response = exchange.probeStore(new ProbeStore.Request(id, null, UUID.randomUUID()));
+      assertTrue(String.valueOf(response.join().result().error()).contains("no archive location"));
+    }
+  }
+}
