@@ -99,6 +99,14 @@ const FIELDS = [
     applies: (values) => values.kind === 'snowflake',
     frozen: true,
   },
+  {
+    name: 'epoch',
+    label: 'Epoch',
+    placeholder: 'such as 2024-01-01T00:00:00Z',
+    hint: 'Required for baidu. The others have a default.',
+    applies: (values) => values.kind === 'snowflake',
+    frozen: true,
+  },
   { name: 'description', label: 'Description' },
   { name: 'start', label: 'First value', placeholder: '1', applies: sequence, frozen: true, advanced: true },
   { name: 'step', label: 'Step', placeholder: '1', applies: sequence, frozen: true, advanced: true },
@@ -211,6 +219,7 @@ export function valuesOfRule(namespace) {
     allowed_series: namespace.allowed_series?.join(', '),
     max_length: namespace.max_length?.toString(),
     preset: namespace.layout?.preset ?? '',
+    epoch: namespace.layout?.epoch ?? '',
     labels: labels.join('\n'),
   };
 }
@@ -222,7 +231,7 @@ export function valuesOfRule(namespace) {
  */
 export function ruleOf(values, stored) {
   const given = applicableFields(values).map(({ name }) => [name, values[name] || null]);
-  const { preset, labels, ...rule } = Object.fromEntries(given);
+  const { preset, epoch, labels, ...rule } = Object.fromEntries(given);
   const others = Object.fromEntries(OTHER_SETTINGS.map((name) => [name, stored?.[name]]));
   return {
     ...others,
@@ -231,7 +240,7 @@ export function ruleOf(values, stored) {
     // Other text is sent as it is, for the node to refuse.
     max_length: /^\d+$/.test(rule.max_length) ? Number(rule.max_length) : rule.max_length,
     prefix: values.kind === 'typeid' ? (rule.prefix ?? '') : null,
-    layout: stored?.layout ?? (preset ? { preset } : null),
+    layout: stored?.layout ?? (preset || epoch ? { preset, epoch } : null),
     labels: parseLabels(labels ?? ''),
   };
 }

@@ -172,6 +172,7 @@ function readingFacts(reading) {
     Period: reading.period,
     Series: reading.series,
     'Read as': code(reading.read_as),
+    'As a UUID': code(reading.uuid),
     'Time in the ID': time(reading.time),
     Prefix: reading.prefix,
     Value: count(reading.value),

@@ -59,6 +59,17 @@ final class FormsTest extends SharedServer {
     assertEquals("2034-07-04T21:24:16Z", rule.path("exhausted_at").asText());
   }
 
+  @ParameterizedTest
+  @CsvSource({"twitter, 10", "sonyflake, 16", "instagram, 13"})
+  void aPresetTakesAnotherEpochAlsoWithinASecond(String preset, int workerBits) throws Exception {
+    String epoch = "2020-01-01T00:00:00.120Z";
+    String given = "{\"preset\":\"%s\",\"epoch\":\"%s\"}".formatted(preset, epoch);
+    JsonNode layout =
+        stored("{\"kind\":\"snowflake\",\"layout\":%s}".formatted(given)).path("layout");
+    assertEquals(epoch, layout.path("epoch").asText());
+    assertEquals(workerBits, layout.path("worker_bits").asInt());
+  }
+
   @Test
   void aCustomLayoutTakesDefaultsForOmittedFields() throws Exception {
     JsonNode rule =
@@ -84,6 +95,8 @@ final class FormsTest extends SharedServer {
             "{\"preset\":\"twitter\"}",
             "{\"preset\":\"baidu\",\"epoch\":\"2026-01-01T00:00:00Z\"}",
             "{\"worker_bits\":9}",
+            "{\"preset\":\"twitter\",\"epoch\":null}",
+            "{\"time_unit_millis\":1000,\"time_bits\":31,\"worker_bits\":23,\"sequence_bits\":9}",
             "{}")) {
       JsonNode returned =
           stored("{\"kind\":\"snowflake\",\"layout\":%s}".formatted(layout)).path("layout");

@@ -69,7 +69,8 @@ final class ObservationTest extends SharedServer {
           new IncarnationNumber(12),
           77,
           Optional.empty(),
-          Optional.of("user"));
+          Optional.of("user"),
+          Optional.of("01991f3c-5a80-7c41-b2c5-51d0b9e0a4f7"));
 
   @Test
   void anUnambiguousIdIsDecodedIntoFields() throws Exception {
@@ -95,6 +96,7 @@ final class ObservationTest extends SharedServer {
     assertRendered(
         """
         {"id":"user_01kb","ambiguous":false,"kind":"typeid","prefix":"user",
+         "uuid":"01991f3c-5a80-7c41-b2c5-51d0b9e0a4f7",
          "time":"2026-11-22T10:00:00.123Z","incarnation":12,"counter":77}
         """,
         DecodedId.of("user_01kb", List.of(TYPEID)));
@@ -105,6 +107,7 @@ final class ObservationTest extends SharedServer {
     assertRendered(
         """
         {"id":"USER_01KB","ambiguous":false,"kind":"typeid","read_as":"user_01kb","prefix":"user",
+         "uuid":"01991f3c-5a80-7c41-b2c5-51d0b9e0a4f7",
          "time":"2026-11-22T10:00:00.123Z","incarnation":12,"counter":77}
         """,
         DecodedId.of("USER_01KB", List.of(TYPEID.of("USER_01KB", "user_01kb"))));

@@ -48,8 +48,8 @@ public record SnowflakeLayout(
   /** The widest tick. */
   public static final int TIME_BITS_MAX = 48;
 
-  /** The widest worker number. */
-  public static final int WORKER_BITS_MAX = 22;
+  /** The widest worker number. The count of such numbers fits in an {@code int}. */
+  public static final int WORKER_BITS_MAX = 30;
 
   /** The widest sequence. */
   public static final int SEQUENCE_BITS_MAX = StampCounter.COUNTER_BITS_MAX;

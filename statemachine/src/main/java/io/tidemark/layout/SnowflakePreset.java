@@ -38,7 +38,10 @@ public enum SnowflakePreset {
 
   /** Returns whether the layout matches this preset. */
   public boolean isNameOf(SnowflakeLayout layout) {
-    return layout.equals(needsEpoch() ? layout().withEpoch(layout.epochMillis()) : layout());
+    // Only the epoch 0 is valid for every tick length.
+    return needsEpoch()
+        ? layout.withEpoch(0).equals(layout().withEpoch(0))
+        : layout.equals(layout());
   }
 
   /** Returns the preset's layout with its original epoch. */

@@ -83,12 +83,31 @@ public final class StampCounter {
    */
   public long next(
       long nowTick, long floorTick, long endTickExclusive, int count, long randomStart) {
+    return allocate(
+        nowTick, floorTick, endTickExclusive, count, randomStart & mask(counterBits - 1));
+  }
+
+  /**
+   * Like {@link #next}, for a counter that forms the low bits of an ID. A block that starts a new
+   * tick begins at any value from which it spans no more ticks than from 0. It therefore fits
+   * wherever it would fit from 0, and later blocks are moved ahead by less than one tick.
+   *
+   * @param random 64 random bits; 0 starts every tick at 0
+   */
+  public long nextSpread(
+      long nowTick, long floorTick, long endTickExclusive, int count, long random) {
+    long spareInLastTick = -count & mask(counterBits);
+    long start = Math.unsignedMultiplyHigh(random, spareInLastTick + 1);
+    return allocate(nowTick, floorTick, endTickExclusive, count, start);
+  }
+
+  private long allocate(
+      long nowTick, long floorTick, long endTickExclusive, int count, long start) {
     if (count < 1) {
       throw new IllegalArgumentException("count " + count + " is not positive");
     }
     long tick = Math.max(Math.max(nowTick, floorTick), originTick);
     long end = Math.min(endTickExclusive, horizonTick);
-    long start = randomStart & mask(counterBits - 1);
     while (true) {
       long seen = last.get();
       if (seen == POISONED) {

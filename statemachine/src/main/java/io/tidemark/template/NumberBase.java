@@ -8,6 +8,8 @@ import java.util.OptionalLong;
 public enum NumberBase {
   BASE10("0123456789"),
   BASE16("0123456789ABCDEF"),
+  /** Spells no words: no vowels, no y, and no 0, 1 or 3, which pass for vowels. */
+  BASE27("2456789bcdfghjklmnpqrstvwxz"),
   /** Crockford's: no I, L, O, U. */
   BASE32("0123456789ABCDEFGHJKMNPQRSTVWXYZ"),
   BASE36("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ"),

@@ -187,6 +187,13 @@ public final class Template {
         .noneMatch(token -> token instanceof Token.Random || token instanceof Token.Node);
   }
 
+  /** Returns whether the value or any random symbols are printed in a base. */
+  public boolean usesBase(NumberBase wanted) {
+    return base() == wanted
+        || tokens.stream()
+            .anyMatch(token -> token instanceof Token.Random random && random.base() == wanted);
+  }
+
   /** Returns whether it uses a feature added after the first version of templates. */
   public boolean usesExtendedSyntax() {
     return tokens.stream().anyMatch(Token::isExtendedSyntax);

@@ -14,7 +14,7 @@ final class TemplateParser {
       "{seq}, {opaque:WIDTH}, {series}, {date:PATTERN}, {check:NAME}, {rand:WIDTH}, {node} or"
           + " {epoch}";
 
-  private static final String BASES = "base10, base16, base32, base36, base58 or base62";
+  private static final String BASES = "base10, base16, base27, base32, base36, base58 or base62";
 
   private final String text;
   private final List<Token> tokens = new ArrayList<>();

@@ -245,7 +245,7 @@ class SnowflakeLayoutTest {
     assertRefused(0, 1, 27, 16, 16);
     assertRefused(0, 1, 49, 7, 7);
     assertRefused(0, 1, 40, 0, 23);
-    assertRefused(0, 1, 37, 23, 1);
+    assertRefused(0, 1, 28, 31, 1);
     assertRefused(0, 1, 41, 22, 0);
     assertRefused(0, 1, 37, 1, 25);
     assertEquals(

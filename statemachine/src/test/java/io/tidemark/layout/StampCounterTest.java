@@ -149,6 +149,27 @@ class StampCounterTest {
   }
 
   @Test
+  void aSpreadBlockFitsWhereverItWouldFromZero() {
+    for (int count = 1; count <= 40; count++) {
+      int ticks = Math.ceilDiv(count, 8);
+      assertEquals(0, new StampCounter(3, 0).nextSpread(0, 0, ticks, count, 0));
+      assertEquals(ticks * 8L - count, new StampCounter(3, 0).nextSpread(0, 0, ticks, count, -1));
+    }
+  }
+
+  @Test
+  void spreadStampsAtTheFullRateIncreaseAndStayWithinATickOfTheClock() {
+    StampCounter counter = new StampCounter(3, 0);
+    long last = -1;
+    for (int i = 0; i < 8_000; i++) {
+      long now = i / 8;
+      long stamp = counter.nextSpread(now, 0, now + 2, 1, -1);
+      assertTrue(stamp > last);
+      last = stamp;
+    }
+  }
+
+  @Test
   void aBatchOfTenThousandSnowflakesSpansThreeTicks() {
     SnowflakeLayout layout = SnowflakeLayout.DEFAULT;
     StampCounter counter = new StampCounter(layout.sequenceBits(), 0);

@@ -36,6 +36,7 @@ class TemplateSpellingTest {
     "INV-{seq:6:base32}, INV00001A, INV-00001A",
     "V-{opaque:8:base32}, v-k7qf2mxo, V-K7QF2MX0",
     "V-{opaque:8:base32}, V K7QF 2MX0, V-K7QF2MX0",
+    "{opaque:8:base27}, K7QF-21MX, k7qf2lmx",
     "{opaque:8:base36}, k7qfolmx, K7QFOLMX",
     "{opaque:8:base58}, K7QF0mxy, K7QFomxy",
     "{seq:4:base16}, 2a, 002A",

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -146,8 +147,7 @@ final class LayoutsTest {
     long mine = issue(put("a", SnowflakeLayout.DEFAULT), 1).getFirst();
     long theirs = issue(put("b", twitter), 1).getFirst();
 
-    assertEquals(0, SnowflakeLayout.DEFAULT.sequence(mine));
-    assertEquals(1, twitter.sequence(theirs));
+    assertEquals(SnowflakeLayout.DEFAULT.sequence(mine) + 1, twitter.sequence(theirs));
     assertEquals(
         SnowflakeLayout.DEFAULT.millisAt(SnowflakeLayout.DEFAULT.tick(mine)),
         twitter.millisAt(twitter.tick(theirs)));
@@ -179,12 +179,27 @@ final class LayoutsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"29, 21, 13", "31, 23, 9", "30, 27, 6", "28, 30, 5"})
+  void uidGeneratorsLayoutsAreIssuedUpToTheirLastWorker(int time, int workerBits, int sequence) {
+    SnowflakeLayout layout =
+        new SnowflakeLayout(
+            SnowflakeLayout.EPOCH_DEFAULT_MILLIS, 1_000, time, workerBits, sequence);
+    int last = (1 << workerBits) - 1;
+    WorkerRange workers = WorkerRange.parse(Integer.toString(last)).orElseThrow();
+    Form form = new Form.LaidOut(SnowflakeRule.of(layout).withWorkers(workers));
+    node.put("orders", NamespaceRule.of(Kind.SNOWFLAKE, form));
+
+    assertEquals(last, layout.worker(issue(of(generators, "orders"), 1).getFirst()));
+  }
+
   @Test
   void theWidestSequenceHasTicksLeftForTheYearsOfAProcess() {
     SnowflakeLayout wide = new SnowflakeLayout(START - 1_000, 1, 38, 1, 24);
-    long id = issue(put("wide", wide), 10_000).getLast();
+    List<Long> ids = issue(put("wide", wide), 10_000);
+    long id = ids.getLast();
 
-    assertEquals(9_999, wide.sequence(id));
+    assertEquals(wide.sequence(ids.getFirst()) + 9_999, wide.sequence(id));
     assertEquals(START, wide.millisAt(wide.tick(id)));
   }
 

@@ -190,7 +190,8 @@ public record NamespaceRule(
       return Math.max(FeatureLevel.CLOSED_BOOKS, withClosing(Closing.NONE).featureLevel());
     }
     if (retentionMillis != 0) {
-      return Math.max(FeatureLevel.RETENTION, sequence == null ? 1 : sequence.featureLevel());
+      return Math.max(
+          FeatureLevel.RETENTION, sequence == null ? levelOfForm() : sequence.featureLevel());
     }
     return switch (kind) {
       case UUID7, UUID4, ULID, SNOWFLAKE -> form.equals(Form.standardOf(kind)) ? 1 : levelOfForm();

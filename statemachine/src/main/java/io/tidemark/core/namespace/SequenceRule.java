@@ -8,6 +8,7 @@ import io.tidemark.period.Recurrence;
 import io.tidemark.period.Reset;
 import io.tidemark.period.YearStart;
 import io.tidemark.template.MalformedTemplateException;
+import io.tidemark.template.NumberBase;
 import io.tidemark.template.RecentTemplates;
 import io.tidemark.template.Template;
 import java.util.List;
@@ -165,6 +166,9 @@ public record SequenceRule(
 
   /** Returns the lowest feature level that supports this rule. */
   int featureLevel() {
+    if (templateUses(compiled -> compiled.usesBase(NumberBase.BASE27))) {
+      return FeatureLevel.BASE27;
+    }
     if (!numbering.allowedSeries().isEmpty() || numbering.maxLength() != 0) {
       return FeatureLevel.ID_RESTRICTIONS;
     }

@@ -1,5 +1,6 @@
 package io.tidemark.core.namespace;
 
+import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.WorkerRange;
 import io.tidemark.layout.SnowflakeLayout;
@@ -35,6 +36,9 @@ public record SnowflakeRule(
 
   /** The minimum number of time bits below feature level 4. */
   private static final int FORMER_TIME_BITS_MIN = 32;
+
+  /** The maximum number of worker bits below {@link FeatureLevel#WIDE_WORKERS}. */
+  private static final int FORMER_WORKER_BITS_MAX = 22;
 
   /** The latest epoch: 2^48 - 1, in the year 10889. */
   public static final long EPOCH_MILLIS_MAX = (1L << 48) - 1;
@@ -108,6 +112,9 @@ public record SnowflakeRule(
 
   /** Returns the lowest feature level that supports this layout. */
   int featureLevel() {
+    if (workerBits > FORMER_WORKER_BITS_MAX) {
+      return FeatureLevel.WIDE_WORKERS;
+    }
     return WorkerRange.featureLevel(
         workers,
         timeBits < FORMER_TIME_BITS_MIN

@@ -225,6 +225,12 @@ public final class FeatureLevel {
   /** Enables counting each tenant's documents, imports and transactions by day. */
   public static final int TENANT_USAGE = 11;
 
+  /** Enables snowflake layouts with more than 22 worker bits. */
+  public static final int WIDE_WORKERS = 11;
+
+  /** Enables {@code base27} in templates. */
+  public static final int BASE27 = 11;
+
   /** The highest level that this version supports. */
   public static final int LATEST = 11;
 

@@ -17,7 +17,7 @@ public record WorkerRange(int first, int last) {
   public static final String FAULT =
       "must be the lowest and the highest worker number, such as 512-1023";
 
-  private static final Pattern TEXT = Pattern.compile("([0-9]{1,9})(?:-([0-9]{1,9}))?");
+  private static final Pattern TEXT = Pattern.compile("([0-9]{1,10})(?:-([0-9]{1,10}))?");
 
   public WorkerRange {
     if (first < 0 || last < first) {
@@ -31,9 +31,11 @@ public record WorkerRange(int first, int last) {
     if (!matcher.matches()) {
       return Optional.empty();
     }
-    int first = Integer.parseInt(matcher.group(1));
-    int last = matcher.group(2) == null ? first : Integer.parseInt(matcher.group(2));
-    return last < first ? Optional.empty() : Optional.of(new WorkerRange(first, last));
+    long first = Long.parseLong(matcher.group(1));
+    long last = matcher.group(2) == null ? first : Long.parseLong(matcher.group(2));
+    return last < first || last >= Integer.MAX_VALUE
+        ? Optional.empty()
+        : Optional.of(new WorkerRange((int) first, (int) last));
   }
 
   /** Returns the range or, if it is null, all numbers of the given width. */

@@ -9,7 +9,7 @@ import java.util.Comparator;
  * time unit and this number of worker bits, and never belong to a namespace.
  *
  * @param timeUnitMillis 1 to 1,000
- * @param workerBits 1 to 22
+ * @param workerBits 1 to {@value SnowflakeLayout#WORKER_BITS_MAX}
  */
 public record WorkerClass(int timeUnitMillis, int workerBits) implements Comparable<WorkerClass> {
 
@@ -30,9 +30,10 @@ public record WorkerClass(int timeUnitMillis, int workerBits) implements Compara
       throw new IllegalArgumentException(
           "time unit of %d ms is not within 1..1000".formatted(timeUnitMillis));
     }
-    if (workerBits < 1 || workerBits > 22) {
+    if (workerBits < 1 || workerBits > SnowflakeLayout.WORKER_BITS_MAX) {
       throw new IllegalArgumentException(
-          "%d worker bits are not within 1..22".formatted(workerBits));
+          "%d worker bits are not within 1..%d"
+              .formatted(workerBits, SnowflakeLayout.WORKER_BITS_MAX));
     }
   }
 

@@ -14,6 +14,7 @@ import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.core.value.WorkerRange;
 import io.tidemark.core.window.WorkerClass;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.ObjectIdLayout;
@@ -21,6 +22,7 @@ import io.tidemark.layout.SnowflakeLayout;
 import io.tidemark.layout.SnowflakeLayout.FieldOrder;
 import io.tidemark.layout.SnowflakePreset;
 import io.tidemark.layout.UuidRendering;
+import io.tidemark.period.Reset;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -122,7 +124,7 @@ final class FormTest {
     "0,  1, 27, 10, 12, layout.time_bits",
     "0,  1, 49,  5,  5, layout.time_bits",
     "0,  1, 41,  0, 12, layout.worker_bits",
-    "0,  1, 38, 23,  1, layout.worker_bits",
+    "0,  1, 28, 31,  1, layout.worker_bits",
     "0,  1, 41, 10,  0, layout.sequence_bits",
     "0,  1, 37,  1, 25, layout.sequence_bits"
   })
@@ -155,7 +157,7 @@ final class FormTest {
           long epoch = any.longIn(-2, 3_000);
           int unit = any.intIn(0, 1_001);
           int timeBits = any.intIn(26, 50);
-          int workerBits = any.intIn(0, 24);
+          int workerBits = any.intIn(0, 32);
           int sequenceBits = any.intIn(0, 26);
           boolean narrow = any.booleanValue();
 
@@ -167,7 +169,7 @@ final class FormTest {
                   && epoch >= 0
                   && epoch % unit == 0
                   && (timeBits >= 28 && timeBits <= 48)
-                  && (workerBits >= 1 && workerBits <= 22)
+                  && (workerBits >= 1 && workerBits <= 30)
                   && (sequenceBits >= 1 && sequenceBits <= 24)
                   && timeBits + workerBits + sequenceBits <= bitsMax;
 
@@ -287,6 +289,31 @@ final class FormTest {
     assertEquals(1, snowflake(SnowflakeLayout.DEFAULT).featureLevel());
     assertEquals(
         2, NamespaceRule.of(Kind.UUID4, new Form.Rendered(UuidRendering.URN)).featureLevel());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"22, 6", "23, 11"})
+  void moreThan22WorkerBitsNeedLevel11WhateverElseTheRuleHas(int workerBits, int level) {
+    SnowflakeRule layout = SnowflakeRule.of(new SnowflakeLayout(EPOCH, 1_000, 31, workerBits, 9));
+    Form form = new Form.LaidOut(layout.withWorkers(new WorkerRange(8, 15)));
+    for (long retentionMillis : List.of(0L, 86_400_000L)) {
+      assertEquals(
+          level,
+          new NamespaceRule(Kind.SNOWFLAKE, null, "", new TreeMap<>(), form, retentionMillis)
+              .featureLevel());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "{opaque:8:base27}, 11",
+    "{seq:BASE27}, 11",
+    "{seq:4}{rand:2:base27}, 11",
+    "base27-{seq}, 2"
+  })
+  void base27NeedsLevel11(String template, int level) {
+    SequenceRule rule = SequenceRule.DEFAULT.withTemplate(template, Reset.NONE, "UTC");
+    assertEquals(level, NamespaceRule.of(rule).featureLevel());
   }
 
   @Test

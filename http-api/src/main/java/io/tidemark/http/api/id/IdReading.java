@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the kind of ID
  * @param readAs the normalized ID, if it differs from the input
  * @param prefix the TypeID prefix
+ * @param uuid the 128 bits of a ULID or TypeID, written as a UUID
  * @param time the timestamp in the ID
  * @param value the sequence value
  * @param range the reserved range that contains the value
@@ -57,6 +58,7 @@ public record IdReading(
     @Schema(oneOf = Kind.class) @Nullable String kind,
     @Nullable String readAs,
     @Nullable String prefix,
+    @Nullable String uuid,
     @Nullable Instant time,
     @LongAsString @Nullable Long value,
     @Nullable ReservedRange range,
@@ -118,6 +120,7 @@ public record IdReading(
         ApiNames.of(reading.kind()),
         readAs,
         stamped.flatMap(Reading.Stamped::prefix).orElse(null),
+        stamped.flatMap(Reading.Stamped::uuid).orElse(null),
         stamped
             .map(Reading.Stamped::time)
             .or(() -> snowflake.map(Reading.Snowflake::time))

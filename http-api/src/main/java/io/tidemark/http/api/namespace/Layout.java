@@ -68,7 +68,7 @@ public record Layout(
             requireNonNullElse(sequenceBits, base.sequenceBits()),
             ApiNames.find(FieldOrder.class, order).orElse(base.order()),
             null);
-    if (named.isPresent() && !rule.equals(needsEpoch ? base.since(rule.epochMillis()) : base)) {
+    if (named.isPresent() && !rule.equals(base.since(rule.epochMillis()))) {
       errors.addError(
           "layout.preset",
           preset

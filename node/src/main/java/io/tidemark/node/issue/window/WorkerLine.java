@@ -84,13 +84,15 @@ public final class WorkerLine extends WindowLine {
     StampCounter counter = all[layout.sequenceBits()];
     long windowEnd = workerClass.tickAt(held.window().endMillis());
     long layoutEnd = layout.epochTick() + layout.tickEnd();
+    // Applications shard by the low bits, which would be 0 in the first ID of every tick.
+    boolean endsInSequence = layout.order() == SnowflakeLayout.FieldOrder.TIME_WORKER_SEQUENCE;
     long first =
-        counter.next(
+        counter.nextSpread(
             workerClass.tickAt(nowMillis),
             Math.max(workerClass.firstTickFrom(held.window().startMillis()), layout.epochTick()),
             Math.min(windowEnd, layoutEnd),
             count,
-            0);
+            endsInSequence ? context().quick().next() : 0);
     if (first >= 0) {
       return new Block(held.worker(), first, counter);
     }

@@ -13,6 +13,7 @@ import io.tidemark.layout.CopiedText;
 import io.tidemark.layout.DecodedId;
 import io.tidemark.layout.IdRecognizer;
 import io.tidemark.layout.InstanceField;
+import io.tidemark.layout.TypeIdText;
 import io.tidemark.node.issue.IssuingService;
 import io.tidemark.node.issue.support.ClusterKey;
 import io.tidemark.node.issue.support.SequencePrinting;
@@ -179,6 +180,7 @@ public final class DecodingService {
         readings.addAll(typed(provenance, kind, text));
       }
     }
+    ulidOfUuid(provenance, text).ifPresent(readings::add);
     readings = withOwners(provenance, sequences, readings, text);
     printed.stream()
         .filter(reading -> isNumber || !isId || !isRespelled(reading))
@@ -190,6 +192,23 @@ public final class DecodingService {
                 .formatted(text),
             true)
         : new Lookup(readings, "", provenance.mayBeBehind());
+  }
+
+  /** Every UUID has the bits of some ULID, so this returns only one that this cluster knows of. */
+  private static Optional<Reading> ulidOfUuid(Provenance provenance, String text) {
+    return KindSpelling.ulidOfUuid(text)
+        .flatMap(
+            id ->
+                recognized(provenance, null, id).stream()
+                    .filter(reading -> isKnownUlid(provenance, reading, id))
+                    .findFirst()
+                    .map(reading -> reading.of(text, id)));
+  }
+
+  private static boolean isKnownUlid(Provenance provenance, Reading reading, String id) {
+    return reading instanceof Reading.Stamped ulid
+        && ulid.kind() == Kind.ULID
+        && (ulid.node().isPresent() || !provenance.ownership().ofId(Kind.ULID, id).isEmpty());
   }
 
   /** Adds the owner that an ID has in a namespace. Values of sequences have theirs already. */
@@ -269,7 +288,7 @@ public final class DecodingService {
   private static List<Reading> recognized(
       Provenance provenance, @Nullable NamespaceRecord namespace, String id) {
     return recognition(provenance.view(), namespace).readings(id).stream()
-        .map(decoded -> reading(provenance, decoded, namespace))
+        .map(decoded -> reading(provenance, id, decoded, namespace))
         .toList();
   }
 
@@ -290,39 +309,19 @@ public final class DecodingService {
   }
 
   private static Reading reading(
-      Provenance provenance, DecodedId decoded, @Nullable NamespaceRecord namespace) {
+      Provenance provenance, String text, DecodedId decoded, @Nullable NamespaceRecord namespace) {
     return switch (decoded) {
       case DecodedId.Uuid7Id id ->
-          stamped(
-              provenance,
-              Kind.UUID7,
-              id.millis(),
-              id.counter(),
-              id.incarnation(),
-              Optional.empty());
-      case DecodedId.TypeId(String prefix, var id) ->
-          stamped(
-              provenance,
-              Kind.TYPEID,
-              id.millis(),
-              id.counter(),
-              id.incarnation(),
-              Optional.of(prefix));
+          stamped(provenance, Kind.UUID7, id.millis(), id.counter(), id.incarnation(), text);
+      case DecodedId.TypeId(_, var id) ->
+          stamped(provenance, Kind.TYPEID, id.millis(), id.counter(), id.incarnation(), text);
       case DecodedId.UlidId id ->
-          stamped(
-              provenance, Kind.ULID, id.millis(), id.counter(), id.incarnation(), Optional.empty());
+          stamped(provenance, Kind.ULID, id.millis(), id.counter(), id.incarnation(), text);
       case DecodedId.KsuidId id ->
-          stamped(
-              provenance,
-              Kind.KSUID,
-              id.millis(),
-              id.counter(),
-              id.incarnation(),
-              Optional.empty());
+          stamped(provenance, Kind.KSUID, id.millis(), id.counter(), id.incarnation(), text);
       case DecodedId.ObjectId id -> {
         long millis = id.seconds() * MILLIS_PER_SECOND;
-        yield stamped(
-            provenance, Kind.OBJECTID, millis, id.counter(), id.incarnation(), Optional.empty());
+        yield stamped(provenance, Kind.OBJECTID, millis, id.counter(), id.incarnation(), text);
       }
       case DecodedId.Uuid4Id _ -> new Reading.Random(Kind.UUID4);
       case DecodedId.NanoId _ -> new Reading.Random(Kind.NANOID);
@@ -336,15 +335,20 @@ public final class DecodingService {
   }
 
   private static Reading stamped(
-      Provenance provenance,
-      Kind kind,
-      long millis,
-      int counter,
-      int incarnation,
-      Optional<String> prefix) {
+      Provenance provenance, Kind kind, long millis, int counter, int incarnation, String text) {
+    Optional<String> prefix =
+        kind == Kind.TYPEID
+            ? TypeIdText.parse(text).map(TypeIdText.Parts::prefix)
+            : Optional.empty();
     IncarnationNumber number = new IncarnationNumber(incarnation);
     return new Reading.Stamped(
-        kind, Instant.ofEpochMilli(millis), number, counter, provenance.nodeOf(number), prefix);
+        kind,
+        Instant.ofEpochMilli(millis),
+        number,
+        counter,
+        provenance.nodeOf(number),
+        prefix,
+        KindSpelling.asUuid(kind, text));
   }
 
   private static Reading snowflake(Kind kind, DecodedId.SnowflakeId id) {

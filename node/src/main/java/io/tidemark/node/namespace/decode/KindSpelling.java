@@ -50,14 +50,31 @@ final class KindSpelling {
     return Set.of();
   }
 
+  /** Returns the ULID with the same bits, if the text is a UUID of any version. */
+  static Optional<String> ulidOfUuid(String typed) {
+    return CopiedText.forms(typed).stream()
+        .flatMap(text -> hexadecimalUuid(text).stream())
+        .findFirst()
+        .map(bits -> UlidText.format(bits.most(), bits.least()));
+  }
+
+  /** Writes a valid ULID or TypeID as a UUID. Returns empty for the other kinds. */
+  static Optional<String> asUuid(Kind kind, String id) {
+    return kind == Kind.ULID || kind == Kind.TYPEID
+        ? UlidText.parse(id.substring(id.length() - UlidText.LENGTH))
+            .map(bits -> UuidText.format(bits.most(), bits.least()))
+        : Optional.empty();
+  }
+
   private static Set<String> ofForm(Kind kind, @Nullable Form form, String text) {
     return switch (kind) {
       case UUID7, UUID4 -> set(uuid(text).map(uuid -> written(form, text, uuid)));
       case ULID ->
           set(
               UlidText.parse(withoutSeparators(text))
+                  .or(() -> form == null ? Optional.empty() : hexadecimalUuid(text))
                   .map(ulid -> UlidText.format(ulid.most(), ulid.least())));
-      case TYPEID -> set(typeId(form, text));
+      case TYPEID -> set(typeId(form, text).or(() -> typeIdOfUuid(form, text)));
       case OBJECTID -> set(objectId(text));
       case KSUID ->
           set(Optional.of(joined(text)).filter(ksuid -> KsuidText.parse(ksuid).isPresent()));
@@ -87,7 +104,17 @@ final class KindSpelling {
   }
 
   private static Optional<Bits128> uuid(String text) {
-    return UuidRendering.parseAny(joined(text)).or(() -> UuidText.parseDigits(hexadecimal(text)));
+    return UuidRendering.parseAny(joined(text)).or(() -> hexadecimalUuid(text));
+  }
+
+  private static Optional<Bits128> hexadecimalUuid(String text) {
+    return UuidText.parseDigits(hexadecimal(text));
+  }
+
+  private static Optional<String> typeIdOfUuid(@Nullable Form form, String text) {
+    return form instanceof Form.Prefixed(String prefix)
+        ? hexadecimalUuid(text).map(uuid -> TypeIdText.format(prefix, uuid.most(), uuid.least()))
+        : Optional.empty();
   }
 
   private static Optional<String> objectId(String text) {

@@ -56,6 +56,7 @@ public sealed interface Reading {
    * @param counter the counter within the time unit
    * @param node the node of that incarnation, if the registry still has it
    * @param prefix the prefix of a {@code typeid}; may be the empty string
+   * @param uuid the bits of a ULID or TypeID, written as a UUID
    */
   record Stamped(
       Kind kind,
@@ -63,7 +64,8 @@ public sealed interface Reading {
       IncarnationNumber incarnation,
       long counter,
       Optional<NodeName> node,
-      Optional<String> prefix)
+      Optional<String> prefix,
+      Optional<String> uuid)
       implements Reading {}
 
   /**

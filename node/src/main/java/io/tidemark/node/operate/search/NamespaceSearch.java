@@ -4,6 +4,7 @@ import io.tidemark.access.Permission;
 import io.tidemark.core.document.RefKey;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.Document;
@@ -14,6 +15,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.layout.CopiedText;
+import io.tidemark.layout.UuidRendering;
 import io.tidemark.node.namespace.decode.Reading;
 import io.tidemark.node.namespace.decode.Reading.Owner;
 import io.tidemark.node.operate.search.NumberStatus.Place;
@@ -59,6 +61,7 @@ final class NamespaceSearch {
   private final String text;
   private final String unwrapped;
   private final boolean isNumber;
+  private final boolean isUuid;
   private final Map<String, RequestHash> refs = new LinkedHashMap<>();
   private final TemplateSieve sieve;
   private final NumberSearch numbers;
@@ -84,6 +87,7 @@ final class NamespaceSearch {
     this.text = forms.getFirst();
     this.unwrapped = forms.getLast();
     this.isNumber = CopiedText.isDigits(unwrapped);
+    this.isUuid = UuidRendering.parseAny(unwrapped).isPresent();
     this.sieve = new TemplateSieve(forms);
     this.numbers = new NumberSearch(scope, ranking, Words.of(unwrapped).withoutFillers());
     forms.forEach(form -> refs.put(form, RefKey.hashOf(form)));
@@ -126,12 +130,22 @@ final class NamespaceSearch {
   private void search(NamespaceRecord namespace) {
     byRef(namespace);
     if (scope.mayRead(namespace)) {
-      if (namespace.rule().sequence() != null && sieve.passes(namespace) && rules.take()) {
+      if ((namespace.rule().sequence() != null && sieve.passes(namespace) && rules.take())
+          || isUuidOfRegisteredTypeId(namespace)) {
         byRule(namespace);
       }
       byNumber(namespace);
       keepForSimilar(namespace);
     }
+  }
+
+  /** A UUID lacks the prefix under which its TypeID is indexed. */
+  private boolean isUuidOfRegisteredTypeId(NamespaceRecord namespace) {
+    if (!isUuid || namespace.rule().kind() != Kind.TYPEID || !rules.take()) {
+      return false;
+    }
+    Reading reading = scope.reading(namespace, text);
+    return reading != null && ReadingParts.of(text, reading).owner() != null;
   }
 
   private void keepForSimilar(NamespaceRecord namespace) {

@@ -24,6 +24,8 @@ import io.tidemark.layout.InstanceField;
 import io.tidemark.layout.KsuidLayout;
 import io.tidemark.layout.KsuidText;
 import io.tidemark.layout.SnowflakePreset;
+import io.tidemark.layout.UlidLayout;
+import io.tidemark.layout.UlidText;
 import io.tidemark.layout.Uuid7Layout;
 import io.tidemark.layout.UuidText;
 import io.tidemark.node.config.Limit;
@@ -96,6 +98,7 @@ final class DecodingServiceTest {
                 node.context.incarnation(),
                 counter,
                 Optional.of(new NodeName("n1")),
+                Optional.empty(),
                 Optional.empty())),
         readings(id, ""));
   }
@@ -143,6 +146,41 @@ final class DecodingServiceTest {
     assertEquals(Optional.of("user"), stamped(id).prefix());
     assertEquals(readings(id, ""), readings(id, "users"));
     assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode(id, "orders")).code());
+  }
+
+  @Test
+  void aUlidOrTypeidIsShownAsAUuidAndReadBackInItsNamespace() {
+    node.put("events", NamespaceRule.of(Kind.ULID));
+    node.put("users", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("user")));
+    String ulidBits = "01991f3c-5a80-6087-c5a3-b9a5b8a0a778";
+    assertRoundTrip("events", "01K4FKRPM0C23WB8XSMPWA19VR", ulidBits);
+    assertRoundTrip(
+        "users", "user_01k4fkrpm0fh0v5haht2wy197q", "01991f3c-5a80-7c41-b2c5-51d0b9e0a4f7");
+    assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode(ulidBits, "users")).code());
+    assertEquals(Problem.Code.ID_INVALID, problemOf(() -> decode(ulidBits, "")).code());
+  }
+
+  private void assertRoundTrip(String namespace, String id, String uuid) {
+    assertEquals(Optional.of(uuid), stamped(id).uuid());
+    for (String text : List.of(uuid, "{" + uuid + "}", "0x" + uuid.replace("-", ""))) {
+      assertEquals(List.of(new Reading.Respelled(id, stamped(id))), readings(text, namespace));
+    }
+  }
+
+  /** Some of these ULIDs also have the version and variant of a UUID. */
+  @Test
+  void theUuidOfThisClustersUlidIsReadBackWithoutANamespace() {
+    int instance = new InstanceField(ClusterKey.of(FakeLog.CLUSTER_ID)).encode(1);
+    for (int version = 0; version < 16; version++) {
+      int counter = (version << 18) | 0b10_0000;
+      String id =
+          UlidText.format(
+              UlidLayout.most(TestingClock.START_MILLIS, counter),
+              UlidLayout.least(counter, instance, 0));
+      Reading.Stamped ulid = stamped(id);
+      assertEquals(
+          new Reading.Respelled(id, ulid), readings(ulid.uuid().orElseThrow(), "").getLast());
+    }
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.tidemark.access.Role;
 import io.tidemark.core.event.EventCommand;
 import io.tidemark.core.event.PersonRecord;
 import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.namespace.Form;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespacePattern;
 import io.tidemark.core.namespace.NamespaceRule;
@@ -30,6 +31,9 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.transaction.TransactionAttempts;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
+import io.tidemark.layout.Bits128;
+import io.tidemark.layout.UlidText;
+import io.tidemark.layout.UuidText;
 import io.tidemark.node.config.Limit;
 import io.tidemark.node.issue.IdGenerators;
 import io.tidemark.node.issue.IssuingService;
@@ -295,6 +299,17 @@ final class SearchServiceTest {
     assertEquals(new Match.OfRequest("req-77"), only(find(SHOP, "'req-77'")));
     assertEquals(List.of("backup.taken"), actions(find(SHOP, "req-77")));
     assertEquals(List.of(), find(as(Role.READER, "*"), "req-77").matches());
+  }
+
+  @Test
+  void aUlidOrTypeidIsFoundByItsUuid() {
+    node.put("events", NamespaceRule.of(Kind.ULID));
+    node.put("users", NamespaceRule.of(Kind.TYPEID, new Form.Prefixed("user")));
+    for (String namespace : List.of("events", "users")) {
+      Bits128 bits = UlidText.parse(issue(namespace, "a").replace("user_", "")).orElseThrow();
+      Match first = find(SHOP, UuidText.format(bits.most(), bits.least())).matches().getFirst();
+      assertEquals(namespace, assertInstanceOf(Match.OfDocument.class, first).namespace().value());
+    }
   }
 
   @Test
