@@ -279,7 +279,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter {
       RedisKeyRequest request = RedisKeyRequest.parse(verb, command);
       if (request.count() > 0) {
         int commands = verb == Verb.INCR ? 1 + skipSame(in, begin) : 1;
-        increase = new IncrementBatch(request.name(), request.count(), commands);
+        increase = new IncrementBatch(request.key(), request.count(), commands);
       } else {
         await(context, keyCommands.handle(session, request));
       }

@@ -6,10 +6,11 @@ import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
 import io.tidemark.node.service.request.Result;
+import java.util.List;
 
 /**
- * Reads and creates the namespaces behind Redis keys, for a caller that is already authorized.
- * Thread-safe; the methods block.
+ * Reads, creates and raises the namespaces behind Redis keys, for a caller that is already
+ * authorized. Thread-safe; the methods block.
  */
 interface Counters {
 
@@ -28,5 +29,13 @@ interface Counters {
    *
    * @return whether it is frozen from the start, as it is if it had issued before its deletion
    */
-  Result<Boolean> create(Client client, NamespaceName name, long start);
+  Result<Boolean> create(Client client, RedisKey key, long start);
+
+  /**
+   * Raises a plain sequence. Fails with {@code MARK_NOT_RAISED} unless its mark is below {@code
+   * next}.
+   *
+   * @return warnings, which a plain sequence has only if a node may still hold lower numbers
+   */
+  Result<List<String>> raise(Client client, NamespaceName name, long next);
 }

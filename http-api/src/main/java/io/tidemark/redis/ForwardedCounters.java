@@ -17,6 +17,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.ProblemDetails;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.http.api.namespace.Namespace;
+import io.tidemark.http.api.namespace.RaisedMark;
 import io.tidemark.http.edge.Credentials;
 import io.tidemark.http.forward.ForwardedRequest;
 import io.tidemark.http.forward.Forwarder;
@@ -31,6 +32,7 @@ import io.tidemark.redis.Counters.Client;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -64,8 +66,8 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
   }
 
   @Override
-  public Result<Boolean> create(Client client, NamespaceName name, long start) {
-    HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + name);
+  public Result<Boolean> create(Client client, RedisKey key, long start) {
+    HttpRequest head = head(HttpMethod.PUT, "/v1/namespaces/" + key.name());
     head.headers().set(HttpHeaderNames.IF_NONE_MATCH, "*");
     NamespaceRule plain = PlainRule.startingAt(start);
     SequenceRule sequence = Objects.requireNonNull(plain.sequence());
@@ -75,9 +77,20 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
             ApiNames.of(plain.kind()),
             "mode",
             ApiNames.of(sequence.mode()),
+            "description",
+            key.description(),
             "start",
             Long.toString(sequence.start()));
     return call(client, head, ApiJson.write(rule), json -> read(json, Namespace.class).frozen());
+  }
+
+  @Override
+  public Result<List<String>> raise(Client client, NamespaceName name, long next) {
+    return call(
+        client,
+        head(HttpMethod.POST, "/v1/namespaces/%s/raise".formatted(name)),
+        ApiJson.write(Map.of("to", Long.toString(next), "reason", CounterStatus.SET_REASON)),
+        json -> Objects.requireNonNullElse(read(json, RaisedMark.class).warnings(), List.of()));
   }
 
   private static HttpRequest head(HttpMethod method, String uri) {
@@ -116,7 +129,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     }
   }
 
-  /** Both requests are safe to repeat, because a key is never created twice. */
+  /** All requests are safe to repeat: a key is created, or raised to a value, only once. */
   private static Problem problem(ProblemDetails details) {
     Problem.Code code =
         ApiNames.find(Problem.Code.class, details.code())

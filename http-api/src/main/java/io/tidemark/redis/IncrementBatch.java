@@ -26,7 +26,7 @@ final class IncrementBatch {
    */
   static final int ATTEMPTS_MAX = 3;
 
-  private final NamespaceName name;
+  private final RedisKey key;
   private final int by;
   private int commands;
   private boolean batched = true;
@@ -39,14 +39,18 @@ final class IncrementBatch {
    * @param by how many numbers each command takes
    * @param commands the number of commands; 1 unless {@code by} is 1
    */
-  IncrementBatch(NamespaceName name, int by, int commands) {
-    this.name = name;
+  IncrementBatch(RedisKey key, int by, int commands) {
+    this.key = key;
     this.by = by;
     this.commands = commands;
   }
 
   NamespaceName name() {
-    return name;
+    return key.name();
+  }
+
+  RedisKey key() {
+    return key;
   }
 
   String command() {
@@ -106,7 +110,7 @@ final class IncrementBatch {
 
   private @Nullable Problem writeEach(Numbers numbers, RespWriter out) {
     if (!numbers.arePlain()) {
-      return notPlain(name);
+      return notPlain(name());
     }
     numbers.writeEach(out);
     commands -= batched ? commands : 1;
@@ -115,7 +119,7 @@ final class IncrementBatch {
 
   private @Nullable Problem writeLast(Numbers numbers, RespWriter out) {
     if (!numbers.arePlain()) {
-      return notPlain(name);
+      return notPlain(name());
     }
     if (numbers.areConsecutive()) {
       out.number(numbers.last());

@@ -56,7 +56,7 @@ final class IncrementCommands {
         .issue(
             session.context().named(entry(session, batch).requestId()),
             session.login(),
-            batch.name(),
+            batch.key(),
             batch.count())
         .handle(
             (later, failure) ->

@@ -6,8 +6,11 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.api.namespace.CounterStatus;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.namespace.mark.MarkService;
 import io.tidemark.node.service.request.Result;
 import io.tidemark.redis.Counters.Client;
+import java.util.List;
+import java.util.Optional;
 
 /** The counters of a member, which has the replicated state. */
 record MemberCounters(NodeServices node) implements Counters {
@@ -15,19 +18,25 @@ record MemberCounters(NodeServices node) implements Counters {
   @Override
   public Result<CounterStatus> get(Client client, NamespaceName name, Consistency consistency) {
     return Result.attempt(
-        () ->
-            CounterStatus.of(node.serving().namespaces().get(client.context(), name, consistency)));
+        () -> CounterStatus.read(node.serving(), client.context(), name, consistency));
   }
 
   @Override
-  public Result<Boolean> create(Client client, NamespaceName name, long start) {
-    NamespaceRule rule = PlainRule.startingAt(start);
+  public Result<Boolean> create(Client client, RedisKey key, long start) {
+    NamespaceRule rule = PlainRule.startingAt(start, key.description());
     return Result.attempt(
         () ->
             node.serving()
                 .namespaces()
-                .put(client.context(), name, rule, new Precondition.Absent(), false)
+                .put(client.context(), key.name(), rule, new Precondition.Absent(), false)
                 .namespace()
                 .isFrozen());
+  }
+
+  @Override
+  public Result<List<String>> raise(Client client, NamespaceName name, long next) {
+    var raise = new MarkService.Raise(Optional.empty(), "", next, CounterStatus.SET_REASON);
+    return Result.attempt(
+        () -> node.serving().marks().raise(client.context(), name, raise, null).warnings());
   }
 }

@@ -31,6 +31,18 @@ final class PlainRule {
     return NamespaceRule.of(SequenceRule.DEFAULT.withMode(NEW_KEY_MODE).withStart(start));
   }
 
+  /** Like {@link #startingAt(long)}, with a description. */
+  static NamespaceRule startingAt(long start, String description) {
+    NamespaceRule rule = startingAt(start);
+    return new NamespaceRule(
+        rule.kind(),
+        rule.sequence(),
+        description,
+        rule.labels(),
+        rule.form(),
+        rule.retentionMillis());
+  }
+
   /** Returns why a namespace can't serve as a key, or null if it can. */
   static @Nullable Problem unfit(CounterStatus counter) {
     Long step = counter.step();

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Check the permissions and read the key.
- *   <li>Create the key, if the first command is a {@code SET}.
+ *   <li>Create or raise the key, if the first command is a {@code SET}.
  *   <li>Take the numbers of all increments as one consecutive block.
  * </ol>
  *
@@ -137,7 +137,7 @@ final class RedisKeyCommands {
         return done();
       }
       return step(
-          sequences.begin(login, entry.requestId(), name, create),
+          sequences.begin(login, entry.requestId(), requests.getFirst().key(), create),
           result -> {
             observe(result.stored());
             created = result.succeeded();
@@ -154,7 +154,7 @@ final class RedisKeyCommands {
         return done();
       }
       return step(
-          sequences.issue(context, login, name, count),
+          sequences.issue(context, login, requests.getFirst().key(), count),
           ids -> {
             IdText text = new IdText().begin(IdText.Shape.LINES);
             ids.writer().accept(text);

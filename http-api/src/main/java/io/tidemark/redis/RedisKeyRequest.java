@@ -15,7 +15,7 @@ import java.util.Set;
  * <p>Expiry times are validated as Redis validates them, and then dropped: a key that expired would
  * start again at 1 and repeat its numbers.
  */
-record RedisKeyRequest(Verb verb, NamespaceName name, Action action) {
+record RedisKeyRequest(Verb verb, RedisKey key, Action action) {
 
   private static final String NOT_AN_INTEGER = "ERR value is not an integer or out of range";
   private static final String FOR_LOCKS = "; for a lock, get a lease over HTTP";
@@ -29,9 +29,9 @@ record RedisKeyRequest(Verb verb, NamespaceName name, Action action) {
   record Increment(int count) implements Action {}
 
   /**
-   * Creates the key, so that its first number is {@code last + 1}.
+   * Creates or raises the key, so that its next number is {@code last + 1}.
    *
-   * @param ifAbsent whether an existing key is expected and is no error
+   * @param ifAbsent whether an existing key is left as it is
    * @param expiring whether the command has an expiry time
    */
   record Create(long last, boolean ifAbsent, boolean expiring) implements Action {}
@@ -53,9 +53,8 @@ record RedisKeyRequest(Verb verb, NamespaceName name, Action action) {
 
   /** Parses a command that is about a key and has a valid number of words. */
   static RedisKeyRequest parse(Verb verb, RedisCommand command) throws RefusedCommandException {
-    NamespaceName name = RedisKeys.namespace(command.bytes(1));
-    if (name == null) {
-      throw new RefusedCommandException(RedisKeys.invalidKeyError(command.text(1)));
+    if (command.bytes(1).length == 0) {
+      throw new RefusedCommandException("ERR an empty key can't name a sequence");
     }
     Action action =
         switch (verb) {
@@ -75,7 +74,11 @@ record RedisKeyRequest(Verb verb, NamespaceName name, Action action) {
           case PERSIST -> new Expire(false);
           default -> throw new IllegalArgumentException(verb + " is not about a key");
         };
-    return new RedisKeyRequest(verb, name, action);
+    return new RedisKeyRequest(verb, new RedisKey(command.bytes(1)), action);
+  }
+
+  NamespaceName name() {
+    return key.name();
   }
 
   /** Returns how many numbers the command takes. */

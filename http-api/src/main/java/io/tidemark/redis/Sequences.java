@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>IDs are issued from a namespace only after its rule was checked to be a {@linkplain
  *       PlainRule plain sequence}. Once the rule is frozen, the result of the check is cached.
  *   <li>Access is checked by the same {@link Admission} as over HTTP: issuing requires {@link
- *       Permission#ISSUE}, reading a key {@link Permission#READ}, and creating one {@link
- *       Permission#MANAGE}.
+ *       Permission#ISSUE}, reading a key {@link Permission#READ}, and creating or raising one
+ *       {@link Permission#MANAGE}.
  * </ol>
  */
 final class Sequences {
@@ -78,11 +78,12 @@ final class Sequences {
    * @param context the credential's caller and the request id
    */
   CompletionStage<Result<IssuedIds>> issue(
-      RequestContext context, Login login, NamespaceName name, int count) {
+      RequestContext context, Login login, RedisKey key, int count) {
+    NamespaceName name = key.name();
     if (!known.contains(new NamespaceKey(context.tenant(), name))
         || context.caller().pending() != null
         || !node.admission().isInForce(Permission.ISSUE)) {
-      return issueOnThread(context, login, name, count);
+      return issueOnThread(context, login, key, count);
     }
     BlockingRunner blocking =
         task ->
@@ -93,7 +94,7 @@ final class Sequences {
         .thenCompose(
             result ->
                 isMissing(result)
-                    ? issueOnThread(context, login, name, count)
+                    ? issueOnThread(context, login, key, count)
                     : CompletableFuture.completedStage(result));
   }
 
@@ -104,7 +105,8 @@ final class Sequences {
 
   /** Authenticates the credential again, and checks or creates the namespace before issuing. */
   private CompletionStage<Result<IssuedIds>> issueOnThread(
-      RequestContext context, Login login, NamespaceName name, int count) {
+      RequestContext context, Login login, RedisKey key, int count) {
+    NamespaceName name = key.name();
     return executor.run(
         claim(login),
         () ->
@@ -113,7 +115,7 @@ final class Sequences {
                 context.requestId(),
                 Set.of(Permission.ISSUE),
                 name,
-                client -> issueBlocking(client, name, count)),
+                client -> issueBlocking(client, key, count)),
         Result::failure);
   }
 
@@ -121,8 +123,11 @@ final class Sequences {
    * Returns whether the namespace was deleted after it was cached, which makes the key a new one.
    */
   private static boolean isMissing(Result<?> result) {
-    return result instanceof Result.Failure<?>(Problem problem)
-        && problem.code() == Problem.Code.NAMESPACE_NOT_FOUND;
+    return failedWith(result, Problem.Code.NAMESPACE_NOT_FOUND);
+  }
+
+  private static boolean failedWith(Result<?> result, Problem.Code code) {
+    return result instanceof Result.Failure<?>(Problem problem) && problem.code() == code;
   }
 
   /**
@@ -160,13 +165,15 @@ final class Sequences {
   /**
    * The outcome of {@code SET}.
    *
-   * @param succeeded whether it created the key or, without {@code NX}, found it at that value
+   * @param succeeded whether it created the key or, without {@code NX}, raised it or found it at
+   *     that value
    */
   record SetResult(boolean succeeded, CounterStatus stored) {}
 
-  /** Creates a namespace whose first number follows the given one, unless it exists. */
+  /** Creates or raises a namespace, so that its next number follows the given one. */
   CompletionStage<Result<SetResult>> begin(
-      Login login, String requestId, NamespaceName name, RedisKeyRequest.Create create) {
+      Login login, String requestId, RedisKey key, RedisKeyRequest.Create create) {
+    NamespaceName name = key.name();
     return executor.run(
         claim(login),
         () ->
@@ -175,17 +182,16 @@ final class Sequences {
                 requestId,
                 Set.of(Permission.ISSUE),
                 name,
-                client -> begin(client, name, create)),
+                client -> begin(client, key, create)),
         Result::failure);
   }
 
-  private Result<SetResult> begin(
-      Client client, NamespaceName name, RedisKeyRequest.Create create) {
+  private Result<SetResult> begin(Client client, RedisKey key, RedisKeyRequest.Create create) {
+    NamespaceName name = key.name();
+    CounterRaise raise = new CounterRaise(node.admission(), client, name, create.last());
     Function<CounterStatus, Result<SetResult>> ifPresent =
         counter ->
-            Result.of(
-                new SetResult(
-                    !create.ifAbsent() && PlainRule.isAt(counter, create.last()), counter));
+            create.ifAbsent() ? Result.of(new SetResult(false, counter)) : raise.from(counter);
     Function<Function<CounterStatus, Result<SetResult>>, Result<SetResult>> readBack =
         then -> withNamespace(client, name, Consistency.LINEARIZABLE, then, () -> deletedNow(name));
     return withNamespace(
@@ -194,12 +200,26 @@ final class Sequences {
         Consistency.LINEARIZABLE,
         ifPresent,
         () ->
-            switch (createNamespace(client, name, create.last() + 1)) {
+            switch (createOrRevive(client, key, create.last() + 1)) {
               case Result.Success<Boolean>(Boolean frozen) ->
-                  readBack.apply(counter -> setResult(frozen, counter, create));
+                  readBack.apply(
+                      counter ->
+                          PlainRule.mark(counter) <= create.last()
+                              ? raise.from(counter)
+                              : setResult(frozen, counter, create));
               case Result.Failure<Boolean>(Problem problem) ->
                   isConcurrentCreate(problem) ? readBack.apply(ifPresent) : Result.failure(problem);
             });
+  }
+
+  /** A deleted key keeps its start. If {@code INCR} could recreate it, {@code SET} must too. */
+  private Result<Boolean> createOrRevive(Client client, RedisKey key, long start) {
+    Result<Boolean> created = createNamespace(client, key, start);
+    if (!failedWith(created, Problem.Code.RULE_FROZEN)) {
+      return created;
+    }
+    Result<Boolean> revived = createNamespace(client, key, SequenceRule.DEFAULT.start());
+    return failedWith(revived, Problem.Code.RULE_FROZEN) ? created : revived;
   }
 
   /**
@@ -230,23 +250,25 @@ final class Sequences {
                 .formatted(created.name(), mark)));
   }
 
-  private Result<IssuedIds> issueBlocking(Client client, NamespaceName name, int count) {
+  private Result<IssuedIds> issueBlocking(Client client, RedisKey key, int count) {
+    NamespaceName name = key.name();
     Supplier<Result<IssuedIds>> issue =
         () ->
             node.issue(request(client.context(), name, count), BlockingRunner.CALLING_THREAD)
                 .join();
-    Problem unfit = prepare(client, name);
+    Problem unfit = prepare(client, key);
     Result<IssuedIds> result = unfit == null ? issue.get() : Result.failure(unfit);
     if (unfit == null && isMissing(result)) {
       known.remove(new NamespaceKey(client.context().tenant(), name));
-      unfit = prepare(client, name);
+      unfit = prepare(client, key);
       return unfit == null ? issue.get() : Result.failure(unfit);
     }
     return result;
   }
 
   /** Creates the namespace if needed and checks its rule. Returns the error, or null on success. */
-  private @Nullable Problem prepare(Client client, NamespaceName name) {
+  private @Nullable Problem prepare(Client client, RedisKey key) {
+    NamespaceName name = key.name();
     if (known.contains(new NamespaceKey(client.context().tenant(), name))) {
       return null;
     }
@@ -257,7 +279,7 @@ final class Sequences {
             Consistency.LOCAL,
             this::checkAndCache,
             () -> {
-              if (createNamespace(client, name, SequenceRule.DEFAULT.start())
+              if (createNamespace(client, key, SequenceRule.DEFAULT.start())
                       instanceof Result.Failure<Boolean>(Problem problem)
                   && !isConcurrentCreate(problem)) {
                 return Result.failure(problem);
@@ -292,7 +314,8 @@ final class Sequences {
     return Result.of(true);
   }
 
-  private Result<Boolean> createNamespace(Client client, NamespaceName name, long start) {
+  private Result<Boolean> createNamespace(Client client, RedisKey redisKey, long start) {
+    NamespaceName name = redisKey.name();
     NamespaceKey key = new NamespaceKey(client.context().tenant(), name);
     Problem refusal = node.admission().refusal(client.context().caller(), Permission.MANAGE, name);
     if (refusal != null) {
@@ -302,7 +325,7 @@ final class Sequences {
               "namespace %s does not exist, and %s; an administrator can create it with: %s"
                   .formatted(name, refusal.detail(), SetAdvice.create(key, start))));
     }
-    Result<Boolean> created = client.login().counters().create(client, name, start);
+    Result<Boolean> created = client.login().counters().create(client, redisKey, start);
     if (created instanceof Result.Failure<Boolean>(Problem problem)
         && problem.code() == Problem.Code.RULE_FROZEN) {
       return Result.failure(

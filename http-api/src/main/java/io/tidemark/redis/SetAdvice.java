@@ -15,23 +15,21 @@ final class SetAdvice {
 
   private SetAdvice() {}
 
-  /** Returns the error for {@code SET key last} on a key that has another value. */
+  /** Returns the error for {@code SET key last} that {@link CounterRaise} did not confirm. */
   static String existing(CounterStatus stored, long last) {
-    NamespaceKey key = PlainRule.key(stored);
     String refusal =
-        "ERR namespace %s exists, and SET can't change it, because numbers could repeat; "
-            .formatted(key.name());
+        "ERR namespace %s exists, and SET can't give it that value, because numbers could repeat; "
+            .formatted(stored.name());
     Problem unfit = PlainRule.unfit(stored);
     if (unfit != null) {
       return refusal + unfit.detail();
     }
     long mark = PlainRule.mark(stored);
-    if (mark > last && PlainRule.issuesFromMark(stored)) {
-      return refusal + "its next number is %d, which is already above %d".formatted(mark, last);
-    }
-    // In mode range nodes may hold numbers below the mark. Any raise makes them drop those.
     return refusal
-        + "to continue after %d, run: %s".formatted(last, raise(key, Math.max(last, mark) + 1));
+        + (PlainRule.issuesFromMark(stored)
+            ? "its next number is %d, which is already above %d".formatted(mark, last)
+            : "%d may have been issued, and every node now continues above %d"
+                .formatted(last, mark));
   }
 
   /** Returns the command that creates a key whose first number is {@code start}. */
@@ -50,7 +48,8 @@ final class SetAdvice {
         : "%s and then run: %s".formatted(advice, raise(key, start));
   }
 
-  private static String raise(NamespaceKey key, long next) {
+  /** Returns the command that makes {@code next} the next number. */
+  static String raise(NamespaceKey key, long next) {
     return command("raise", key, Long.toString(next));
   }
 

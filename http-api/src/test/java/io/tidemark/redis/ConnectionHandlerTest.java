@@ -140,7 +140,7 @@ final class ConnectionHandlerTest {
     node.delete("order.id");
     assertResponses(":3\r\n", "INCR order:id");
     node.delete("order.id");
-    assertRefused("ERR rule_frozen: namespace order.id was deleted", "SET order:id 100 NX");
+    assertResponses("+OK\r\n:101\r\n", "SET order:id 100 NX", "INCR order:id");
   }
 
   @Test
@@ -240,7 +240,7 @@ final class ConnectionHandlerTest {
     assertRefused("WRONGTYPE wrong_kind: the last number of n is unknown", "GET n");
     assertResponses("$-1\r\n:0\r\n$1\r\n0\r\n", "GET zero", "INCR zero", "GET zero");
     assertResponses(":1\r\n", "INCR n");
-    assertRefused("ERR namespace n exists", "SET n 1"); // Another node may have lower ones.
+    assertRefused("ERR namespace n exists", "SET n 1");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.Grant;
 import io.tidemark.access.Grants;
+import io.tidemark.access.NamePattern;
 import io.tidemark.access.Role;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
@@ -12,11 +13,13 @@ import io.tidemark.core.value.NamespaceKey;
 import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
+import io.tidemark.node.cluster.peer.FakePeers;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
 import io.tidemark.node.service.request.RequestContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
@@ -123,21 +126,84 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
-  void adviceAfterARefusedSetNamesTheNumberAfterItsValue() {
-    node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
+  void onlyOneSetRaisesAKeyToAValue() {
     redis.expect(
         """
         INCRBY k 5 => :5
-        SET k 48211 => -ERR .* run: tidemark namespace raise k 48212
-        SET k 6 => -ERR .* run: tidemark namespace raise k 7
         SET k 4 => -ERR .* its next number is 6, which is already above 4
-        INCRBY held 5 => :5
-        SET held 2 => -ERR .* run: tidemark namespace raise held 7
+        SET k 6 => +OK
+        SET k 6 => -ERR .* its next number is 7, which is already above 6
+        SET k 99 NX => nil
+        SETEX k 60 48211 => +OK
+        SET k 48211 => -ERR namespace k exists.*
+        GET k => '48211'
+        INCR k => :48212
+        SET k 48212 => +OK
+        SET default 5 => -ERR .* is of kind uuid7.*
         """);
+  }
+
+  @Test
+  void setBelowTheMarkStillDropsHeldRanges() {
+    node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
+    redis.send(Collections.nCopies(20, "INCRBY held 2"));
+    redis.expect("SET held 42 => -ERR .* every node now continues above .*");
+
+    assertTrue(Long.parseLong(redis.send(List.of("INCR held")).getFirst().substring(1)) > 42);
+    redis.expect("SET held 900000000 => +OK\nINCR held => :900000001");
+  }
+
+  @Test
+  void setIsNotConfirmedWhileASilentNodeMayHoldARange() {
+    node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
+    node.member().peers.upToDate(FakePeers.N1, FakePeers.N2);
+    redis.expect(
+        """
+        INCR held => :1
+        SET held 9000 => -TRYAGAIN .*n3.*
+        SET held 9000 => -TRYAGAIN .*n3.*
+        INCR k => :1
+        SET k 9000 => +OK
+        """);
+  }
+
+  @Test
+  void setCannotRecreateADeletedKeyWithAnUnknownStart() {
+    redis.expect("SET k 5 => +OK\nINCR k => :6");
+    node.delete("k");
+    redis.expect("SET k 99 => -ERR rule_frozen: .* raise k 100\nINCR k => -ERR rule_frozen.*");
+  }
+
+  @Test
+  void grantsApplyToTheNamesOfHashedKeys() {
+    List<NamePattern> names = List.of(new NamePattern("shop.*"), new NamePattern("exact"));
+    node.keys.create("app", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ADMIN, names))));
+    redis.expect(
+        """
+        AUTH app => +OK
+        INCR shop/a => :1
+        INCR {shop}:a => :1
+        INCR shop/a => :2
+        INCR exact => :1
+        INCR shop/../exact => :1
+        INCR {exact} => -NOPERM .*
+        INCR shop$:a => -NOPERM .*
+        INCR $shop:a => -NOPERM .*
+        SET other/../shop/a 9 => -NOPERM .*
+        """);
+    NamespaceName name = new RedisKey("shop/a".getBytes(StandardCharsets.UTF_8)).name();
+    assertEquals("Redis key shop/a", node.rule(name.value()).description());
+  }
+
+  @Test
+  void adviceAfterARefusedSetNamesTheNumberAfterItsValue() {
+    redis.expect("INCRBY k 5 => :5");
     node.keys.create("issuer", TenantId.DEFAULT, new Grants(List.of(new Grant(Role.ISSUER))));
     redis.expect(
         """
         AUTH issuer => +OK
+        SET k 48211 => -NOPERM .* run: tidemark namespace raise k 48212
+        INCR k => :6
         SET n 48211 NX => -NOPERM .*: tidemark namespace put n kind=sequence mode=monotonic start=48212
         INCR n => -NOPERM .*: tidemark namespace put n kind=sequence mode=monotonic
         """);

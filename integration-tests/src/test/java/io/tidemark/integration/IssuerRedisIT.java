@@ -109,6 +109,11 @@ final class IssuerRedisIT {
       assertEquals(48_212, redis.incr("invoice"));
       assertError("ERR namespace invoice exists", () -> redis.set("invoice", "7"));
       assertError("WRONGTYPE", () -> redis.incr("default"));
+
+      assertEquals(1, redis.incr("shops/42"));
+      assertEquals("OK", redis.set("shops/42", "9000"));
+      assertError("ERR namespace shops.42-", () -> redis.set("shops/42", "9000"));
+      assertEquals(9_001, redis.incr("shops/42"));
     }
   }
 

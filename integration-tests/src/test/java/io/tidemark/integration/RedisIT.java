@@ -1,14 +1,12 @@
 package io.tidemark.integration;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.tidemark.tools.CommandRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -66,24 +64,54 @@ final class RedisIT {
         dynamicTest("MULTI in redis-py", () -> RedisTransactions.python(firstPort)),
         dynamicTest("MULTI in ioredis", () -> RedisTransactions.node(firstPort)),
         dynamicTest("a new dated key on all nodes", () -> RedisTransactions.race(firstPort, 3)),
-        dynamicTest("the advice after a refused SET", this::followTheAdviceAfterARefusedSet));
+        dynamicTest("equal SETs in mode monotonic", () -> raiseOnAllNodes("monotonic")),
+        dynamicTest("equal SETs in mode range", () -> raiseOnAllNodes("range")));
   }
 
-  private void followTheAdviceAfterARefusedSet() {
-    try (Jedis jedis = new Jedis("127.0.0.1", firstPort)) {
-      jedis.incr("moved");
-      String error =
-          assertThrows(JedisDataException.class, () -> jedis.set("moved", "48211")).getMessage();
-      String advice = error.substring(error.indexOf("run: tidemark ") + "run: tidemark ".length());
+  private void raiseOnAllNodes(String mode) throws Exception {
+    String key = "moved." + mode;
+    long seed = 900_000_000;
+    cluster.put(key, "{\"kind\":\"sequence\",\"mode\":\"%s\"}".formatted(mode));
+    concurrently(jedis -> Stream.generate(() -> jedis.incr(key)).limit(15).toList());
 
-      CommandRun raise =
-          CommandRun.run(
-              (advice + " --endpoints http://127.0.0.1:" + cluster.node(0).httpPort())
-                  .split(" ", -1));
+    List<String> replies =
+        concurrently(
+            jedis -> {
+              try {
+                return jedis.set(key, Long.toString(seed));
+              } catch (JedisDataException e) {
+                return e.toString();
+              }
+            });
 
-      assertEquals(0, raise.exit(), raise.err());
-      assertEquals(48_212, jedis.incr("moved"));
+    long confirmed = replies.stream().filter("OK"::equals).count();
+    if (replies.stream().anyMatch(reply -> reply.contains("TRYAGAIN"))) {
+      assertTrue(confirmed <= 1, replies::toString); // A node was too slow to confirm it.
+      return;
     }
+    assertEquals(1, confirmed, replies::toString);
+    concurrently(jedis -> jedis.incr(key)).forEach(next -> assertTrue(next > seed));
+  }
+
+  private <T> List<T> concurrently(Function<Jedis, T> command) throws Exception {
+    List<Future<T>> pending = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < 3; i++) {
+        int port = firstPort + i;
+        pending.add(
+            threads.submit(
+                () -> {
+                  try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
+                    return command.apply(jedis);
+                  }
+                }));
+      }
+    }
+    List<T> results = new ArrayList<>();
+    for (Future<T> result : pending) {
+      results.add(result.get());
+    }
+    return results;
   }
 
   @Test

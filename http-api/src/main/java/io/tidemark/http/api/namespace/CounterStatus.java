@@ -5,9 +5,13 @@ import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.value.NamespaceName;
 import io.tidemark.http.json.ApiNames;
 import io.tidemark.http.json.LongAsString;
+import io.tidemark.node.ServiceSet;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.namespace.NamespaceService.Listed;
+import io.tidemark.node.service.request.RequestContext;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param frozen whether the settings that could cause duplicates have become immutable
  * @param highWaterMark the first value that was never reserved; null unless the namespace can serve
  *     as a Redis key
+ * @param raisedBySet whether a Redis SET raised the mark to where it is; null for a local read
  */
 public record CounterStatus(
     String tenant,
@@ -32,10 +37,16 @@ public record CounterStatus(
     @LongAsString @Nullable Long step,
     Boolean templated,
     Boolean frozen,
-    @LongAsString @Nullable Long highWaterMark) {
+    @LongAsString @Nullable Long highWaterMark,
+    @Nullable Boolean raisedBySet) {
 
-  /** Converts the result of a read. */
-  public static CounterStatus of(Listed listed) {
+  /** The reason of the gap that a Redis {@code SET} leaves. It is stored, so it must not change. */
+  public static final String SET_REASON = "Redis SET";
+
+  /** Reads a namespace of any kind. Blocks. */
+  public static CounterStatus read(
+      ServiceSet services, RequestContext context, NamespaceName name, Consistency consistency) {
+    Listed listed = services.namespaces().get(context, name, consistency);
     NamespaceRecord stored = listed.namespace();
     SequenceRule sequence = stored.rule().sequence();
     boolean plain =
@@ -54,6 +65,10 @@ public record CounterStatus(
         sequence == null ? null : sequence.step(),
         sequence != null && sequence.template() != null,
         stored.isFrozen(),
-        mark.isPresent() ? mark.getAsLong() : null);
+        mark.isPresent() ? mark.getAsLong() : null,
+        consistency == Consistency.LOCAL
+            ? null
+            : mark.isPresent()
+                && services.marks().wasSkipped(stored, mark.getAsLong() - 1, SET_REASON));
   }
 }

@@ -62,11 +62,8 @@ final class MarksResource {
       Exchange exchange,
       @PathVariable String name,
       @QueryValue(defaultValue = "linearizable") Consistency consistency) {
-    return CounterStatus.of(
-        services
-            .open()
-            .namespaces()
-            .get(exchange.context(), Requests.namespace(name), consistency));
+    return CounterStatus.read(
+        services.open(), exchange.context(), Requests.namespace(name), consistency);
   }
 
   /** Raise a sequence's high-water mark. */

@@ -10,8 +10,10 @@ import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome.HighWaterMarkRaised;
 import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
+import io.tidemark.core.line.SkippedSpans;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
 import io.tidemark.core.register.RegisterOutcome;
@@ -19,6 +21,7 @@ import io.tidemark.core.state.View;
 import io.tidemark.core.value.FeatureLevel;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.NamespaceName;
+import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.PeriodLabel;
 import io.tidemark.core.value.RequestHash;
 import io.tidemark.core.value.TenantId;
@@ -90,15 +93,33 @@ public final class MarkService {
   public Raised raise(
       RequestContext context, NamespaceName name, Raise raise, @Nullable String key) {
     Raising raising = raising(context, name, raise);
-    if (key == null) {
-      return raised(raising, move(context, raising.command(), HighWaterMarkRaised.class), false);
-    }
-    var executed =
-        move(
-            context,
-            idempotent(context, key, name, raise, raising.command()),
-            IdempotentOutcome.Executed.class);
-    return raised(raising, (HighWaterMarkRaised) executed.stored().outcome(), executed.replayed());
+    Command command =
+        key == null ? raising.command() : idempotent(context, key, name, raise, raising.command());
+    var committed = commands.untilDecided(context, command, Outcome.class);
+    List<NodeName> applied = peers.applied(committed.position(), IN_FORCE_MILLIS_MAX).join();
+    raising =
+        raising.unconfirmedBy(
+            peers.nodes().stream().filter(node -> !applied.contains(node)).toList());
+    return committed.outcome() instanceof IdempotentOutcome.Executed executed
+        ? raised(raising, (HighWaterMarkRaised) executed.stored().outcome(), executed.replayed())
+        : raised(raising, (HighWaterMarkRaised) committed.outcome(), false);
+  }
+
+  /** Returns whether a sequence without periods or series skipped a value for this reason. */
+  public boolean wasSkipped(NamespaceRecord namespace, long value, String reason) {
+    LineKey key = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
+    long start = namespace.sequenceAt(namespace.templateVersion()).start();
+    return state.readLocal(
+        view -> {
+          LineRecord line = view.table(LineRecord.TABLE).get(key);
+          if (value < start
+              || line == null
+              || line.highWaterMark() - line.reservedTotal() == start) {
+            return false; // Most lines have skipped nothing, and need no search.
+          }
+          var span = SkippedSpans.containing(view, key, value);
+          return span != null && span.getValue().reason().equals(reason);
+        });
   }
 
   /** Returns or throws what {@link #raise} would, and changes nothing. */
@@ -116,7 +137,25 @@ public final class MarkService {
       @Nullable NamespaceRecord namespace,
       String series,
       PeriodLabel label,
-      List<String> warnings) {}
+      List<String> warnings) {
+
+    /** Adds a warning if nodes that have not applied the raise may hold ranges. */
+    Raising unconfirmedBy(List<NodeName> nodes) {
+      SequenceRule rule = namespace == null ? null : namespace.rule().sequence();
+      if (nodes.isEmpty() || rule == null || rule.mode() != SequenceMode.RANGE) {
+        return this;
+      }
+      String warning =
+          "the mark is raised, but the nodes %s did not confirm it, and may issue lower values until limits.hold_millis_max has passed"
+              .formatted(nodes);
+      return new Raising(
+          command,
+          namespace,
+          series,
+          label,
+          Stream.concat(warnings.stream(), Stream.of(warning)).toList());
+    }
+  }
 
   private Raised raised(Raising raising, HighWaterMarkRaised outcome, boolean replayed) {
     NamespaceRecord namespace = raising.namespace();

@@ -1,0 +1,68 @@
+package io.tidemark.redis;
+
+import io.tidemark.access.Permission;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.http.api.namespace.CounterStatus;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
+import io.tidemark.node.service.Admission;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.Result;
+import io.tidemark.redis.Counters.Client;
+import io.tidemark.redis.Sequences.SetResult;
+import java.util.List;
+
+/**
+ * Runs {@code SET key last} on a key that exists. Blocks.
+ *
+ * <ol>
+ *   <li>After it has succeeded, no node issues {@code last} or less.
+ *   <li>Of the commands that raise a key to the same value, only one succeeds, because a client
+ *       that increments with {@code GET} and {@code SET} takes the value as its own number.
+ * </ol>
+ */
+record CounterRaise(Admission admission, Client client, NamespaceName name, long last) {
+
+  /** In mode range, a reservation can move the mark between reading and raising it. */
+  private static final int ATTEMPTS_MAX = 5;
+
+  Result<SetResult> from(CounterStatus counter) {
+    return Result.attempt(() -> attempt(counter, 1));
+  }
+
+  private SetResult attempt(CounterStatus counter, int attempt) {
+    long mark = PlainRule.mark(counter);
+    if (PlainRule.unfit(counter) != null || (mark > last && PlainRule.issuesFromMark(counter))) {
+      boolean taken = Boolean.TRUE.equals(counter.raisedBySet());
+      return new SetResult(PlainRule.isAt(counter, last) && !taken, counter);
+    }
+    // In mode range nodes may hold numbers below the mark. Any raise makes them drop those.
+    long next = Math.max(last, mark) + 1;
+    requirePermission(counter, next);
+    Counters counters = client.login().counters();
+    Result<List<String>> raised = counters.raise(client, name, next);
+    if (raised instanceof Result.Failure<List<String>>(Problem problem)
+        && problem.code() == Problem.Code.MARK_NOT_RAISED) {
+      if (attempt == ATTEMPTS_MAX) {
+        throw ProblemException.unavailable(
+            problem.code(), "other clients keep moving the mark of %s; retry".formatted(name));
+      }
+      return attempt(counters.get(client, name, Consistency.LINEARIZABLE).orThrow(), attempt + 1);
+    }
+    List<String> warnings = raised.orThrow();
+    if (!warnings.isEmpty()) {
+      throw ProblemException.unknown(Problem.Code.NO_QUORUM, String.join("; ", warnings), true);
+    }
+    return new SetResult(mark <= last, counter);
+  }
+
+  private void requirePermission(CounterStatus counter, long next) {
+    Problem refusal = admission.refusal(client.context().caller(), Permission.MANAGE, name);
+    if (refusal != null) {
+      throw ProblemException.refused(
+          refusal.code(),
+          "SET would raise namespace %s, and %s; an administrator can run: %s"
+              .formatted(name, refusal.detail(), SetAdvice.raise(PlainRule.key(counter), next)));
+    }
+  }
+}
