@@ -20,6 +20,11 @@ with tidemark.ApiClient(tidemark.Configuration(host=sys.argv[1])) as client:
     report = tidemark.NamespacesApi(client).list_gaps("python")
     assert [(gap.first, gap.reason) for gap in report.gaps] == [("INV-001", "sent back")], report
 
+    for chronological in (True, False):
+        rule = tidemark.NamespaceRule(chronological=chronological)
+        patched = tidemark.NamespacesApi(client).patch_namespace("python", namespace_rule=rule)
+        assert bool(patched.chronological) == chronological, patched
+
     transaction = tidemark.TransactionsApi(client).open_transaction()
     assert transaction.state == tidemark.TransactionState.TRANSACTION_OPEN, transaction
     assert tidemark.ProblemCode.PROBLEM_LEASE_HELD == "lease_held"

@@ -106,7 +106,7 @@ final class DocumentsTest extends SharedServer {
         List.of("state=open", "from=1.1.2026", "from=2026-02-01&to=2026-01-01", "excel=true")) {
       assertEquals(422, server.get(LIST + "?" + query).status(), query);
     }
-    for (String query : List.of("limit=5", "page_token=1", "excel=1", "separator=x")) {
+    for (String query : List.of("limit=5", "page_token=1", "excel=2", "separator=x")) {
       assertEquals(422, csv(LIST + "?" + query).status(), query);
     }
   }

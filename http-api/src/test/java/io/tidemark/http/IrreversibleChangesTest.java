@@ -34,6 +34,7 @@ final class IrreversibleChangesTest extends RegisterServer {
       throws Exception {
     JsonNode before = ok(server.get(shownAt, asRoot));
 
+    assertEquals("true", fields(send(method, path + "?dry_run=1", body), "dry_run"));
     JsonNode tried = send(method, path + "?dry_run=true", body);
     assertEquals("true", fields(tried, "dry_run"));
     assertEquals(before, ok(server.get(shownAt, asRoot)));

@@ -121,6 +121,31 @@ final class OpenApiTest extends SharedServer {
     assertTrue(references.size() > 50, references::toString);
   }
 
+  /** Some C# clients send nullable and boolean fields even if they are unset. */
+  @Test
+  void generatedClientsSendNoUnsetFieldThatChangesARule() {
+    List<String> alwaysSent =
+        Stream.of("NamespaceRule", "SnowflakeLayout")
+            .map(name -> Contract.DOCUMENT.at("/components/schemas/" + name + "/properties"))
+            .flatMap(JsonNode::propertyStream)
+            .filter(
+                field ->
+                    field.getValue().findValues("type").toString().matches(".*(null|boolean).*"))
+            .map(field -> field.getKey())
+            .toList();
+    assertEquals(List.of("never_issued", "preset"), alwaysSent);
+  }
+
+  /** The generator ends a summary at the first dot, even within a sentence. */
+  @Test
+  void noSummaryBreaksOff() {
+    for (JsonNode operation : Contract.DOCUMENT.findParents("operationId")) {
+      String summary = operation.path("summary").asText();
+      assertEquals(summary.strip(), summary);
+      assertFalse(operation.path("description").asText().matches("(?s)[a-z0-9].*"), summary);
+    }
+  }
+
   @Test
   void statesAndCodesAreExtensibleEnums() {
     JsonNode schemas = Contract.DOCUMENT.at("/components/schemas");

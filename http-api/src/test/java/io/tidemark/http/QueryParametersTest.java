@@ -137,6 +137,9 @@ final class QueryParametersTest extends SharedServer {
           POST /v1/namespaces/no/raise?dry_run=false          | {'to':5,'dry_run':true} | 422
           PATCH /v1/namespaces/no?dry_run=False               | {}                      | 404
           PATCH /v1/namespaces/no?dry_run=true&dryRun=true    | {}                      | 404
+          PATCH /v1/namespaces/no?dry_run=1&dryRun=true       | {}                      | 404
+          PATCH /v1/namespaces/no?dry_run=1&dryRun=false      | {}                      | 422
+          POST /v1/namespaces/no/refs/a/cancel?unambiguous=1  | {}                      | 404
           PATCH /v1/namespaces/no?dry_run=false&dryRun=true   | {}                      | 422
           PATCH /v1/namespaces/no?immediateRetention=false    | {}                      | 404
           PATCH /v1/namespaces/no?immediateRetention          | {}                      | 422
@@ -190,7 +193,7 @@ final class QueryParametersTest extends SharedServer {
     "POST /v1/namespaces/a/documents/import-file?dry-run=true, did you mean dry_run?",
     "POST /v1/namespaces/a/documents/import-file?dry_run, must be true or false",
     "POST /v1/namespaces/a/documents/import-file?dry_run=, must be true or false",
-    "POST /v1/namespaces/a/documents/import-file?dry_run=1, must be true or false",
+    "POST /v1/namespaces/a/documents/import-file?dry_run=2, must be true or false",
     "POST /v1/namespaces/a/documents/import-file?dry_run=yes, must be true or false",
     "POST /v1/namespaces/a/documents/import-file?dry_run=True, must be true or false",
     "POST /v1/cluster/members/n1/drain?dry_run, has no dry run",

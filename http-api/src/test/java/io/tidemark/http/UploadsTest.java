@@ -132,6 +132,14 @@ final class UploadsTest extends SharedServer {
   }
 
   @Test
+  void aBooleanMayBeZeroOrOne() throws Exception {
+    assertEquals("allow_missing_refs=true", suggestion(upload("allow_missing_refs=0", "id\n1")));
+    upload("allow_missing_refs=1&dry_run=1", "id\n1");
+    assertEquals(List.of(), listed("id"));
+    assertEquals(1, upload("allow_missing_refs=1&dry_run=0", "id\n1").imported());
+  }
+
+  @Test
   void anImportIsCorrectedWithUpdate() throws Exception {
     upload("allow_missing_refs=true", "id\n1");
     String file = "id,ref,state,reason\n1,a,void,twice";

@@ -17,7 +17,7 @@ final class TextFields {
       closed_through step_limit year_starts zone configuration_index If-Match If-None-Match Tidemark-Void
       kind mode number_at order permission preset rendering reset role series_counter state
       namespace tenant NamespaceRule.name namespaces/{name} tenants/{tenant}
-      AddRequest.name ReplaceRequest.by raft_address members/{name}
+      SnowflakeLayout.epoch AddRequest.name ReplaceRequest.by raft_address members/{name}
       corrects_namespace query.allow_jump query.allow_missing_refs query.dry_run query.encoding
       query.from query.unambiguous query.update query.year
       query.allow_mostly_cancelled query.allow_unusual_dates query.immediate_retention query.overwrite

@@ -4,6 +4,7 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.NodeName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.api.NameChecks;
+import io.tidemark.http.json.BooleanText;
 import io.tidemark.http.json.JsonFields;
 import io.tidemark.http.json.MalformedJsonException;
 import io.tidemark.http.json.RecordBinder;
@@ -90,6 +91,14 @@ public final class Requests {
       throw HttpProblems.invalid(field, NAME_GRAMMAR.replace("namespace", "tenant"));
     }
     return new TenantId(text);
+  }
+
+  /** Parses a boolean query parameter. Returns false if it is absent. */
+  public static boolean flag(String parameter, @Nullable String text) {
+    if (text != null && !BooleanText.isValid(text)) {
+      throw HttpProblems.invalid(parameter, "must be true or false");
+    }
+    return text != null && BooleanText.isTrue(text);
   }
 
   /** Parses the long-poll timeout from the query parameter {@code wait}. */

@@ -92,10 +92,7 @@ final class RouteArguments {
       if (name.equals(Irreversible.DRY_RUN) && QueryCheck.isOff(text)) {
         return false; // As on the routes that have no dry run.
       }
-      if (!text.equals("true") && !text.equals("false")) {
-        throw HttpProblems.invalid(name, "must be true or false");
-      }
-      return Boolean.valueOf(text);
+      return Requests.flag(name, text);
     }
     if (parameter.getWrapperType() == Integer.class) {
       long min = parameter.getAnnotationMetadata().longValue(Min.class, "value").orElseThrow();

@@ -14,6 +14,7 @@ import io.micronaut.web.router.MethodBasedRouteMatch;
 import io.micronaut.web.router.RouteAttributes;
 import io.tidemark.http.annotation.Irreversible;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.http.json.BooleanText;
 import io.tidemark.node.NodeServices;
 import java.util.List;
 import java.util.Objects;
@@ -101,7 +102,7 @@ final class RouteInvoker {
   private static void sayWhatIsFinal(
       Exchange exchange, MutableHttpResponse<?> response, String what) {
     ObjectNode fields = ApiJson.MAPPER.valueToTree(response.getBody().orElseThrow());
-    if (exchange.parameter(Irreversible.DRY_RUN).filter(Boolean::parseBoolean).isPresent()) {
+    if (exchange.parameter(Irreversible.DRY_RUN).filter(BooleanText::isTrue).isPresent()) {
       fields.put(Irreversible.DRY_RUN, true);
     }
     response.body(fields.put(Irreversible.FIELD, what));

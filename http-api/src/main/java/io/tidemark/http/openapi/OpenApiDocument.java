@@ -258,6 +258,7 @@ final class OpenApiDocument {
     for (String owner : List.of("Transaction", "Document", "Compensation", "Member")) {
       schemas.addEnum(owner + "State", owner, "state");
     }
+    RuleSchemas.adjust(schemas.used());
     components.putObject("schemas").setAll(schemas.used());
     ObjectNode code = components.withObject("/schemas/Problem/properties/code");
     StringBuilder text = new StringBuilder("The stable code that clients should match on");

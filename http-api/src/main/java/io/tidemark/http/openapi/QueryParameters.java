@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.http.edge.QueryCheck;
 import io.tidemark.http.json.ApiJson;
+import io.tidemark.http.json.BooleanText;
 import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.problem.ServerLimits;
 import jakarta.inject.Singleton;
@@ -194,7 +195,10 @@ public final class QueryParameters implements QueryCheck {
     private boolean agreesOnDryRun(String name, Spelling typed, Sent sent) {
       boolean isDryRun =
           accepted.contains(DRY_RUN)
-              ? sent.values(DRY_RUN).equals(List.of("true"))
+              ? sent.values(DRY_RUN).stream()
+                  .map(BooleanText::isTrue)
+                  .toList()
+                  .equals(List.of(true))
               : (known.stream().anyMatch(each -> each.name().equals(DRY_RUN))
                   && sent.fields().path(DRY_RUN).booleanValue());
       return sent.values(name).stream().allMatch(value -> declinesDryRun(typed, value) != isDryRun);

@@ -2,6 +2,7 @@ package io.tidemark.http.file.document;
 
 import io.tidemark.http.file.table.Cells;
 import io.tidemark.http.json.ApiNames;
+import io.tidemark.http.json.BooleanText;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -71,7 +72,7 @@ public final class FileOptions {
           "allow_mostly_cancelled",
           "update",
           "overwrite" -> {
-        if (Boolean.parseBoolean(value)) {
+        if (BooleanText.isTrue(value)) {
           switches.add(name);
         }
       }

@@ -2,6 +2,7 @@ package io.tidemark.http.resource.namespace;
 
 import io.tidemark.http.csv.CsvFormat;
 import io.tidemark.http.edge.Exchange;
+import io.tidemark.http.edge.Requests;
 import io.tidemark.http.problem.HttpProblems;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,14 +26,11 @@ final class CsvRequests {
         exchange,
         List.of("limit", "page_token"),
         "is not supported for CSV, which lists all %s; remove it".formatted(items));
-    if (excel != null && !excel.equals("true") && !excel.equals("false")) {
-      throw HttpProblems.invalid("excel", "must be true or false");
-    }
     return new CsvFormat(
         CsvFormat.separatorOf(separator == null ? "comma" : separator)
             .orElseThrow(
                 () -> HttpProblems.invalid("separator", "must be " + CsvFormat.SEPARATORS)),
-        "true".equals(excel));
+        Requests.flag("excel", excel));
   }
 
   /** Rejects the CSV options in a request for JSON. */

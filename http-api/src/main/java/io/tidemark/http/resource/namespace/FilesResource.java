@@ -73,8 +73,8 @@ final class FilesResource {
   }
 
   /**
-   * Import a CSV file, a text list or an .xlsx workbook of up to 10 MiB and 100,000 rows. If the
-   * report has problems, nothing was written. Safe to repeat.
+   * Import a CSV file, a text list or an XLSX workbook. The file can have up to 10 MiB and 100,000
+   * rows. If the report has problems, nothing was written. Safe to repeat.
    *
    * @param column a column's heading, such as {@code id=Invoice no}; an empty one ignores the
    *     column
@@ -157,8 +157,8 @@ final class FilesResource {
   }
 
   /**
-   * Compare the register with a CSV file, a text list or an .xlsx workbook of up to 10 MiB and
-   * 100,000 rows. Changes nothing.
+   * Compare the register with a CSV file, a text list or an XLSX workbook. The file can have up to
+   * 10 MiB and 100,000 rows. Changes nothing.
    *
    * @param column a column's heading, such as {@code id=Invoice no}; an empty one ignores the
    *     column

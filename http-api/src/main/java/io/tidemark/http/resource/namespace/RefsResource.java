@@ -21,7 +21,6 @@ import io.tidemark.http.api.transaction.Reason;
 import io.tidemark.http.edge.EmptyBody;
 import io.tidemark.http.edge.Exchange;
 import io.tidemark.http.edge.Requests;
-import io.tidemark.http.problem.HttpProblems;
 import io.tidemark.http.resource.Services;
 import io.tidemark.node.register.document.DocumentService;
 import io.tidemark.node.service.request.Problem.Code;
@@ -82,14 +81,12 @@ final class RefsResource {
       @QueryValue @Nullable String unambiguous,
       @QueryValue(value = "dry_run", defaultValue = "false") boolean dryRun,
       @Body Reason body) {
-    if (unambiguous != null && !unambiguous.equals("true") && !unambiguous.equals("false")) {
-      throw HttpProblems.invalid("unambiguous", "must be true or false");
-    }
+    boolean refusesAmbiguity = Requests.flag("unambiguous", unambiguous);
     String rest = ref(exchange);
     String ref = rest.substring(0, rest.lastIndexOf(CANCEL));
     String reason = Objects.requireNonNullElse(body.reason(), "");
     DocumentService documents = services.open().documents();
-    if ("true".equals(unambiguous)) {
+    if (refusesAmbiguity) {
       documents.requireUnambiguous(exchange.context(), Requests.namespace(name), ref);
     }
     return services.change(
