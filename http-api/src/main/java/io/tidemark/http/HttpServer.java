@@ -7,6 +7,7 @@ import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.env.PropertySource;
 import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
+import io.micronaut.http.server.netty.ssl.NettyServerSslFactory;
 import io.micronaut.http.ssl.CertificateProvider;
 import io.micronaut.inject.qualifiers.Qualifiers;
 import io.micronaut.web.router.Router;
@@ -22,7 +23,6 @@ import io.tidemark.http.edge.ProxyUpgradeGuard;
 import io.tidemark.http.edge.RequestContexts;
 import io.tidemark.http.edge.RequestIds;
 import io.tidemark.http.edge.RouteTemplates;
-import io.tidemark.http.edge.ServedCertificate;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.forward.Forwarder;
@@ -31,6 +31,8 @@ import io.tidemark.http.generate.RequestMeters;
 import io.tidemark.http.problem.ServerLimits;
 import io.tidemark.http.resource.cluster.Diagnostics;
 import io.tidemark.http.resource.cluster.Release;
+import io.tidemark.http.tls.HttpsContexts;
+import io.tidemark.http.tls.ServedCertificate;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.operate.meter.CertificateMeters;
@@ -166,6 +168,7 @@ public final class HttpServer {
     context.registerSingleton(HttpsCertificate.class, served);
     CertificateMeters.register(content.registry(), "https", served::end, content.wall());
     if (certificate != null) {
+      context.registerSingleton(NettyServerSslFactory.class, new HttpsContexts());
       context.registerSingleton(
           CertificateProvider.class, certificate, Qualifiers.byName(ServedCertificate.NAME));
     }
@@ -269,7 +272,6 @@ public final class HttpServer {
         entry(tls + "enabled", encrypted),
         entry(tls + "port", boundPort),
         entry(tls + "key-name", ServedCertificate.NAME),
-        entry(tls + "protocols", List.of("TLSv1.3", "TLSv1.2")),
         // RequestRunner holds the routes that take no file to the lower limit.
         entry("micronaut.server.max-request-size", ServerLimits.UPLOAD_BYTES_MAX),
         entry("micronaut.server.idle-timeout", ServerLimits.IDLE_MILLIS_MAX + "ms"),

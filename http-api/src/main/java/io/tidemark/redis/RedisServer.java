@@ -16,8 +16,6 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -28,24 +26,21 @@ import io.tidemark.http.capacity.WaitingRequests.Kind;
 import io.tidemark.http.edge.BlockingExecutor;
 import io.tidemark.http.edge.CorsPolicy;
 import io.tidemark.http.edge.RequestIds;
-import io.tidemark.http.edge.ServedCertificate;
 import io.tidemark.http.edge.Ticker;
 import io.tidemark.http.edge.TrustedProxies;
 import io.tidemark.http.forward.Forwarder;
+import io.tidemark.http.tls.RedisTls;
+import io.tidemark.http.tls.ServedCertificate;
 import io.tidemark.node.NodeServices;
 import io.tidemark.node.config.HostPort;
 import io.tidemark.node.service.Forwarding;
 import io.tidemark.node.support.certificate.TlsFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
-import javax.net.ssl.KeyManagerFactory;
 import org.jspecify.annotations.Nullable;
-import reactor.core.Disposable;
 
 /** Serves the Redis protocol for a node. Call {@link #start} and {@link #stop} from one thread. */
 public final class RedisServer {
@@ -71,10 +66,9 @@ public final class RedisServer {
       new DefaultChannelGroup("redis", GlobalEventExecutor.INSTANCE, true);
   private final EventLoopGroup eventLoops;
   private @Nullable Channel listener;
-  private @Nullable Disposable renewals;
 
   /** Null without TLS. */
-  private volatile @Nullable SslContext tlsContext;
+  private @Nullable RedisTls tls;
 
   /**
    * The server's dependencies.
@@ -155,8 +149,8 @@ public final class RedisServer {
     if (listening != null) {
       var _ = listening.close().awaitUninterruptibly(STOP_MILLIS_MAX);
     }
-    if (renewals != null) {
-      renewals.dispose();
+    if (tls != null) {
+      tls.close();
     }
     executor.interrupt();
     var _ = connections.close().awaitUninterruptibly(STOP_MILLIS_MAX);
@@ -168,22 +162,9 @@ public final class RedisServer {
 
   private void useTls(TlsFiles files) throws IOException {
     try {
-      ServedCertificate certificate = new ServedCertificate("Redis", files);
-      tlsContext = contextOf(certificate.first());
-      renewals = certificate.renewals(RedisServer::contextOf).subscribe(next -> tlsContext = next);
+      tls = new RedisTls(new ServedCertificate("Redis", files));
     } catch (IllegalArgumentException e) {
       throw new IOException("can't serve Redis clients by TLS: " + e.getMessage(), e);
-    }
-  }
-
-  private static SslContext contextOf(KeyStore store) {
-    try {
-      KeyManagerFactory keys =
-          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-      keys.init(store, null);
-      return SslContextBuilder.forServer(keys).protocols("TLSv1.3", "TLSv1.2").build();
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
@@ -215,9 +196,8 @@ public final class RedisServer {
     protected void initChannel(Channel channel) {
       clients.add(channel);
       connections.add(channel);
-      SslContext tls = tlsContext;
       if (tls != null) {
-        channel.pipeline().addLast(tls.newHandler(channel.alloc()));
+        tls.secure(channel);
       }
       channel
           .pipeline()

@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.core.value.NodeName;
-import io.tidemark.http.edge.ServedCertificate;
+import io.tidemark.http.tls.LocalCertificate;
+import io.tidemark.http.tls.ServedCertificate;
 import io.tidemark.node.cluster.tls.CertificateAuthority;
 import io.tidemark.node.cluster.tls.PemText;
 import io.tidemark.node.support.certificate.ReloadRequests;
@@ -64,26 +65,20 @@ final class TlsTest {
   static void start() throws Exception {
     files = certificate(directory);
     server = new RunningServer(files);
-    TrustManagerFactory trust =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    trust.init(files.read());
-    trusting = SSLContext.getInstance("TLS");
-    trusting.init(null, trust.getTrustManagers(), null);
+    trusting = trusting(files);
   }
 
-  /**
-   * Creates a node certificate named after this machine, which Java clients accept for the host.
-   */
-  private static TlsFiles certificate(Path directory) throws IOException {
-    Instant now = Instant.now();
-    Duration life = Duration.ofDays(1);
-    KeyPair pair = CertificateAuthority.newKey();
-    X509Certificate certificate =
-        CertificateAuthority.create(now, life)
-            .issue(new NodeName("localhost"), pair.getPublic(), now, life);
-    return new TlsFiles(
-        Files.writeString(directory.resolve("node.crt"), PemText.of(certificate)),
-        Files.writeString(directory.resolve("node.key"), PemText.of(pair.getPrivate())));
+  private static SSLContext trusting(TlsFiles served) throws Exception {
+    TrustManagerFactory trust =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    trust.init(served.read());
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(null, trust.getTrustManagers(), null);
+    return context;
+  }
+
+  private static TlsFiles certificate(Path directory) throws Exception {
+    return LocalCertificate.write(directory, "secp256r1");
   }
 
   @AfterAll
@@ -121,6 +116,23 @@ final class TlsTest {
         assertEquals(path.equals("/generate") ? 200 : 422, response.statusCode(), response.body());
         assertEquals(protocol, response.sslSession().orElseThrow().getProtocol());
       }
+    }
+  }
+
+  @Test
+  void aKeyThatBoringSslCannotUseIsServed(@TempDir Path other) throws Exception {
+    TlsFiles edwards = LocalCertificate.write(other, "Ed25519");
+    try (RunningServer fallback = new RunningServer(edwards);
+        HttpClient client = HttpClient.newBuilder().sslContext(trusting(edwards)).build()) {
+      HttpResponse<String> response =
+          client.send(
+              HttpRequest.newBuilder(
+                      URI.create("https://localhost:" + fallback.server.port() + "/version"))
+                  .timeout(Duration.ofMillis(RunningServer.REQUEST_MILLIS_MAX))
+                  .build(),
+              BodyHandlers.ofString());
+      assertEquals(200, response.statusCode());
+      assertEquals(HttpClient.Version.HTTP_2, response.version());
     }
   }
 

@@ -10,6 +10,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.util.FingerprintTrustManagerFactory;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -106,6 +107,8 @@ final class VoterConnections {
   private static SslHandler pinned(Channel channel, Target target) throws SSLException {
     SslHandler handler =
         SslContextBuilder.forClient()
+            // BoringSSL can't verify every kind of key that a voter may have.
+            .sslProvider(SslProvider.JDK)
             .endpointIdentificationAlgorithm(null)
             .trustManager(
                 FingerprintTrustManagerFactory.builder("SHA-256")

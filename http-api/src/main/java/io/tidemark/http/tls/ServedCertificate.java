@@ -1,4 +1,4 @@
-package io.tidemark.http.edge;
+package io.tidemark.http.tls;
 
 import io.micronaut.http.ssl.CertificateProvider;
 import io.tidemark.node.support.certificate.ReloadRequests;
