@@ -11,6 +11,7 @@ import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.ReferenceCountUtil;
 import io.tidemark.node.support.certificate.ReloadRequests;
 import java.io.File;
 import java.lang.reflect.Method;
@@ -55,6 +56,15 @@ final class ServerContextsTest {
   @ValueSource(strings = {"Ed25519", "Ed448"})
   void otherKeysUseTheJdk(String key) throws Exception {
     assertInstanceOf(JdkSslContext.class, context(key));
+  }
+
+  @Test
+  void httpsServesClientsWithoutGcm() throws Exception {
+    KeyStore store = LocalCertificate.write(directory, "RSA").read();
+    SslContext context = new HttpsContexts().serverBuilder().keyStore(store).buildTcp();
+
+    assertTrue(context.cipherSuites().contains("TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA"));
+    assertTrue(ReferenceCountUtil.release(context));
   }
 
   @Test
