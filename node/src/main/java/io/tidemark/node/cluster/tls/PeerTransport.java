@@ -94,7 +94,8 @@ public final class PeerTransport {
   }
 
   /**
-   * Uses the JDK's TLS, because Netty's OpenSSL provider unpacks a native library at each start.
+   * Uses the JDK's TLS. Peers rarely reconnect, and BoringSSL would save only microseconds per
+   * message, while it can't use every kind of key.
    */
   private static SslContext context(SslContextBuilder builder, PeerTrust trust) {
     try {
