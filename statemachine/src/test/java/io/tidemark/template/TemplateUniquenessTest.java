@@ -54,6 +54,7 @@ class TemplateUniquenessTest {
           "{seq:3:base62}",
           "{seq:base58}",
           "{opaque:3}",
+          "{opaque:2:base27}",
           "{opaque:2:base36}",
           "{date:yyyyMMdd}",
           "{date:yyyyMM}",
