@@ -8,6 +8,7 @@ import io.tidemark.core.document.DocumentIndex;
 import io.tidemark.core.document.RefOfValue;
 import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.lease.LeaseEnd;
+import io.tidemark.core.line.GapLimit;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.ReservedRecord;
 import io.tidemark.core.line.SeriesRecord;
@@ -21,7 +22,6 @@ import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.tenant.PurgeRules;
 import io.tidemark.core.transaction.TransactionCommand;
 import io.tidemark.core.transaction.TransactionDeadline;
-import io.tidemark.core.transaction.TransactionLimits;
 import io.tidemark.core.transaction.TransactionOfValues;
 import io.tidemark.core.transaction.TransactionRecord;
 import io.tidemark.core.value.FeatureLevel;
@@ -85,7 +85,7 @@ public final class TableLimits {
       return limits.transactions() * TransactionCommand.ITEMS_MAX;
     }
     if (table.equals(GapRecord.TABLE)) {
-      return TransactionLimits.gapsMax(limits, level);
+      return GapLimit.gapsMax(limits, level);
     }
     return table.equals(IdempotencyBatch.TABLE)
         ? limits.idempotencyRecords()

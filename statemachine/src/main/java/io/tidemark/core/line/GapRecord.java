@@ -24,6 +24,9 @@ public record GapRecord(
     String transaction,
     DocumentDetails details) {
 
+  /** The reason of the gap that a Redis {@code SET} leaves. It is stored, so it must not change. */
+  public static final String REDIS_SET_REASON = "Redis SET";
+
   /** A gap outlives its document, so it doesn't keep what that corrected. */
   public GapRecord {
     details = details.corrects() == null ? details : details.withCorrects(null);

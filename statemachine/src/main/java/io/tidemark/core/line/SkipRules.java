@@ -9,6 +9,7 @@ import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.NamespaceRules;
 import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceRule;
+import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.DocumentDetails;
 import io.tidemark.core.value.FeatureLevel;
@@ -117,6 +118,16 @@ public final class SkipRules {
                   .formatted(namespace.name(), from, command.to())
               : "namespace %s is already past that ID and never goes back: its next value is %d, not %d; check the ID, and compare the numbers issued since with your books"
                   .formatted(namespace.name(), from, to));
+    }
+    // Applications may send SET in a loop. An operator must always be able to move a mark.
+    if (transition.featureLevel() >= FeatureLevel.LIMITED_SET_GAPS
+        && command.cause() == GapRecord.Cause.RAISED
+        && command.reason().equals(GapRecord.REDIS_SET_REASON)
+        && GapLimit.hasTooManyGaps(transition)) {
+      return Rejected.of(
+          RejectionReason.LIMIT_REACHED,
+          "the cluster has reached its limit of gap records; raise %s to %d with tidemark namespace raise, or else %s"
+              .formatted(namespace.name(), to, HistoryLimits.advice(transition.view())));
     }
     long reservedCapacity = Lines.reservedCapacity(transition.view(), namespace, series);
     String longest = PromisedLengths.longest(transition.view(), namespace, series);

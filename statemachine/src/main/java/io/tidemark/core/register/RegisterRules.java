@@ -10,6 +10,7 @@ import io.tidemark.core.event.EventChain;
 import io.tidemark.core.event.EventRules;
 import io.tidemark.core.event.EventText;
 import io.tidemark.core.line.ForeignValue;
+import io.tidemark.core.line.GapLimit;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.line.LineKey;
@@ -24,7 +25,6 @@ import io.tidemark.core.namespace.ResumeRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
-import io.tidemark.core.transaction.TransactionLimits;
 import io.tidemark.core.value.FieldFault;
 import io.tidemark.core.value.IdRange;
 import java.util.List;
@@ -90,7 +90,7 @@ public final class RegisterRules {
       return new RegisterOutcome.Amended(true);
     }
     if (transition.view().table(GapRecord.TABLE).rows() > gaps
-        && TransactionLimits.hasTooManyGaps(transition)) {
+        && GapLimit.hasTooManyGaps(transition)) {
       return Rejected.of(
           RejectionReason.LIMIT_REACHED,
           "the cluster has reached its limit of gap records; explain the whole gap, or else "

@@ -1,11 +1,10 @@
 package io.tidemark.core.transaction;
 
-import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
 import io.tidemark.core.value.FeatureLevel;
 
-/** Applies the {@link HistoryLimits} to transactions and their gaps. */
+/** Applies the {@link HistoryLimits} to transactions. */
 public final class TransactionLimits {
 
   /** Bounds the disk space of transactions that are past their minimum retention. */
@@ -13,23 +12,8 @@ public final class TransactionLimits {
 
   private TransactionLimits() {}
 
-  /**
-   * Returns the limit of gap records. Those of gapless sequences outlive their transactions, so the
-   * limit grows with that of documents too.
-   */
-  public static long gapsMax(HistoryLimits limits, int featureLevel) {
-    return featureLevel < FeatureLevel.HISTORY_LIMITS
-        ? GapRecord.TABLE.userRowsMax()
-        : limits.documents() + limits.transactions();
-  }
-
   public static boolean isFull(Transition transition) {
     return rows(transition) >= transition.limits().transactions();
-  }
-
-  public static boolean hasTooManyGaps(Transition transition) {
-    return transition.view().table(GapRecord.TABLE).rows()
-        >= gapsMax(transition.limits(), transition.featureLevel());
   }
 
   /** Returns whether ended transactions may be kept beyond their minimum retention. */

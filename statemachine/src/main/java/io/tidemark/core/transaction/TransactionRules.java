@@ -6,6 +6,7 @@ import io.tidemark.core.command.Outcome.Rejected;
 import io.tidemark.core.command.RejectionReason;
 import io.tidemark.core.compensation.Compensation;
 import io.tidemark.core.compensation.CompensationRules;
+import io.tidemark.core.line.GapLimit;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.state.HistoryLimits;
 import io.tidemark.core.state.Transition;
@@ -156,8 +157,7 @@ public final class TransactionRules {
               + " day, committed ones with their documents; "
               + HistoryLimits.advice(transition.view()));
     }
-    return TransactionLimits.hasTooManyGaps(transition)
-            && command.wanted().stream().anyMatch(Wanted::early)
+    return GapLimit.hasTooManyGaps(transition) && command.wanted().stream().anyMatch(Wanted::early)
         ? Rejected.of(
             RejectionReason.LIMIT_REACHED,
             "the cluster has reached its limit of gap records; take the numbers with the commit,"

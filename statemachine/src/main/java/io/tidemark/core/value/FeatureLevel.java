@@ -222,6 +222,9 @@ public final class FeatureLevel {
   /** Enables suspending, undeleting and purging a tenant, and clearing a name that is reused. */
   public static final int TENANT_STATES = 11;
 
+  /** Enables refusing a Redis {@code SET} at the limit of gap records. */
+  public static final int LIMITED_SET_GAPS = 11;
+
   /** Enables counting each tenant's documents, imports and transactions by day. */
   public static final int TENANT_USAGE = 11;
 

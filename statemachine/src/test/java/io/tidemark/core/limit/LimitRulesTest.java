@@ -17,6 +17,7 @@ import io.tidemark.core.document.RefRecord;
 import io.tidemark.core.event.EventRecord;
 import io.tidemark.core.limit.LimitCommand.SetLimits;
 import io.tidemark.core.line.GapRecord;
+import io.tidemark.core.line.LineCommand;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.restore.Restoration;
@@ -130,6 +131,31 @@ final class LimitRulesTest {
     }
     n1.propose(new SetLimits(2, 2, 2));
     kinds.forEach(kind -> assertAccepted(kind.apply("b")));
+  }
+
+  @Test
+  void theLimitOfGapsStopsARedisSetButNotAnOperator() {
+    n1.propose(new SetLimits(1, 1, 1));
+    cluster.changeFeatureLevel(FeatureLevel.LIMITED_SET_GAPS - 1);
+    for (long to = 10; to <= 30; to += 10) {
+      assertAccepted(raise(to, GapRecord.REDIS_SET_REASON));
+    }
+    cluster.changeFeatureLevel(FeatureLevel.LIMITED_SET_GAPS);
+    assertRejected(
+        RejectionReason.LIMIT_REACHED, n1.propose(raise(40, GapRecord.REDIS_SET_REASON)));
+    assertAccepted(raise(40, "recovery"));
+  }
+
+  private Command raise(long to, String reason) {
+    return new LineCommand.SkipValues(
+        invoices.name(),
+        invoices.generation(),
+        "",
+        PeriodLabel.NONE,
+        TimeWindow.EMPTY,
+        to,
+        GapRecord.Cause.RAISED,
+        reason);
   }
 
   private void assertAccepted(Command command) {
