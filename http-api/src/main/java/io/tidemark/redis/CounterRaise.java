@@ -32,8 +32,9 @@ record CounterRaise(Admission admission, Client client, NamespaceName name, long
 
   private SetResult attempt(CounterStatus counter, int attempt) {
     long mark = PlainRule.mark(counter);
-    if (PlainRule.unfit(counter) != null || (mark > last && PlainRule.issuesFromMark(counter))) {
-      boolean taken = Boolean.TRUE.equals(counter.raisedBySet());
+    if (PlainRule.unfit(counter) != null || PlainRule.floor(counter) > last) {
+      // After a failed raise, the value belongs to the client that moved the mark.
+      boolean taken = attempt > 1 || Boolean.TRUE.equals(counter.raisedBySet());
       return new SetResult(PlainRule.isAt(counter, last) && !taken, counter);
     }
     // In mode range nodes may hold numbers below the mark. Any raise makes them drop those.

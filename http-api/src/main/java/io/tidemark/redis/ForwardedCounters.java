@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpVersion;
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.value.NamespaceName;
@@ -89,7 +90,7 @@ record ForwardedCounters(Forwarder forwarder, Channel connection) implements Cou
     return call(
         client,
         head(HttpMethod.POST, "/v1/namespaces/%s/raise".formatted(name)),
-        ApiJson.write(Map.of("to", Long.toString(next), "reason", CounterStatus.SET_REASON)),
+        ApiJson.write(Map.of("to", Long.toString(next), "reason", GapRecord.REDIS_SET_REASON)),
         json -> Objects.requireNonNullElse(read(json, RaisedMark.class).warnings(), List.of()));
   }
 

@@ -1,5 +1,6 @@
 package io.tidemark.redis;
 
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.NamespaceRule;
 import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.value.NamespaceName;
@@ -35,7 +36,7 @@ record MemberCounters(NodeServices node) implements Counters {
 
   @Override
   public Result<List<String>> raise(Client client, NamespaceName name, long next) {
-    var raise = new MarkService.Raise(Optional.empty(), "", next, CounterStatus.SET_REASON);
+    var raise = new MarkService.Raise(Optional.empty(), "", next, GapRecord.REDIS_SET_REASON);
     return Result.attempt(
         () -> node.serving().marks().raise(client.context(), name, raise, null).warnings());
   }

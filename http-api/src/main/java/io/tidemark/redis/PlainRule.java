@@ -101,6 +101,13 @@ final class PlainRule {
     return !counter.frozen() || hasMode(counter, SequenceMode.MONOTONIC);
   }
 
+  /** Returns a number below which no up-to-date node issues. */
+  static long floor(CounterStatus counter) {
+    return issuesFromMark(counter)
+        ? mark(counter)
+        : Objects.requireNonNullElse(counter.floor(), 0L);
+  }
+
   /** Returns the first value that was never reserved, or 0 if the namespace is unfit. */
   static long mark(CounterStatus counter) {
     return Objects.requireNonNullElse(counter.highWaterMark(), 0L);

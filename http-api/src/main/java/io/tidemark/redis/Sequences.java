@@ -200,11 +200,11 @@ final class Sequences {
         Consistency.LINEARIZABLE,
         ifPresent,
         () ->
-            switch (createOrRevive(client, key, create.last() + 1)) {
+            switch (createOrRevive(client, key, create)) {
               case Result.Success<Boolean>(Boolean frozen) ->
                   readBack.apply(
                       counter ->
-                          PlainRule.mark(counter) <= create.last()
+                          needsRaise(counter, create)
                               ? raise.from(counter)
                               : setResult(frozen, counter, create));
               case Result.Failure<Boolean>(Problem problem) ->
@@ -212,10 +212,22 @@ final class Sequences {
             });
   }
 
-  /** A deleted key keeps its start. If {@code INCR} could recreate it, {@code SET} must too. */
-  private Result<Boolean> createOrRevive(Client client, RedisKey key, long start) {
-    Result<Boolean> created = createNamespace(client, key, start);
-    if (!failedWith(created, Problem.Code.RULE_FROZEN)) {
+  /** Returns whether a revived key is below the value, or another {@code SET} raised it there. */
+  private static boolean needsRaise(CounterStatus counter, RedisKeyRequest.Create create) {
+    return !create.ifAbsent()
+        && (PlainRule.mark(counter) <= create.last()
+            || (PlainRule.isAt(counter, create.last())
+                && Boolean.TRUE.equals(counter.raisedBySet())));
+  }
+
+  /**
+   * A deleted key keeps its start, so {@code SET} recreates it as {@code INCR} would, and then
+   * raises it. With {@code NX}, a retry between those steps would find the key and lose the value.
+   */
+  private Result<Boolean> createOrRevive(
+      Client client, RedisKey key, RedisKeyRequest.Create create) {
+    Result<Boolean> created = createNamespace(client, key, create.last() + 1);
+    if (create.ifAbsent() || !failedWith(created, Problem.Code.RULE_FROZEN)) {
       return created;
     }
     Result<Boolean> revived = createNamespace(client, key, SequenceRule.DEFAULT.start());

@@ -28,8 +28,11 @@ final class SetAdvice {
     return refusal
         + (PlainRule.issuesFromMark(stored)
             ? "its next number is %d, which is already above %d".formatted(mark, last)
-            : "%d may have been issued, and every node now continues above %d"
-                .formatted(last, mark));
+            : PlainRule.floor(stored) > last
+                ? "it already starts at or was raised to %d, which is above %d"
+                    .formatted(PlainRule.floor(stored), last)
+                : "%d may have been issued, and every node now continues above %d"
+                    .formatted(last, mark));
   }
 
   /** Returns the command that creates a key whose first number is {@code start}. */

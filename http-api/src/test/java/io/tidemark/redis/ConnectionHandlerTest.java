@@ -140,7 +140,7 @@ final class ConnectionHandlerTest {
     node.delete("order.id");
     assertResponses(":3\r\n", "INCR order:id");
     node.delete("order.id");
-    assertResponses("+OK\r\n:101\r\n", "SET order:id 100 NX", "INCR order:id");
+    assertResponses("+OK\r\n:101\r\n", "SET order:id 100", "INCR order:id");
   }
 
   @Test

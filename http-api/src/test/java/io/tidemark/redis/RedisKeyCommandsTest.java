@@ -1,6 +1,7 @@
 package io.tidemark.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.tidemark.access.Grant;
@@ -14,8 +15,10 @@ import io.tidemark.core.value.NamespaceName;
 import io.tidemark.core.value.TenantId;
 import io.tidemark.http.ObservedNode;
 import io.tidemark.node.cluster.peer.FakePeers;
+import io.tidemark.node.namespace.NamespaceService.Consistency;
 import io.tidemark.node.service.IdIssuing;
 import io.tidemark.node.service.IssueRequest;
+import io.tidemark.node.service.request.Credential;
 import io.tidemark.node.service.request.RequestContext;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -154,6 +157,45 @@ final class RedisKeyCommandsTest {
   }
 
   @Test
+  void setBelowAllHeldRangesChangesNothing() {
+    node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
+    redis.expect("INCR held => :1\nSET held 0 => -ERR .*\nINCR held => :2");
+    for (long seed = 1_000_000; seed < 1L << 50; seed *= 7) {
+      redis.expect("SET held %d => +OK\nINCR held => :%d".formatted(seed, seed + 1));
+      redis.expect("SET held %d => -ERR .*\nINCR held => :%d".formatted(seed, seed + 2));
+    }
+  }
+
+  @Test
+  void setFailsIfAnIncrementTakesItsValueBeforeTheRaise() {
+    redis.expect("INCRBY k 10 => :10");
+    NamespaceName name = new NamespaceName("k");
+    Counters counters = new MemberCounters(node);
+    var client =
+        new Counters.Client(
+            RequestContext.ofNode(),
+            new Counters.Login(new Credential(null, Credential.UNKNOWN_ADDRESS, null), counters));
+    var before = counters.get(client, name, Consistency.LINEARIZABLE).orThrow();
+    redis.expect("INCR k => :11");
+
+    assertFalse(
+        new CounterRaise(node.admission(), client, name, 11).from(before).orThrow().succeeded());
+  }
+
+  @Test
+  void onlyAPlainSetRevivesADeletedKeyAtAnotherValue() {
+    redis.expect("INCR k => :1");
+    node.delete("k");
+    redis.expect(
+        """
+        SETNX k 99 => -ERR rule_frozen.*
+        EXISTS k => :0
+        SET k 99 => +OK
+        INCR k => :100
+        """);
+  }
+
+  @Test
   void setIsNotConfirmedWhileASilentNodeMayHoldARange() {
     node.put("held", NamespaceRule.of(SequenceRule.DEFAULT));
     node.member().peers.upToDate(FakePeers.N1, FakePeers.N2);
@@ -161,7 +203,10 @@ final class RedisKeyCommandsTest {
         """
         INCR held => :1
         SET held 9000 => -TRYAGAIN .*n3.*
-        SET held 9000 => -TRYAGAIN .*n3.*
+        SET held 9000 => -ERR .* raised to 9001, .*
+        INCR held => :9001
+        SET held 9000 => -ERR .* raised to 9001, .*
+        INCR held => :9002
         INCR k => :1
         SET k 9000 => +OK
         """);

@@ -8,6 +8,7 @@ import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
@@ -37,6 +38,7 @@ final class RedisIT {
   private static final String KEY = "Order:Id";
   private static final int SINGLE = Scale.of(40, 200);
   private static final int RUN = 10;
+  private static final int RACES_MAX = 10;
 
   private final RealCluster cluster = SharedCluster.get();
   private final int firstPort = SharedCluster.firstRedisPort();
@@ -70,27 +72,31 @@ final class RedisIT {
 
   private void raiseOnAllNodes(String mode) throws Exception {
     String key = "moved." + mode;
-    long seed = 900_000_000;
     cluster.put(key, "{\"kind\":\"sequence\",\"mode\":\"%s\"}".formatted(mode));
-    concurrently(jedis -> Stream.generate(() -> jedis.incr(key)).limit(15).toList());
-
-    List<String> replies =
-        concurrently(
-            jedis -> {
-              try {
-                return jedis.set(key, Long.toString(seed));
-              } catch (JedisDataException e) {
-                return e.toString();
-              }
-            });
-
-    long confirmed = replies.stream().filter("OK"::equals).count();
-    if (replies.stream().anyMatch(reply -> reply.contains("TRYAGAIN"))) {
-      assertTrue(confirmed <= 1, replies::toString); // A node was too slow to confirm it.
-      return;
+    // A slow node causes TRYAGAIN, which promises nothing. Then race again for a higher value.
+    List<String> replies = List.of();
+    for (int round = 1; round <= RACES_MAX; round++) {
+      long seed = round * 100_000_000L;
+      concurrently(jedis -> Stream.generate(() -> jedis.incr(key)).limit(15).toList());
+      replies = concurrently(jedis -> replyToSet(jedis, key, seed));
+      int confirmed = Collections.frequency(replies, "OK");
+      if (confirmed > 0 || replies.stream().noneMatch(reply -> reply.contains("TRYAGAIN"))) {
+        assertEquals(1, confirmed, replies.toString());
+        for (long next : concurrently(jedis -> jedis.incr(key))) {
+          assertTrue(next > seed, next + " was issued after SET " + seed);
+        }
+        return;
+      }
     }
-    assertEquals(1, confirmed, replies::toString);
-    concurrently(jedis -> jedis.incr(key)).forEach(next -> assertTrue(next > seed));
+    throw new AssertionError("no SET was confirmed; the last replies were " + replies);
+  }
+
+  private static String replyToSet(Jedis jedis, String key, long value) {
+    try {
+      return jedis.set(key, Long.toString(value));
+    } catch (JedisDataException e) {
+      return e.toString();
+    }
   }
 
   private <T> List<T> concurrently(Function<Jedis, T> command) throws Exception {

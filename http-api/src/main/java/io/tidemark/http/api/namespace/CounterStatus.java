@@ -1,6 +1,7 @@
 package io.tidemark.http.api.namespace;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.namespace.Kind;
 import io.tidemark.core.namespace.NamespaceRecord;
 import io.tidemark.core.namespace.SequenceMode;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * @param highWaterMark the first value that was never reserved; null unless the namespace can serve
  *     as a Redis key
  * @param raisedBySet whether a Redis SET raised the mark to where it is; null for a local read
+ * @param floor the start, or the mark after the last raise. A node that has applied that raise
+ *     holds no lower value. Null without a mark, and for a local read
  */
 public record CounterStatus(
     String tenant,
@@ -38,10 +41,8 @@ public record CounterStatus(
     Boolean templated,
     Boolean frozen,
     @LongAsString @Nullable Long highWaterMark,
-    @Nullable Boolean raisedBySet) {
-
-  /** The reason of the gap that a Redis {@code SET} leaves. It is stored, so it must not change. */
-  public static final String SET_REASON = "Redis SET";
+    @Nullable Boolean raisedBySet,
+    @LongAsString @Nullable Long floor) {
 
   /** Reads a namespace of any kind. Blocks. */
   public static CounterStatus read(
@@ -57,6 +58,17 @@ public record CounterStatus(
             && sequence.mode() != SequenceMode.GAPLESS;
     // A key that may only issue can read this, and must not learn what a template hides.
     OptionalLong mark = plain ? listed.highWaterMark() : OptionalLong.empty();
+    boolean local = consistency == Consistency.LOCAL;
+    boolean raisedBySet = false;
+    Long floor = null;
+    if (!local && sequence != null && mark.isPresent()) {
+      GapRecord raise = services.marks().lastRaise(stored, mark.getAsLong()).orElse(null);
+      floor = raise == null ? sequence.start() : raise.end();
+      raisedBySet =
+          raise != null
+              && raise.end() == mark.getAsLong()
+              && raise.reason().equals(GapRecord.REDIS_SET_REASON);
+    }
     return new CounterStatus(
         stored.tenant().value(),
         stored.name().value(),
@@ -66,9 +78,7 @@ public record CounterStatus(
         sequence != null && sequence.template() != null,
         stored.isFrozen(),
         mark.isPresent() ? mark.getAsLong() : null,
-        consistency == Consistency.LOCAL
-            ? null
-            : mark.isPresent()
-                && services.marks().wasSkipped(stored, mark.getAsLong() - 1, SET_REASON));
+        local ? null : raisedBySet,
+        floor);
   }
 }

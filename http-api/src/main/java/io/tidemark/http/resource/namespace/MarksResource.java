@@ -81,6 +81,7 @@ final class MarksResource {
     Code.WRONG_KIND,
     Code.SERIES_INVALID,
     Code.UNKNOWN_FEATURE,
+    Code.LIMIT_REACHED,
     Code.IDEMPOTENCY_KEY_REUSED,
     Code.BOOKS_CLOSED
   })

@@ -6,13 +6,9 @@ import io.tidemark.core.document.IdempotentCommand;
 import io.tidemark.core.document.IdempotentOutcome;
 import io.tidemark.core.line.GapRecord;
 import io.tidemark.core.line.LineCommand;
-import io.tidemark.core.line.LineKey;
 import io.tidemark.core.line.LineOutcome.HighWaterMarkRaised;
-import io.tidemark.core.line.LineRecord;
 import io.tidemark.core.line.Lines;
-import io.tidemark.core.line.SkippedSpans;
 import io.tidemark.core.namespace.NamespaceRecord;
-import io.tidemark.core.namespace.RestoreHistory;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterCommand;
@@ -39,10 +35,8 @@ import io.tidemark.period.Period;
 import io.tidemark.template.Template;
 import java.time.InstantSource;
 import java.time.LocalDate;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +64,7 @@ public final class MarkService {
   private final InstantSource wall;
   private final SequencePrinting printing;
   private final LineEnds ends;
+  private final Holds holds;
 
   public MarkService(
       ClientCommands commands,
@@ -83,6 +78,7 @@ public final class MarkService {
     this.wall = wall;
     this.printing = printing;
     this.ends = new LineEnds(printing);
+    this.holds = new Holds(state, ends);
   }
 
   /**
@@ -105,21 +101,9 @@ public final class MarkService {
         : raised(raising, (HighWaterMarkRaised) committed.outcome(), false);
   }
 
-  /** Returns whether a sequence without periods or series skipped a value for this reason. */
-  public boolean wasSkipped(NamespaceRecord namespace, long value, String reason) {
-    LineKey key = new LineKey(namespace.tenant(), namespace.number(), PeriodLabel.NONE);
-    long start = namespace.sequenceAt(namespace.templateVersion()).start();
-    return state.readLocal(
-        view -> {
-          LineRecord line = view.table(LineRecord.TABLE).get(key);
-          if (value < start
-              || line == null
-              || line.highWaterMark() - line.reservedTotal() == start) {
-            return false; // Most lines have skipped nothing, and need no search.
-          }
-          var span = SkippedSpans.containing(view, key, value);
-          return span != null && span.getValue().reason().equals(reason);
-        });
+  /** See {@link LastRaise#below}. */
+  public Optional<GapRecord> lastRaise(NamespaceRecord namespace, long mark) {
+    return state.readLocal(view -> Optional.ofNullable(LastRaise.below(view, namespace, mark)));
   }
 
   /** Returns or throws what {@link #raise} would, and changes nothing. */
@@ -357,13 +341,7 @@ public final class MarkService {
   public Hold hold(
       RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
     commands.requireReady();
-    return state.read(
-        view -> {
-          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
-          return RestoreHistory.isHeld(view, namespace)
-              ? ends.page(view, namespace, Math.clamp(limit, 1, PAGE_MAX), pageToken)
-              : new Hold(false, List.of(), Optional.empty());
-        });
+    return holds.page(context, name, Math.clamp(limit, 1, PAGE_MAX), pageToken);
   }
 
   /**
@@ -378,57 +356,12 @@ public final class MarkService {
       RequestContext context, NamespaceName name, List<String> after, boolean dryRun) {
     commands.requireReady();
     requireRegister("resuming a namespace");
-    NamespaceRecord namespace =
-        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
-    List<LastId> lasts =
-        state.readLocal(
-            view -> after.stream().map(id -> LastId.parse(view, namespace, id)).toList());
-    List<LineEnd> lines = state.readLocal(view -> checked(view, namespace, lasts));
-    if (dryRun) {
-      return lines;
-    }
-    Command command =
-        new RegisterCommand.Resume(
-            name,
-            namespace.generation(),
-            lasts.stream().map(last -> last.value(namespace)).toList());
-    if (move(context, command, RegisterOutcome.Resumed.class).wasHeld()) {
-      return lines;
-    }
-    // The command was ignored. If another request resumed it first, the marks may be too low.
-    return state.read(view -> checked(view, namespace, lasts));
-  }
-
-  /** Returns the lines of the IDs, unless the IDs contradict each other or the register. */
-  private List<LineEnd> checked(View view, NamespaceRecord namespace, List<LastId> lasts) {
-    boolean held = RestoreHistory.isHeld(view, namespace);
-    Set<List<String>> lines = new HashSet<>();
-    for (LastId last : lasts) {
-      if (!lines.add(List.of(last.series(), last.span().label().value()))) {
-        throw LastId.invalid(
-            last.id(), "is the second ID of its period and series; give only the highest");
-      }
-      LineKey key = Lines.key(view, namespace, last.series(), last.span().label());
-      LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
-      long mark = line == null ? 0 : line.highWaterMark();
-      if (held ? mark > last.mark() : mark < last.mark()) {
-        throw ProblemException.refused(
-            Problem.Code.MARK_NOT_RAISED,
-            held
-                ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
-                    .formatted(last.id(), mark)
-                : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
-                    .formatted(namespace.name(), last.id(), namespace.name()));
-      }
-      String invalid =
-          held
-              ? last.value(namespace).invalidIn(namespace, view.cluster().replicatedTimeMillis())
-              : null;
-      if (invalid != null) {
-        throw LastId.invalid(last.id(), "can't have been issued: " + invalid);
-      }
-    }
-    return lasts.stream().map(last -> ends.after(view, namespace, last)).toList();
+    return holds.resume(
+        context,
+        name,
+        after,
+        dryRun,
+        command -> move(context, command, RegisterOutcome.Resumed.class));
   }
 
   /** Commits a change, and waits until the members have applied it and dropped their ranges. */

@@ -1,0 +1,98 @@
+package io.tidemark.node.namespace.mark;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.line.LineKey;
+import io.tidemark.core.line.LineRecord;
+import io.tidemark.core.line.Lines;
+import io.tidemark.core.namespace.NamespaceRecord;
+import io.tidemark.core.namespace.RestoreHistory;
+import io.tidemark.core.register.RegisterCommand;
+import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.state.View;
+import io.tidemark.core.value.NamespaceName;
+import io.tidemark.node.issue.StoredNamespaces;
+import io.tidemark.node.log.ClusterState;
+import io.tidemark.node.namespace.mark.MarkService.Hold;
+import io.tidemark.node.namespace.mark.MarkService.LineEnd;
+import io.tidemark.node.service.request.Problem;
+import io.tidemark.node.service.request.ProblemException;
+import io.tidemark.node.service.request.RequestContext;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Shows and ends the holds that a restore puts on namespaces. */
+record Holds(ClusterState state, LineEnds ends) {
+
+  Hold page(RequestContext context, NamespaceName name, int limit, Optional<String> pageToken) {
+    return state.read(
+        view -> {
+          NamespaceRecord namespace = StoredNamespaces.require(view, context.tenant(), name);
+          return RestoreHistory.isHeld(view, namespace)
+              ? ends.page(view, namespace, limit, pageToken)
+              : new Hold(false, List.of(), Optional.empty());
+        });
+  }
+
+  /** See {@link MarkService#resume}. */
+  List<LineEnd> resume(
+      RequestContext context,
+      NamespaceName name,
+      List<String> after,
+      boolean dryRun,
+      Function<Command, RegisterOutcome.Resumed> commit) {
+    NamespaceRecord namespace =
+        state.read(view -> StoredNamespaces.require(view, context.tenant(), name));
+    List<LastId> lasts =
+        state.readLocal(
+            view -> after.stream().map(id -> LastId.parse(view, namespace, id)).toList());
+    List<LineEnd> lines = state.readLocal(view -> checked(view, namespace, lasts));
+    if (dryRun) {
+      return lines;
+    }
+    Command command =
+        new RegisterCommand.Resume(
+            name,
+            namespace.generation(),
+            lasts.stream().map(last -> last.value(namespace)).toList());
+    if (commit.apply(command).wasHeld()) {
+      return lines;
+    }
+    // The command was ignored. If another request resumed it first, the marks may be too low.
+    return state.read(view -> checked(view, namespace, lasts));
+  }
+
+  /** Returns the lines of the IDs, unless the IDs contradict each other or the register. */
+  private List<LineEnd> checked(View view, NamespaceRecord namespace, List<LastId> lasts) {
+    boolean held = RestoreHistory.isHeld(view, namespace);
+    Set<List<String>> lines = new HashSet<>();
+    for (LastId last : lasts) {
+      if (!lines.add(List.of(last.series(), last.span().label().value()))) {
+        throw LastId.invalid(
+            last.id(), "is the second ID of its period and series; give only the highest");
+      }
+      LineKey key = Lines.key(view, namespace, last.series(), last.span().label());
+      LineRecord line = key == null ? null : view.table(LineRecord.TABLE).get(key);
+      long mark = line == null ? 0 : line.highWaterMark();
+      if (held ? mark > last.mark() : mark < last.mark()) {
+        throw ProblemException.refused(
+            Problem.Code.MARK_NOT_RAISED,
+            held
+                ? "%s is not the last ID of its line, whose next value is already %d; give a later ID, or leave it out"
+                    .formatted(last.id(), mark)
+                : "%s is not on hold, so resuming does not move it past %s; use POST /v1/namespaces/%s/continue"
+                    .formatted(namespace.name(), last.id(), namespace.name()));
+      }
+      String invalid =
+          held
+              ? last.value(namespace).invalidIn(namespace, view.cluster().replicatedTimeMillis())
+              : null;
+      if (invalid != null) {
+        throw LastId.invalid(last.id(), "can't have been issued: " + invalid);
+      }
+    }
+    return lasts.stream().map(last -> ends.after(view, namespace, last)).toList();
+  }
+}
