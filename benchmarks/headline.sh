@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The "headline" group of benchmarks/run: the README's comparisons, on one cluster and in the same rounds.
+# The "headline" group of benchmarks/run: comparisons with bare Netty, etcd and PostgreSQL, in the same rounds.
 
 headline() {
   fresh_cluster 3

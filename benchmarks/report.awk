@@ -87,6 +87,7 @@ function shown(column, unit, name,   m) {
 }
 function durability(name) {
   if (group == "encryption") return name ~ /^uuid7/ ? "windows: fsync of one process, before they are issued from" : "fsync of one process"
+  if (group == "https") return name ~ /^HAProxy/ ? "none" : "windows: fsync of one process, before they are issued from"
   if (group == "archive") return (name ~ /uuid7$/ ? "windows: " : "") "fsync of a majority of 3" (name ~ /^sync/ ? ", and the store" : "")
   if (group == "registry" || name ~ /(full|empty) node$/) return "fsync of one process"
   if (group == "paced" || group == "fair" || name ~ /^etcd|callers$/) return "fsync of a majority of 3"
@@ -170,6 +171,13 @@ END {
   compare("the same with another header that differs", "hot\tTidemark uuid7, each request decoded, pipelined by 16", "hot\tbare Netty, no two requests alike, pipelined by 16", 3, "0.7 or more")
   compare("uuid7 pipelined to bare Netty that flushes each answer", "hot\tTidemark uuid7, pipelined by 16", "hot\tbare Netty that flushes each answer, pipelined by 16", 3, "")
   compare("uuid7 to a controller of Micronaut", "hot\tTidemark uuid7", "hot\tMicronaut controller", 3, "")
+  split("one API key,20 keys,20 tokens,a full handshake each", https_rows, ",")
+  split("1.0 1.2 1.3 0.3", https_aims, " ")
+  for (i = 1; i <= 2; i++)
+    for (j = 1; j <= 4; j++) {
+      of = (i == 1 ? ", P-256, " : ", RSA, ") https_rows[j]
+      compare("CPU time per request to HAProxy's" of, "https\tTidemark" of, "https\tHAProxy" of, 7, i == 1 ? https_aims[j] " or less" : "")
+    }
   compare("INCR to Redis, single", "incr\tTidemark sequence, pipelined by 1", "incr\tRedis, in memory, pipelined by 1", 3, "0.9 or more")
   compare("INCR to Redis, pipelined by 16", "incr\tTidemark sequence, pipelined by 16", "incr\tRedis, in memory, pipelined by 16", 3, "1 or more")
   long_warm = warm_up >= 75

@@ -4,6 +4,7 @@
 -- After "refs" may follow a number of series. A random one then replaces the seven # signs in the body, or, if a
 -- first series follows too, each in turn.
 -- With "imports", each request imports as many new documents as the depth says.
+-- After "callers" follows a file of credentials. Each request has a random one of them, and a new traceparent.
 -- If PAUSE_MS is in the environment, a connection waits that long on average before each request.
 
 -- The header that is unique to each request.
@@ -19,6 +20,7 @@ local transactions
 local opened = {} -- Transactions that wait for their commit.
 local refs
 local imports
+local callers -- For each credential, the request text before and after the trace id.
 local series, next_series
 local before_series, after_series -- The two parts of head.
 
@@ -53,6 +55,15 @@ function init(arguments)
   end
   if arguments[4] == "imports" then
     imports = true
+  elseif arguments[4] == "callers" then
+    callers = {}
+    math.randomseed(os.time() * 100 + number)
+    wrk.headers["Content-Type"] = "application/json"
+    wrk.headers["traceparent"] = "00-@-00f067aa0ba902b7-01"
+    for credential in io.lines(arguments[5]) do
+      wrk.headers["Authorization"] = "Bearer " .. credential
+      callers[#callers + 1] = { wrk.format():match("^(.*)@(.*)$") }
+    end
   elseif arguments[4] == "transactions" then
     transactions = run
     response = note_opened -- If this is defined, wrk parses every response.
@@ -74,6 +85,11 @@ end
 function request()
   if requests then
     return requests
+  end
+  if callers then
+    local caller = callers[math.random(#callers)]
+    made = made + 1
+    return caller[1] .. string.format("%016x%016x", number, made) .. caller[2]
   end
   if imports then
     local rows = {}
