@@ -64,17 +64,7 @@ record GenerateRequest(IssueRequest request, boolean counted, boolean plain) {
 
   /** Returns the request that an empty body stands for. */
   static GenerateRequest empty(RequestContext context, boolean plain) {
-    GenerateRequest shared = plain ? EMPTY_PLAIN : EMPTY;
-    return shared.hasContext(context)
-        ? shared
-        : new GenerateRequest(new IssueRequest(context, DEFAULT.source(), 1), false, plain);
-  }
-
-  /** Returns whether the request has this context instance, which a connection reuses. */
-  @SuppressWarnings("ReferenceEquality") // An equal context would be valid too; it only costs
-  // another parse.
-  boolean hasContext(RequestContext context) {
-    return request.context() == context;
+    return (plain ? EMPTY_PLAIN : EMPTY).withContext(context);
   }
 
   /**

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects a request's body and parses it together with the query. Connections usually repeat the
- * same request, so the last parse result is cached. Confined to the connection's event loop.
+ * same request, so the last parse result is cached, whoever the caller is. Confined to the
+ * connection's event loop.
  */
 final class GenerateRequestReader {
 
@@ -95,11 +96,10 @@ final class GenerateRequestReader {
       return GenerateRequest.empty(envelope.context(), plain);
     }
     if (plain == lastRequest.plain()
-        && lastRequest.hasContext(envelope.context())
         && query.equals(lastQuery)
         && ByteBufUtil.equals(body, lastBody)) {
       latestBytes = lastBytes;
-      return lastRequest;
+      return lastRequest.withContext(envelope.context());
     }
     byte[] bytes = ByteBufUtil.getBytes(body);
     GenerateRequest request = GenerateRequest.read(envelope.context(), query, bytes, plain);

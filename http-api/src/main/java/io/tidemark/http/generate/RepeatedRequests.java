@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The cached access decision is valid only until the access rules change.
  *   <li>Responses stay in request order: this handler writes its own before passing more bytes to
  *       the codec.
- *   <li>The handler removes itself if a request boundary is uncertain or requests don't repeat.
+ *   <li>The handler removes itself if a request boundary is uncertain or requests rarely repeat.
  * </ol>
  */
 final class RepeatedRequests extends ChannelInboundHandlerAdapter {
@@ -30,8 +30,14 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
   /** Longer requests are not cached. */
   private static final int CACHED_BYTES_MAX = 1_024;
 
-  /** The handler removes itself after this many consecutive cache misses. */
+  /** The handler removes itself after this many cache misses that hits have not made up for. */
   private static final int MISSES_MAX = 1_000;
+
+  /** How many misses a hit makes up for. Callers who share a connection have some by chance. */
+  private static final int MISSES_PER_HIT = 4;
+
+  /** Building a pattern is costly, so beyond this many misses only one in this many builds one. */
+  private static final int MISSES_PER_PATTERN = 32;
 
   /** Beyond this, responses go to the socket's queue, which applies backpressure. */
   private static final int BUFFERED_BYTES_MAX = 16 << 10;
@@ -155,7 +161,7 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
       return false;
     }
     bytes.skipBytes(match.lengthBytes());
-    misses = 0;
+    misses = Math.max(0, misses - MISSES_PER_HIT);
     ByteBuf sent = responses;
     if (sent == null) {
       sent = context.alloc().directBuffer(ResponseEncoder.HEAD_BYTES_MAX + text.length());
@@ -252,7 +258,10 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     DecodedRequests.Repeatable request = decoded.repeatable();
     if (++misses > MISSES_MAX) {
       disabled = true;
-    } else if (request != null && whole && length <= CACHED_BYTES_MAX) {
+    } else if (request != null
+        && whole
+        && length <= CACHED_BYTES_MAX
+        && (misses < MISSES_PER_PATTERN || misses % MISSES_PER_PATTERN == 0)) {
       RequestPattern pattern =
           RequestPattern.of(ByteBufUtil.getBytes(bytes, begin, length), request.head());
       RequestMeters.Counts counts =

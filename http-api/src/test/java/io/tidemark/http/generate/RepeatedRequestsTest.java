@@ -349,6 +349,26 @@ final class RepeatedRequestsTest {
   }
 
   @Test
+  void removesItselfIfRequestsRarelyRepeat() {
+    for (int i = 0; i < 2_000; i++) {
+      connection.send(withBody("{}", "N: %d\r\n".formatted(Math.max(1, i % 20))));
+    }
+    assertEquals(2_000, connection.responses().size());
+    assertNull(connection.channel.pipeline().get(RepeatedRequests.class));
+  }
+
+  @Test
+  void cachesAgainWhenRequestsBeginToRepeat() {
+    for (int i = 0; i < 200; i++) {
+      connection.send(withBody("{}", "N: %d\r\n".formatted(i)));
+    }
+    connection.send(SINGLE.repeat(40));
+    connection.decoded.begin();
+    connection.send(SINGLE);
+    assertEquals(DecodedRequests.End.UNKNOWN, connection.decoded.end(), "nothing was decoded");
+  }
+
+  @Test
   void staysInstalledWhileRequestsRepeat() {
     for (int i = 0; i < 2_000; i++) {
       connection.send(i % 2 == 0 ? SINGLE + SINGLE : BATCH);
