@@ -69,18 +69,34 @@ https_round() {
 }
 
 https_row() { # name, load...
-  sample https "HAProxy, $certificate, $1" haproxy 1 "${@:2}" "https://127.0.0.1:$port/generate"
-  sample https "Tidemark, $certificate, $1" n1 1 "${@:2}" "https://$(http_of 1)/generate"
+  [ -z "$keep" ] || steady_sample "HAProxy, $certificate, $1" haproxy "${@:2}" "https://127.0.0.1:$port/generate"
+  steady_sample "Tidemark, $certificate, $1" n1 "${@:2}" "https://$(http_of 1)/generate"
+}
+
+# Leaves out the first second, in which the connections open: a handshake costs as much as a hundred requests.
+# While it runs, a load writes lines of "requests [status]" to its standard error.
+steady_sample() { # contestant, server, load...
+  seconds=$((seconds + 1)) "${@:3}" 2>>"$work/tally.log" | {
+    sleep 1
+    sample https "$1" "$2" 1 tally
+  }
+}
+
+tally() {
+  local failed
+  : >"$work/tally.log"
+  failed=$(cut -d ' ' -f 4) # Waits for the end of the load.
+  awk -v seconds="$seconds" -v failed="$failed" '{ requests += $1; failed += length($2) == 3 && $2 != 200 }
+    END { print requests / seconds, 0, 0, failed; exit !requests }' "$work/tally.log"
 }
 
 callers() { # file of credentials, url
   api_key='' http "$connections" "$2" 1 "$https_body" '' callers "$work/$1"
 }
 
-# wrk would resume its TLS sessions.
+# wrk would resume its TLS sessions. Verifying the certificate would only slow the load.
 handshakes() { # url
-  { timeout "$seconds" curl -q -s --no-progress-meter --http1.1 --no-sessionid -H 'Connection: close' \
+  timeout "$seconds" curl -q -s --no-progress-meter --insecure --http1.1 --no-sessionid -H 'Connection: close' \
     -Z --parallel-immediate --parallel-max "$connections" -H "Authorization: Bearer $(<"$work/key")" \
-    -d "$https_body" -w '%{stderr}%{http_code}\n' "$1#[1-100000000]" >/dev/null || [ $? = 124 ]; } 2>&1 |
-    awk -v seconds="$seconds" 'length == 3 { failed += $1 != 200 } END { print NR / seconds, 0, 0, failed + 0 }'
+    -d "$https_body" -w '%{stderr}1 %{http_code}\n' "$1#[1-100000000]" >/dev/null || [ $? = 124 ]
 }

@@ -5,6 +5,7 @@
 -- first series follows too, each in turn.
 -- With "imports", each request imports as many new documents as the depth says.
 -- After "callers" follows a file of credentials. Each request has a random one of them, and a new traceparent.
+-- Progress then goes to the standard error, for https.sh.
 -- If PAUSE_MS is in the environment, a connection waits that long on average before each request.
 
 -- The header that is unique to each request.
@@ -89,6 +90,9 @@ function request()
   if callers then
     local caller = callers[math.random(#callers)]
     made = made + 1
+    if made % 100 == 0 then
+      io.stderr:write("100\n")
+    end
     return caller[1] .. string.format("%016x%016x", number, made) .. caller[2]
   end
   if imports then
