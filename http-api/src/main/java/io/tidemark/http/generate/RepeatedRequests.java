@@ -229,13 +229,13 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
       inHead = true;
       headTail = 0;
     }
-    int end = bytes.forEachByte(this::isInHead);
+    int end = headEnd(bytes);
     if (end < 0) {
       pass(context, bytes, bytes.readableBytes());
       return false;
     }
     inHead = false;
-    pass(context, bytes, end + 1 - bytes.readerIndex());
+    pass(context, bytes, end - bytes.readerIndex());
     switch (decoded.end()) {
       case OF_REQUEST -> {}
       case OF_HEAD -> {
@@ -247,9 +247,24 @@ final class RepeatedRequests extends ChannelInboundHandlerAdapter {
     return !disabled;
   }
 
-  private boolean isInHead(byte next) {
-    headTail = (headTail << Byte.SIZE) | (next & 0xFF);
-    return headTail != HEAD_END;
+  /**
+   * Returns the index after the headers, or -1 if more are to come. Looks only at the end of each
+   * line, because a token makes a long one.
+   */
+  private int headEnd(ByteBuf bytes) {
+    int begin = bytes.readerIndex();
+    while (begin < bytes.writerIndex()) {
+      int lineFeed = bytes.indexOf(begin, bytes.writerIndex(), (byte) '\n');
+      int end = lineFeed < 0 ? bytes.writerIndex() : lineFeed + 1;
+      for (int at = Math.max(begin, end - Integer.BYTES); at < end; at++) {
+        headTail = (headTail << Byte.SIZE) | bytes.getUnsignedByte(at);
+      }
+      if (headTail == HEAD_END) {
+        return end;
+      }
+      begin = end;
+    }
+    return -1;
   }
 
   /** Caches a completed request, since the next one may be identical. */

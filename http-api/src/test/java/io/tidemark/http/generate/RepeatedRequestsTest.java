@@ -369,6 +369,16 @@ final class RepeatedRequestsTest {
   }
 
   @Test
+  void findsTheEndOfTheHeadersWhereverAReadEnds() {
+    for (int at = 1; at < BATCH.length(); at++) {
+      connection.send(BATCH.substring(0, at));
+      connection.send(BATCH.substring(at) + SINGLE);
+      assertEquals(2, connection.responses().size());
+      assertTrue(connection.caching());
+    }
+  }
+
+  @Test
   void staysInstalledWhileRequestsRepeat() {
     for (int i = 0; i < 2_000; i++) {
       connection.send(i % 2 == 0 ? SINGLE + SINGLE : BATCH);
