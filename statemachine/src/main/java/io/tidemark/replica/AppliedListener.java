@@ -14,6 +14,13 @@ import java.util.function.Supplier;
 public interface AppliedListener {
 
   /**
+   * A replica that is behind commits several entries at once if they only issue IDs or keep time.
+   * While it reports one of them, reads may already see the others. For any other entry, and at
+   * every multiple of this interval, the state is exactly that after the reported entry.
+   */
+  int EXACT_INTERVAL = 16;
+
+  /**
    * Called after an entry's store transaction has committed. Calls come in log order, and include
    * entries replayed at startup. This call returns before {@link #advanced} reports the position,
    * so code that sees the position can rely on it.

@@ -6,6 +6,7 @@ import io.tidemark.core.command.Reply;
 import io.tidemark.core.encryption.EncryptionRules;
 import io.tidemark.core.encryption.WrappedKey;
 import io.tidemark.core.fault.LaterLevelException;
+import io.tidemark.core.state.BatchTables;
 import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.value.LogPosition;
@@ -17,7 +18,10 @@ import io.tidemark.encoding.UnsupportedVersionException;
 import io.tidemark.store.StoreFailedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -31,6 +35,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Entries are applied atomically, exactly once, and in log order.
  *   <li>An entry that can't be applied halts this node; nothing is applied after it.
+ *   <li>An entry is only reported after its transaction has committed, also in a batch.
  * </ol>
  *
  * <p>One thread at a time applies. Any thread may read the position.
@@ -50,8 +55,12 @@ final class EntryApplier {
   private final Supplier<Replica.Opened> opened;
   private volatile LogPosition applied = LogPosition.NOTHING;
 
-  /** Only used by the apply thread. */
+  // Only used by the apply thread.
   private boolean appliedSinceStart;
+  private long batchesFromIndex;
+
+  /** The replies of the entries that a batch has applied, until Ratis delivers those entries. */
+  private final Map<LogPosition, List<Reply>> ahead = new HashMap<>();
 
   EntryApplier(
       LiveStore live,
@@ -79,14 +88,70 @@ final class EntryApplier {
     return applied;
   }
 
+  /** Returns the index of the last applied entry that Ratis has delivered. */
+  long deliveredIndex() {
+    return applied.index() - ahead.size();
+  }
+
   /**
-   * Applies the commands of an entry.
+   * Applies the entries from a position on in one transaction, if {@link ReadAhead} finds a batch.
+   * Each must still be passed to {@link #apply}. A batch that fails has no effect, so that method
+   * then applies its entries singly, and halts at the faulty one.
+   */
+  void applyAhead(LogPosition first, long commitIndex, ReadAhead.Log log) {
+    if (!ahead.isEmpty() || first.index() < batchesFromIndex) {
+      return;
+    }
+    faults.requireHealthy();
+    List<DecodedEntry> batch = List.of();
+    List<List<Reply>> replies = new ArrayList<>();
+    try {
+      batch = new ReadAhead(keys, opened.get().skips()).batch(log, first.index(), commitIndex);
+      if (!batch.isEmpty()) {
+        write(batch, replies);
+      }
+    } catch (StoreFailedException e) {
+      // A second attempt could hide the cause. If the commit failed, no entry was applied.
+      throw faults.haltAt(
+          replies.size() < batch.size() ? batch.get(replies.size()).position() : first, e);
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("the entries from {} on failed as a batch; applying them singly", first, e);
+      batchesFromIndex = first.index() + AppliedListener.EXACT_INTERVAL;
+      return;
+    }
+    for (int i = 0; i < batch.size(); i++) {
+      DecodedEntry entry = batch.get(i);
+      List<Reply> own = replies.get(i);
+      ahead.put(entry.position(), faults.apply(entry.position(), () -> report(entry, own)));
+    }
+  }
+
+  /** Adds each entry's replies to the list, which after a failure shows how far the batch got. */
+  private void write(List<DecodedEntry> batch, List<List<Reply>> replies) {
+    live.write(
+        stored ->
+            BatchTables.change(
+                stored,
+                tables -> {
+                  for (DecodedEntry next : batch) {
+                    replies.add(applyCommands(tables, next.position(), next.key(), next.entry()));
+                  }
+                  return replies;
+                }));
+  }
+
+  /**
+   * Applies the commands of an entry, unless {@link #applyAhead} has, and returns their replies.
    *
    * @param entryBytes the entry's size in the log
    * @param stored the commands as the log stores them
    */
   List<Reply> apply(
       LogPosition position, int entryBytes, ByteString stored, Supplier<Entry> decoded) {
+    List<Reply> known = ahead.remove(position);
+    if (known != null) {
+      return known;
+    }
     if (opened.get().skips().skipped().contains(position)) {
       LOG.warn(
           "entry {} is skipped, as all members have agreed: none of its commands are applied",
@@ -115,13 +180,20 @@ final class EntryApplier {
     } catch (IOException e) {
       throw new UncheckedIOException("the replica's files can't be written", e);
     }
+    return report(new DecodedEntry(position, entryBytes, stored, key, entry), replies);
+  }
+
+  private List<Reply> report(DecodedEntry committed, List<Reply> replies) {
+    LogPosition position = committed.position();
+    Entry entry = committed.entry();
     conflicts.check(replies);
-    keys.applied(key, replies);
-    opened.get().keyChange().applied(key);
+    keys.applied(committed.key(), replies);
+    opened.get().keyChange().applied(committed.key());
     listener.applied(position, entry, replies);
-    listener.logged(() -> AppliedEntry.commands(position, stored.toByteArray()), replies);
+    listener.logged(
+        () -> AppliedEntry.commands(position, committed.stored().toByteArray()), replies);
     schedule.executed(entry.envelopes().size());
-    afterApply(position, entryBytes);
+    afterApply(position, committed.sizeBytes());
     return replies;
   }
 
@@ -199,8 +271,14 @@ final class EntryApplier {
     }
   }
 
+  /** Continues from a state that was loaded. */
+  void loaded(LogPosition position) {
+    ahead.clear();
+    publishApplied(position);
+  }
+
   /** Publishes the position first, so that threads woken by the listener see it. */
-  void publishApplied(LogPosition position) {
+  private void publishApplied(LogPosition position) {
     applied = position;
     listener.advanced(position);
   }

@@ -76,8 +76,13 @@ final class FaultLatch {
     try {
       return step.get();
     } catch (RuntimeException e) {
-      throw halt(causeOf(e), notApplied(position, e), e);
+      throw haltAt(position, e);
     }
+  }
+
+  /** Like {@link #halt}, for an entry that can't be applied. */
+  IllegalStateException haltAt(LogPosition position, RuntimeException thrown) {
+    return halt(causeOf(thrown), notApplied(position, thrown), thrown);
   }
 
   /** Classifies an exception that was thrown while using the live state. */

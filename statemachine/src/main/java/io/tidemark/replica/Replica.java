@@ -209,7 +209,7 @@ final class Replica {
     } catch (RuntimeException e) {
       throw faults.halt(FaultLatch.causeOf(e), "rewriting the store failed: " + e.getMessage(), e);
     }
-    return schedule.poll(applied().index(), () -> writer.begin(opened().markerFile()));
+    return schedule.poll(applier.deliveredIndex(), () -> writer.begin(opened().markerFile()));
   }
 
   /**
@@ -311,7 +311,7 @@ final class Replica {
     live.read(view -> Optional.ofNullable(ArchiveRecord.of(view))).ifPresent(conflicts::check);
     schedule.loaded(position.index());
     listener.stateReplaced(cluster);
-    applier.publishApplied(position);
+    applier.loaded(position);
   }
 
   private Opened opened() {

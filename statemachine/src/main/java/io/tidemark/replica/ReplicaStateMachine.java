@@ -37,6 +37,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -66,6 +67,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
   private final AtomicReference<@Nullable RaftGroupId> group = new AtomicReference<>();
   private volatile DurableFiles.Fsync directoryFsync = DurableFiles::fsyncDirectory;
   private volatile @Nullable DurableVote vote;
+  private volatile RaftServer.@Nullable Division division;
   private volatile boolean closeExpected;
   private volatile @Nullable Thread loader;
 
@@ -192,6 +194,7 @@ public final class ReplicaStateMachine extends BaseStateMachine {
       throws IOException {
     requireOnlyGroup(groupId);
     super.initialize(raftServer, groupId, storage);
+    division = raftServer.getDivision(groupId);
     RaftFiles files = new RaftFiles(storage, directoryFsync);
     getLifeCycle()
         .startAndTransition(
@@ -337,6 +340,10 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     LogEntryProto logEntry = Objects.requireNonNull(transaction.getLogEntry());
     LogPosition position = new LogPosition(logEntry.getTerm(), logEntry.getIndex());
     ByteString stored = logEntry.getStateMachineLogEntry().getLogData();
+    if (transaction.getClientRequest() == null) { // A batch would delay the response.
+      RaftLog log = Objects.requireNonNull(division).getRaftLog();
+      replica.applier().applyAhead(position, log.getLastCommittedIndex(), log::get);
+    }
     List<Reply> replies =
         replica
             .applier()

@@ -100,13 +100,14 @@ final class SnapshotSchedule implements SnapshotWriter.Report {
   /**
    * Reports a finished snapshot, or else starts one if it is due.
    *
+   * @param index the last entry that Ratis has delivered; it rejects a snapshot beyond that
    * @param begin starts a snapshot unless one is being written, and returns whether it did
    * @return the index up to which the log may be purged, if a snapshot finished since the last
    *     call; {@link #NO_SNAPSHOT} if none did, or if the whole log must be kept
    */
   long poll(long index, BooleanSupplier begin) {
     long covered = snapshots.position().index();
-    if (covered > reported) {
+    if (covered > reported && covered <= index) {
       reported = covered;
       measure();
       return purgeable(covered);

@@ -86,6 +86,27 @@ class ReplicationTest {
   }
 
   @Test
+  void aReplayInBatchesKeepsTheMarkAndReportsEveryEntry(@TempDir Path other) throws Exception {
+    try (TestCluster own = new TestCluster(other, 1)) {
+      Member member = own.only();
+      member.startWithoutSnapshots(own.group());
+      Reservations reservations = Reservations.begin(own);
+      for (int i = 0; i < 3 * AppliedListener.EXACT_INTERVAL; i++) {
+        reservations.make(1);
+      }
+      List<AppliedEntry> reported = member.listener().entries();
+
+      member.stop();
+      member.startWithoutSnapshots(own.group());
+      reservations.make(1);
+
+      List<AppliedEntry> all = member.listener().entries();
+      int replayed = all.lastIndexOf(reported.getFirst());
+      assertEquals(reported, all.subList(replayed, replayed + reported.size()));
+    }
+  }
+
+  @Test
   void commitsContinueWhicheverFollowerStops(@TempDir Path other) throws Exception {
     try (TestCluster own = new TestCluster(other, 3).started()) {
       int registered = 0;

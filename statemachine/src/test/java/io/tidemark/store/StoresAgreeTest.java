@@ -33,6 +33,8 @@ import io.tidemark.core.namespace.Precondition;
 import io.tidemark.core.namespace.SequenceMode;
 import io.tidemark.core.namespace.SequenceRule;
 import io.tidemark.core.register.RegisterOutcome;
+import io.tidemark.core.state.BatchTables;
+import io.tidemark.core.state.Tables;
 import io.tidemark.core.state.View;
 import io.tidemark.core.tenant.DailyUsage;
 import io.tidemark.core.tenant.TenantCommand;
@@ -64,6 +66,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -115,6 +118,40 @@ final class StoresAgreeTest {
             delete(directory);
           }
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4})
+  void aBatchGivesTheRepliesAndRowsOfSingleTransactions(long seed, @TempDir Path directory) {
+    DataKey key = seed % 2 == 0 ? DataKey.generate(MasterKey.generate()) : null;
+    try (HybridStore single = HybridStore.openEmpty(directory.resolve("single"), MAP_BYTES);
+        HybridStore batched = HybridStore.openEmpty(directory.resolve("batched"), MAP_BYTES, key)) {
+      RandomTraffic traffic = new RandomTraffic(seed);
+      single.writeOnly(traffic::begin);
+      batched.writeOnly(new RandomTraffic(seed)::begin);
+      for (int size = 1; size <= 20; size++) {
+        List<Consumer<Tables>> batch = new ArrayList<>();
+        while (batch.size() < size) {
+          Entry entry = traffic.nextEntry();
+          LogPosition position = traffic.nextPosition();
+          List<Reply> replies =
+              single.write(tables -> ReplicatedState.apply(tables, position, entry));
+          traffic.learn(replies);
+          batch.add(
+              tables -> assertEquals(replies, ReplicatedState.apply(tables, position, entry)));
+        }
+        batched.write(
+            stored ->
+                BatchTables.change(
+                    stored,
+                    tables -> {
+                      batch.forEach(step -> step.accept(tables));
+                      return batch;
+                    }));
+        assertEquals(single.read(StateHash::of), batched.read(StateHash::of));
+        assertEquals(single.historyTotals().tables(), batched.historyTotals().tables());
+      }
+    }
   }
 
   private static String tried(View view, LogPosition position, Entry entry) {

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The tables as one log entry reads and changes them. The commands of an entry mostly touch the
- * same few rows, so each row is read once and written once. Used by one thread, for one entry.
+ * same few rows, so each row is read once and written once. Used by one thread, for one entry or
+ * one {@link BatchTables}.
  */
 final class EntryTables implements Tables {
 
@@ -59,6 +60,11 @@ final class EntryTables implements Tables {
     if (idempotencyRecords != null) {
       idempotencyRecords.store(cluster.epoch(), servedMillis);
     }
+    storeRows(cluster);
+  }
+
+  /** Stores the changed rows and the cluster record. */
+  void storeRows(ClusterRecord cluster) {
     for (EntryTable<?, ?> table : tables) {
       if (table != null) {
         table.store();

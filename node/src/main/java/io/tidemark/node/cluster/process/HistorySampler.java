@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HistorySampler implements AppliedListener {
 
-  private static final long[] INTERVALS = {1 << 4, 1 << 8, 1 << 12, 1 << 16, 1 << 20};
+  private static final long[] INTERVALS = {EXACT_INTERVAL, 1 << 8, 1 << 12, 1 << 16, 1 << 20};
 
   private final AppliedListener next;
   private final Supplier<HistoryTotals> totals;
