@@ -270,7 +270,8 @@ class InstallTest {
   /** Reads continuously, and checks that the log position never decreases. */
   private static long readUntil(Member member, AtomicBoolean done) {
     long last = -1;
-    while (!done.get()) {
+    for (boolean more = true; more; ) {
+      more = !done.get(); // The last read begins after the installation.
       ClusterRecord cluster = member.machine().read(View::cluster);
       assertFalse(cluster.applied().index() < last, "a reader saw the position decrease");
       last = cluster.applied().index();
