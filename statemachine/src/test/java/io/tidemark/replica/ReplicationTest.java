@@ -4,6 +4,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.tidemark.core.command.Entry;
+import io.tidemark.core.incarnation.IncarnationCommand;
+import io.tidemark.core.value.IncarnationNumber;
 import io.tidemark.core.value.LogPosition;
 import io.tidemark.core.value.NodeName;
 import java.nio.file.Path;
@@ -103,6 +106,33 @@ class ReplicationTest {
       List<AppliedEntry> all = member.listener().entries();
       int replayed = all.lastIndexOf(reported.getFirst());
       assertEquals(reported, all.subList(replayed, replayed + reported.size()));
+    }
+  }
+
+  @Test
+  void aFollowerCatchesUpWithMoreEntriesThanOneRequestHolds(@TempDir Path other) throws Exception {
+    try (TestCluster own = new TestCluster(other, 3)) {
+      own.member(1).startWithoutSnapshots(own.group());
+      own.member(2).startWithoutSnapshots(own.group());
+      own.register(0, 1);
+      Member leader = own.leader();
+      Entry report =
+          new Entry(
+              List.of(
+                  Proposal.envelope(
+                      "n1", new IncarnationNumber(1), "", new IncarnationCommand.ReportClock())));
+      for (int i = 0; i < 2 * RaftSettings.APPEND_ENTRIES_MAX; i++) {
+        var _ = own.submitTo(leader, report);
+      }
+      await()
+          .atMost(TestCluster.PATIENCE)
+          .until(() -> leader.applied().index() > 2L * RaftSettings.APPEND_ENTRIES_MAX);
+
+      Member behind = own.member(3);
+      behind.start(own.group());
+      own.awaitEqual();
+
+      assertEquals(List.of(), behind.faults().all());
     }
   }
 
