@@ -55,7 +55,7 @@ public record RaftSettings(
   /** The maximum number of bytes that Ratis sends or stores at once. */
   static final int APPEND_BYTES_MAX = LogSegmentFile.RECORD_BYTES_MAX;
 
-  /** The maximum number of entries that Ratis sends or fsyncs at once. */
+  /** The maximum number of entries that Ratis sends at once. */
   static final int APPEND_ENTRIES_MAX = 1_024;
 
   /**
@@ -161,8 +161,6 @@ public record RaftSettings(
     // By default a request holds a whole backlog. A follower that has just started applies
     // none of them before it has stored all, and can take so long that the leader reconnects.
     Appender.setBufferElementLimit(properties, APPEND_ENTRIES_MAX);
-    // The default fsyncs after 128 entries even if more are queued.
-    Log.setForceSyncNum(properties, APPEND_ENTRIES_MAX);
     // Ratis requires eight bytes more than the appender's limit.
     Log.setWriteBufferSize(properties, bytes(APPEND_BYTES_MAX + 1024));
     // The default would delay every entry by 1 ms.
