@@ -99,10 +99,10 @@ final class EntryApplier {
    * then applies its entries singly, and halts at the faulty one.
    */
   void applyAhead(LogPosition first, long commitIndex, ReadAhead.Log log) {
+    faults.requireHealthy();
     if (!ahead.isEmpty() || first.index() < batchesFromIndex) {
       return;
     }
-    faults.requireHealthy();
     List<DecodedEntry> batch = List.of();
     List<List<Reply>> replies = new ArrayList<>();
     try {
