@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
@@ -23,6 +24,8 @@ final class ReferenceTest {
   private static final Path NAMESPACES = Path.of("../docs/reference/namespaces.md");
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `([a-z_]+)` \\| ([45][0-9]{2}) \\| .+ \\|$");
+  private static final Pattern ROW_WITH_REMEDY =
+      Pattern.compile("(?m)^\\| `([a-z_]+)` \\| [0-9]{3} \\|[^|\n]+\\| \\[?\\w[^|\n]+\\|$");
 
   @Test
   void theReferenceListsExactlyTheProblemsThatExist() throws IOException {
@@ -35,6 +38,34 @@ final class ReferenceTest {
       assertFalse(repeated, row.group(1) + " is listed twice");
     }
     assertEquals(new TreeMap<>(existing), documented);
+  }
+
+  @Test
+  void everyProblemHasARemedy() throws IOException {
+    List<String> withRemedy = codesWithRemedy(Files.readString(ERRORS));
+    assertEquals(
+        List.of(),
+        Arrays.stream(Problem.Code.values())
+            .map(Problem.Code::word)
+            .filter(code -> !withRemedy.contains(code))
+            .toList(),
+        "fill in the column 'what to do'");
+  }
+
+  @Test
+  void aMissingRemedyIsDetected() {
+    assertEquals(
+        List.of("complete"),
+        codesWithRemedy(
+            """
+            | `absent` | 400 | a cause |
+            | `blank` | 400 | a cause |   |
+            | `complete` | 400 | a cause | Retry |
+            """));
+  }
+
+  private static List<String> codesWithRemedy(String page) {
+    return ROW_WITH_REMEDY.matcher(page).results().map(row -> row.group(1)).toList();
   }
 
   @Test
