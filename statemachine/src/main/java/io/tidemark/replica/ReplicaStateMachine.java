@@ -340,10 +340,9 @@ public final class ReplicaStateMachine extends BaseStateMachine {
     LogEntryProto logEntry = Objects.requireNonNull(transaction.getLogEntry());
     LogPosition position = new LogPosition(logEntry.getTerm(), logEntry.getIndex());
     ByteString stored = logEntry.getStateMachineLogEntry().getLogData();
-    if (transaction.getClientRequest() == null) { // A batch would delay the response.
-      RaftLog log = Objects.requireNonNull(division).getRaftLog();
-      replica.applier().applyAhead(position, log.getLastCommittedIndex(), log::get);
-    }
+    // A leader batches too. Otherwise it would fall behind its followers under load, and give way.
+    RaftLog log = Objects.requireNonNull(division).getRaftLog();
+    replica.applier().applyAhead(position, log.getLastCommittedIndex(), log::get);
     List<Reply> replies =
         replica
             .applier()
