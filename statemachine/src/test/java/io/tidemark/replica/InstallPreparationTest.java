@@ -265,6 +265,7 @@ class InstallPreparationTest {
       cluster.register(3, 3);
       cluster.awaitEqual();
       var request = request(leader, follower, wholeSnapshotOf(leader)).build();
+      follower.stop(); // First, so that no election ends the request's term.
       for (Member member : cluster.members()) {
         member.stop();
       }
