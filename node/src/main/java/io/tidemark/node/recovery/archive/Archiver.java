@@ -113,6 +113,7 @@ public final class Archiver implements ArchiveControl, AutoCloseable {
       return;
     }
     if (host.voters().contains(self)) {
+      standby.expect(record.chain().locations());
       standby.poll();
     } else {
       standby.reset("");

@@ -1,6 +1,7 @@
 package io.tidemark.node.recovery.archive;
 
 import io.tidemark.node.support.failure.Causes;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ final class StandbyCheck {
 
   private @Nullable CompletableFuture<StoreProbe.Result> running;
   private boolean lastFailed;
+  private List<String> locations = List.of();
 
   /** When the running test is overdue, or else when the next one starts. */
   private long dueMillis = Long.MIN_VALUE;
@@ -43,6 +45,17 @@ final class StandbyCheck {
 
   String fault() {
     return fault;
+  }
+
+  /**
+   * Starts over if the archive's recorded locations have changed. While a node replays its log, it
+   * may know of none yet, and then any empty store passes.
+   */
+  void expect(List<String> recorded) {
+    if (!recorded.equals(locations)) {
+      locations = recorded;
+      reset(fault.isEmpty() ? ArchiveControl.UNTESTED : fault);
+    }
   }
 
   void poll() {

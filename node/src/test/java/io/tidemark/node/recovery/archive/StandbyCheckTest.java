@@ -2,6 +2,7 @@ package io.tidemark.node.recovery.archive;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,18 @@ final class StandbyCheckTest {
     result.completeExceptionally(new IllegalStateException("x".repeat(1_000)));
     assertEquals(ArchiveControl.UNTESTED, faultAfter(0));
     assertEquals(StandbyCheck.FAULT_LENGTH_MAX, faultAfter(StandbyCheck.RETRY_MILLIS).length());
+  }
+
+  @Test
+  void aPassFromBeforeTheLocationsWereKnownDoesNotCount() {
+    result.complete(StoreProbe.Result.PASSED);
+    assertEquals("", faultAfter(0));
+
+    result = CompletableFuture.completedFuture(StoreProbe.Result.failed("a copy"));
+    check.expect(List.of("file:///archive"));
+    assertEquals(ArchiveControl.UNTESTED, faultAfter(0));
+    check.expect(List.of("file:///archive"));
+    assertEquals("a copy", faultAfter(StandbyCheck.RETRY_MILLIS));
   }
 
   private String faultAfter(long passedMillis) {
