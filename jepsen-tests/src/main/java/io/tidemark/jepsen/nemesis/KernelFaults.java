@@ -2,7 +2,6 @@ package io.tidemark.jepsen.nemesis;
 
 import io.tidemark.jepsen.checker.Observations;
 import io.tidemark.jepsen.checker.Sickness;
-import io.tidemark.jepsen.client.CallResult;
 import io.tidemark.jepsen.db.Db;
 import io.tidemark.jepsen.db.Node;
 import io.tidemark.jepsen.nemesis.Fault.Injection;
@@ -22,6 +21,7 @@ final class KernelFaults {
 
   private static final Duration BRIEF_POLL = Duration.ofMillis(500);
   private static final Duration UNTIL_DROPPED = Duration.ofSeconds(10);
+  private static final Duration UNTIL_WARM = Duration.ofMinutes(1);
   private static final int PACKET_BYTES_MAX = 1_400;
 
   /** An import whose entry needs several full packets. */
@@ -92,13 +92,13 @@ final class KernelFaults {
   }
 
   private static Runnable loseLargePackets(Db db, Node victim, SplittableRandom random) {
-    Node leader = Victims.leader(db, random);
     String path = "/v1/namespaces/large-" + random.nextInt(Integer.MAX_VALUE);
-    CallResult created =
-        leader.client().put(path, "{\"kind\":\"sequence\",\"mode\":\"gapless\"}", null);
-    if (!created.isOk()) {
-      throw new IllegalStateException("%s was not created: %s".formatted(path, created));
+    String rule = "{\"kind\":\"sequence\",\"mode\":\"gapless\"}";
+    // Nodes that have just started on few cores can miss the deadlines of their first requests.
+    if (!Db.await(UNTIL_WARM, () -> victim.client().put(path, rule, null).isOk())) {
+      throw new IllegalStateException(path + " could not be created");
     }
+    Node leader = Victims.leader(db, random);
     db.network().loseLarge(victim.name(), PACKET_BYTES_MAX);
     // A sick leader can't commit it, so the request may time out.
     Thread.startVirtualThread(
