@@ -41,8 +41,6 @@ public final class LeaderNetworkWatch {
   /** The Raft operations that this class needs. None of them waits for a lock or a file. */
   public interface Raft extends SickLeaderWatch.Raft {
 
-    NodeName self();
-
     long commitIndex();
 
     boolean hasJointConfiguration();

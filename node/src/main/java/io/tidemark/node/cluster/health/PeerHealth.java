@@ -142,6 +142,15 @@ public final class PeerHealth {
         .reduce(-1, Math::max);
   }
 
+  /** Returns the share of late responses between this member and the others, in both directions. */
+  synchronized double lateRatio(NodeName self) {
+    int late = lateResponses().values().stream().mapToInt(Integer::intValue).sum();
+    for (MemberHealth report : reports.values()) {
+      late += report.lateResponses().getOrDefault(self.value(), 0);
+    }
+    return late / (2.0 * MemberHealth.RESPONSES * Math.max(1, reports.size()));
+  }
+
   synchronized Map<String, Integer> lateResponses() {
     Map<String, Integer> late = new HashMap<>();
     roundTripMillis.forEach(

@@ -34,9 +34,12 @@ public final class SickLeaderWatch {
   private static final long RESIGN_AFTER_MILLIS = 500;
   private static final long HAND_OVER_PAUSE_MILLIS = 300_000;
   private static final long HAND_OVER_RETRY_MILLIS = 30_000;
+  private static final double LATE_RATIO_MAX = 0.1;
 
   /** The Raft operations that this class needs. None of them waits for a lock or a file. */
   public interface Raft {
+
+    NodeName self();
 
     /** Returns the term in which this node leads, or -1 if it doesn't. */
     long leadingTerm();
@@ -128,9 +131,16 @@ public final class SickLeaderWatch {
       // Applying gets longer, because it also pauses for a checkpoint or a change of keys.
       giveWay("apply", majorityOf(followers, it -> !it.stalled()));
     } else if (nowMillis >= term.handOverFromMillis
-        && (term.writing.isSlow() || term.applying.isSlow())) {
+        && (term.writing.isSlow() || (term.applying.isSlow() && !isShortOfCpu()))) {
       handOver(majorityOf(followers, this::isFaster));
     }
+  }
+
+  /**
+   * A slow disk doesn't delay the roll call, but overload does, and it would follow the leadership.
+   */
+  private boolean isShortOfCpu() {
+    return peers.lateRatio(raft.self()) >= LATE_RATIO_MAX;
   }
 
   /** A disk that has just become slow has a long wait, but isn't reported as slow yet. */

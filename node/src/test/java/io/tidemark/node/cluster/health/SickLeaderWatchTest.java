@@ -118,6 +118,25 @@ final class SickLeaderWatchTest {
     assertActions("transfer n2");
   }
 
+  @Test
+  void aLeaderThatAppliesSlowlyHandsOverUnlessItIsOverloaded() {
+    applySlowly(Map.of("n1", 5));
+    assertActions();
+    applySlowly(Map.of("n1", 1));
+    assertActions("offer [n2, n3]");
+  }
+
+  private void applySlowly(Map<String, Integer> lateResponses) {
+    for (int i = 0; i < 20; i++) {
+      raft.append();
+      raft.commit();
+      followersReport(new MemberHealth(raft.last, true, "", "", 0, lateResponses));
+      pass(800);
+      raft.commitAndApply();
+      watch.poll();
+    }
+  }
+
   private void followersReport(MemberHealth health) {
     raft.followers.keySet().forEach(follower -> peers.responded(follower, health, 1));
   }
